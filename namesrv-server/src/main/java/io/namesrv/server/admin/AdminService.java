@@ -213,7 +213,6 @@ public final class AdminService implements AutoCloseable {
                 dependencies.routes(),
                 tables,
                 dependencies.kvConfig(),
-                () -> dependencies.config().current().routes().supportActingMaster(),
                 dependencies.routeQueries(),
                 versionTimestamps,
                 topicLongPoll);

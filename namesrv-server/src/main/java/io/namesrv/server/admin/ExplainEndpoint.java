@@ -55,13 +55,13 @@ final class ExplainEndpoint {
                 .filter(name -> !name.isEmpty())
                 .orElseThrow(() -> AdminException.badRequest("topic: missing parameter"));
         Optional<String> zone = request.parameter("zone").filter(name -> !name.isEmpty());
+        RouteQueryService.Preview response = routeQueryService.preview(topic, zone);
         Steps steps = new Steps();
         boolean waiting = isWaitingForService(steps);
         routes.topic(topic)
                 .ifPresentOrElse(
-                        state -> explainRoute(steps, state, zone),
+                        state -> explainRoute(steps, state, response.route(), zone),
                         () -> steps.add("topic", false, "no broker has registered this topic"));
-        RouteQueryService.Preview response = routeQueryService.preview(topic, zone);
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("topic", topic);
         fields.put("zone", zone.orElse(null));
@@ -80,7 +80,7 @@ final class ExplainEndpoint {
             fields.put("body", code == 0 ? response.body() : null);
         }
         if (request.has("route")) {
-            fields.put("route", topics.toJson(topic).orElse(null));
+            fields.put("route", topics.toJson(topic, response).orElse(null));
         }
         return AdminResponse.json(fields);
     }
@@ -116,11 +116,9 @@ final class ExplainEndpoint {
         return false;
     }
 
-    private void explainRoute(Steps steps, TopicState topic, Optional<String> zone) {
+    private void explainRoute(Steps steps, TopicState topic, Optional<TopicRouteData> route, Optional<String> zone) {
         steps.add("topic", true, "registered, broker groups: " + topic.queues().size());
         NamesrvConfig.Routes settings = config.current().routes();
-        Optional<TopicRouteData> route = routes.versionedRoute(topic.topic(), settings.supportActingMaster())
-                .route();
         for (TopicQueueEntry queue : topic.queues()) {
             Optional<QueueData> published = route.flatMap(data -> data.queueDatas().stream()
                     .filter(queueData -> queueData.brokerName().equals(queue.brokerName()))

@@ -5,7 +5,6 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.TopicState;
-import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.event.Timestamps;
@@ -18,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +34,6 @@ final class TopicEndpoints {
     private final RouteInfoManager routes;
     private final RouteTableCache tables;
     private final KVConfigManager kvConfig;
-    private final BooleanSupplier supportActingMaster;
     private final RouteQueryService routeQueryService;
     private final VersionTimestamps versionTimestamps;
     private final TopicLongPoll topicLongPoll;
@@ -45,14 +42,12 @@ final class TopicEndpoints {
             RouteInfoManager routes,
             RouteTableCache tables,
             KVConfigManager kvConfig,
-            BooleanSupplier supportActingMaster,
             RouteQueryService routeQueryService,
             VersionTimestamps versionTimestamps,
             TopicLongPoll topicLongPoll) {
         this.routes = routes;
         this.tables = tables;
         this.kvConfig = kvConfig;
-        this.supportActingMaster = supportActingMaster;
         this.routeQueryService = routeQueryService;
         this.versionTimestamps = versionTimestamps;
         this.topicLongPoll = topicLongPoll;
@@ -179,8 +174,8 @@ final class TopicEndpoints {
     }
 
     /** Returns the topic as JSON; empty if clients get no route for it. */
-    Optional<Map<String, @Nullable Object>> toJson(String name) {
-        return findRoute(name).map(PublishedTopic::fields);
+    Optional<Map<String, @Nullable Object>> toJson(String name, RouteQueryService.Preview response) {
+        return describe(name, response).map(PublishedTopic::fields);
     }
 
     /** A topic for which clients get a route. */
@@ -191,8 +186,11 @@ final class TopicEndpoints {
     }
 
     private Optional<PublishedTopic> findRoute(String name) {
-        VersionedRoute route = routes.versionedRoute(name, supportActingMaster.getAsBoolean());
-        TopicRouteData data = route.route().orElse(null);
+        return describe(name, routeQueryService.preview(name, Optional.empty()));
+    }
+
+    private Optional<PublishedTopic> describe(String name, RouteQueryService.Preview response) {
+        TopicRouteData data = response.route().orElse(null);
         if (data == null) {
             return Optional.empty();
         }
@@ -224,12 +222,11 @@ final class TopicEndpoints {
         }
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("topic", name);
-        RouteQueryService.Preview response = routeQueryService.preview(name, Optional.empty());
         fields.put("version", response.version());
         fields.put(
                 "changedAt",
                 versionTimestamps
-                        .of(route.version().topic())
+                        .of(response.topicVersion())
                         .map(Timestamps::format)
                         .orElse(null));
         fields.put("kind", TopicKind.of(name).label());

@@ -1,5 +1,6 @@
 package io.namesrv.server.query;
 
+import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
@@ -33,13 +34,22 @@ public final class RouteQueryService {
     }
 
     /**
-     * The response that a 5.x client would receive now.
+     * The response that a 5.x client would receive now. All components come from one read of the route tables.
      *
      * @param remark the remark of an error response
      * @param body the body as text; empty if the response has no body
      * @param bytes the size of the body in bytes
+     * @param route the route with the brokers of all zones; empty if the topic has none
+     * @param topicVersion the version of the topic in the route tables
      */
-    public record Preview(int code, Optional<String> remark, String body, int bytes, String version) {}
+    public record Preview(
+            int code,
+            Optional<String> remark,
+            String body,
+            int bytes,
+            String version,
+            Optional<TopicRouteData> route,
+            long topicVersion) {}
 
     /** Returns the response that a client would receive for a topic, restricted to one zone if a zone is given. */
     public Preview preview(String topic, Optional<String> zoneName) {
@@ -52,7 +62,9 @@ public final class RouteQueryService {
                 response.remark(),
                 new String(response.bodyBytes(), StandardCharsets.UTF_8),
                 response.bodyBytes().length,
-                view.version().toString());
+                view.version().toString(),
+                view.route(),
+                view.version().number());
     }
 
     RouteView currentView(String topic) {

@@ -7,9 +7,13 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.net.http.HttpResponse;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
@@ -153,6 +157,35 @@ class TopicEndpointsDaemonTest {
         assertThat(changed.getString("version")).isNotEqualTo(version);
         assertThat(changed.getJSONArray("queues").getJSONObject(0).getIntValue("write"))
                 .isEqualTo(16);
+    }
+
+    @Test
+    void version_belongs_to_the_route_in_the_same_response_while_the_topic_changes() throws Exception {
+        daemon.register(master());
+        AtomicBoolean stopped = new AtomicBoolean();
+        FutureTask<Boolean> changes = new FutureTask<>(() -> {
+            for (int queues = 5; !stopped.get(); queues++) {
+                daemon.register(master().counter(queues).topics(new TestBroker.Topic("t1").queues(queues % 100 + 1)));
+            }
+            return true;
+        });
+        new Thread(changes).start();
+        Map<String, Object> queuesByVersion = new HashMap<>();
+        try {
+            for (int i = 0; i < 300; i++) {
+                JSONObject explanation = explain("topic=t1&route&body");
+                JSONObject topic = explanation.getJSONObject("route");
+                Object queues = topic.getJSONArray("queues").getJSONObject(0).get("write");
+
+                assertThat(topic.getString("version")).isEqualTo(explanation.getString("version"));
+                assertThat(explanation.getString("body")).contains("\"writeQueueNums\":" + queues + "}");
+                assertThat(queuesByVersion.computeIfAbsent(topic.getString("version"), version -> queues))
+                        .isEqualTo(queues);
+            }
+        } finally {
+            stopped.set(true);
+            changes.get(10, TimeUnit.SECONDS);
+        }
     }
 
     @Test
