@@ -24,11 +24,13 @@ public interface Connection {
      */
     Optional<X509Certificate> certificate();
 
-    /** Returns the object that the {@link AccessControl} attached, or null if there is none yet. */
-    @Nullable
-    Object attachment();
+    /** Returns the listening port that accepted this connection. A PROXY header does not change it. */
+    int localPort();
 
-    /** Attaches an object for the {@link AccessControl}. Other classes must not call this method. */
+    /** Returns the attached object of exactly this class, or null if there is none. Needs no lock or allocation. */
+    <T> @Nullable T attachment(Class<T> type);
+
+    /** Stores an object for the lifetime of the connection. Replaces the attached object of the same class. */
     void attach(Object attachment);
 
     /** Returns false once the connection is closed or closing. */

@@ -1,17 +1,10 @@
 package io.namesrv.remoting;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
-/**
- * Limits how many lines a log statement writes, so that remote peers cannot flood the log. Thread-safe.
- *
- * <pre>{@code
- * int suppressed = limiter.tryAcquire();
- * if (suppressed >= 0) {
- *     log.warn("request rejected code={}{}", code, LogRateLimiter.suppressedField(suppressed));
- * }
- * }</pre>
- */
+/** Limits how many lines a log statement writes, so that remote peers cannot flood the log. Thread-safe. */
 public final class LogRateLimiter {
     private final int maxLines;
     private final long intervalNanos;
@@ -29,6 +22,27 @@ public final class LogRateLimiter {
         this.maxLines = maxLines;
         this.intervalNanos = interval.toNanos();
         this.intervalStart = System.nanoTime() - intervalNanos;
+    }
+
+    /**
+     * Logs a warning unless the limit is reached. The line ends with the number of suppressed lines, if there are any.
+     *
+     * @return whether the line was within the limit
+     */
+    public boolean warn(Logger log, String format, @Nullable Object... arguments) {
+        int suppressedLines = tryAcquire();
+        if (suppressedLines >= 0) {
+            log.warn(format + suppressedField(suppressedLines), arguments);
+        }
+        return suppressedLines >= 0;
+    }
+
+    /** Logs an error unless the limit is reached. As in SLF4J, the last argument may be an exception. */
+    public void error(Logger log, String format, @Nullable Object... arguments) {
+        int suppressedLines = tryAcquire();
+        if (suppressedLines >= 0) {
+            log.error(format + suppressedField(suppressedLines), arguments);
+        }
     }
 
     /**

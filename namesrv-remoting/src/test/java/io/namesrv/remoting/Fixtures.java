@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ public final class Fixtures {
     public static final class FakeConnection implements Connection {
         private final long id;
         volatile @Nullable CloseReason closeReason;
-        private volatile @Nullable Object attachment;
+        private final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
 
         /** Whether the peer reads its responses. */
         private volatile boolean writable = true;
@@ -62,13 +63,18 @@ public final class Fixtures {
         }
 
         @Override
-        public @Nullable Object attachment() {
-            return attachment;
+        public int localPort() {
+            return 9876;
+        }
+
+        @Override
+        public <T> @Nullable T attachment(Class<T> type) {
+            return type.cast(attachments.get(type));
         }
 
         @Override
         public void attach(Object newAttachment) {
-            attachment = newAttachment;
+            attachments.put(newAttachment.getClass(), newAttachment);
         }
 
         @Override

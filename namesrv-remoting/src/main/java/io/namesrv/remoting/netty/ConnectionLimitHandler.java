@@ -4,6 +4,7 @@ import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.LogRateLimiter;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.NetUtil;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
  * If a connection limit is reached, closes new connections before resources are allocated for them. A connection from a
  * proxy is counted later, when the PROXY header with the client's address has arrived.
  */
+@ChannelHandler.Sharable
 final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger(RemotingServer.class);
 

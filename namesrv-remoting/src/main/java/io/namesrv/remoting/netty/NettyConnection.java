@@ -15,9 +15,11 @@ import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,10 @@ final class NettyConnection implements Connection, InboundBytesListener {
     private static final AtomicReferenceFieldUpdater<NettyConnection, @Nullable CloseReason> CLOSE_REASON =
             AtomicReferenceFieldUpdater.newUpdater(NettyConnection.class, CloseReason.class, "closeReason");
 
+    private static final Object[] NO_ATTACHMENTS = {};
+
     private final long id;
+    private final int localPort;
     private final Channel channel;
     private volatile InetSocketAddress remoteAddress;
     private final ConnectionLimits limits;
@@ -47,7 +52,7 @@ final class NettyConnection implements Connection, InboundBytesListener {
     private final ResponseWriter responseWriter;
 
     private volatile int pending;
-    private volatile @Nullable Object attachment;
+    private volatile Object[] attachments = NO_ATTACHMENTS;
     private volatile @Nullable CloseReason closeReason;
 
     NettyConnection(
@@ -59,6 +64,7 @@ final class NettyConnection implements Connection, InboundBytesListener {
             GlobalOutboundLimiter outboundLimiter,
             Clock clock) {
         this.id = id;
+        this.localPort = channel.localAddress() instanceof InetSocketAddress local ? local.getPort() : 0;
         this.channel = channel;
         this.remoteAddress = channel.remoteAddress() instanceof InetSocketAddress address ? address : UNKNOWN;
         this.limits = limits;
@@ -100,13 +106,24 @@ final class NettyConnection implements Connection, InboundBytesListener {
     }
 
     @Override
-    public @Nullable Object attachment() {
-        return attachment;
+    public int localPort() {
+        return localPort;
     }
 
     @Override
-    public void attach(Object newAttachment) {
-        attachment = newAttachment;
+    public <T> @Nullable T attachment(Class<T> type) {
+        for (Object attachment : attachments) {
+            if (attachment.getClass() == type) {
+                return type.cast(attachment);
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public synchronized void attach(Object attachment) {
+        Stream<Object> others = Arrays.stream(attachments).filter(other -> other.getClass() != attachment.getClass());
+        attachments = Stream.concat(others, Stream.of(attachment)).toArray();
     }
 
     @Override

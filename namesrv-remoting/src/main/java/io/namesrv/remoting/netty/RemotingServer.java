@@ -29,6 +29,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -62,7 +64,8 @@ public final class RemotingServer {
     private volatile boolean stopping;
     private @Nullable EventLoopGroup acceptor;
     private @Nullable EventLoopGroup workers;
-    private @Nullable Channel serverChannel;
+    private @Nullable ServerBootstrap bootstrap;
+    private final Set<Channel> serverChannels = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ConnectionLimiter connectionLimiter;
 
     /**
@@ -105,29 +108,52 @@ public final class RemotingServer {
      * @return the bound address, with the actual port if port 0 was configured
      * @throws IOException if the address cannot be bound; in this case all threads are stopped
      */
-    public InetSocketAddress start() throws IOException {
+    public synchronized InetSocketAddress start() throws IOException {
         Transport transport = Transport.select(options.nativeTransport());
         acceptor = transport.newEventLoopGroup("namesrv-accept", 1);
         workers = transport.newEventLoopGroup("namesrv-io", options.selectorThreads());
         ConnectionLimiter limiter = connectionLimiter();
         connectionLimiter = limiter;
-        ChannelFuture bindFuture = bootstrap(transport, acceptor, workers, limiter)
-                .bind(options.bindAddress(), options.port())
-                .awaitUninterruptibly();
-        if (!bindFuture.isSuccess()) {
+        bootstrap = bootstrap(transport, acceptor, workers, limiter);
+        Channel serverChannel;
+        try {
+            serverChannel = bind(options.bindAddress(), options.port());
+        } catch (IOException e) {
             stopThreads(Duration.ZERO);
-            throw new IOException(
-                    "cannot listen on " + options.bindAddress() + ":" + options.port() + ": "
-                            + describe(bindFuture.cause()),
-                    bindFuture.cause());
+            throw e;
         }
-        serverChannel = bindFuture.channel();
         serverChannel.closeFuture().addListener(ignored -> onThreadTerminated("listening port"));
         monitorTermination(acceptor, "accept thread");
         monitorTermination(workers, "I/O thread");
         InetSocketAddress address = (InetSocketAddress) serverChannel.localAddress();
         log.info("listening address={} transport={} threads={}", address, transport, options.selectorThreads());
         return address;
+    }
+
+    /**
+     * Opens a further port. All ports share the threads, processors, TLS settings and limits. The port stays open until
+     * the caller closes it or the server stops. Blocks, so it must not be called on an I/O thread.
+     *
+     * @param port TCP port; 0 lets the system choose
+     * @throws IOException if the address cannot be bound or the server is not running; other ports are not affected
+     */
+    public synchronized ListeningPort listen(String bindAddress, int port) throws IOException {
+        return new ListeningPort(bind(bindAddress, port));
+    }
+
+    private Channel bind(String bindAddress, int port) throws IOException {
+        String failure = "cannot listen on " + bindAddress + ":" + port + ": ";
+        if (bootstrap == null || stopping) {
+            throw new IOException(failure + "the server is not running");
+        }
+        ChannelFuture bindFuture = bootstrap.bind(bindAddress, port).awaitUninterruptibly();
+        if (!bindFuture.isSuccess()) {
+            throw new IOException(failure + describe(bindFuture.cause()), bindFuture.cause());
+        }
+        Channel channel = bindFuture.channel();
+        serverChannels.add(channel);
+        channel.closeFuture().addListener(ignored -> serverChannels.remove(channel));
+        return channel;
     }
 
     private ConnectionLimiter connectionLimiter() {
@@ -206,10 +232,10 @@ public final class RemotingServer {
         return true;
     }
 
-    /** Closes the listening port. Open connections stay open. Idempotent. */
-    public void stopAccepting() {
+    /** Closes all listening ports. Open connections stay open. Idempotent. */
+    public synchronized void stopAccepting() {
         stopping = true;
-        if (serverChannel != null) {
+        for (Channel serverChannel : serverChannels) {
             serverChannel.close().awaitUninterruptibly();
         }
     }

@@ -14,6 +14,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.namesrv.remoting.AccessControl;
 import io.namesrv.remoting.CloseReason;
+import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.LeakDetectionExtension;
@@ -542,6 +543,21 @@ class RemotingServerTest {
                 await().until(thread::isTerminated);
             }
             assertThat(failures).isEmpty();
+        }
+    }
+
+    @Test
+    void connection_keeps_one_attachment_per_class() throws IOException {
+        try (TestServer server = new TestServer();
+                RawConnection peer = server.connect()) {
+            peer.sendAndReceive(ECHO, 1);
+            Connection connection = server.server.connections().iterator().next();
+
+            List.of("first", 7, "second").forEach(connection::attach);
+
+            assertThat(connection.attachment(String.class)).isEqualTo("second");
+            assertThat(connection.attachment(Integer.class)).isEqualTo(7);
+            assertThat(connection.attachment(Long.class)).isNull();
         }
     }
 }

@@ -43,7 +43,8 @@ final class PeerAuthState {
      * @param certificatesVerified whether the TLS handshake verifies client certificates
      */
     static PeerAuthState of(Connection connection, AddressAllowlists lists, boolean certificatesVerified) {
-        if (connection.attachment() instanceof PeerAuthState existing) {
+        PeerAuthState existing = connection.attachment(PeerAuthState.class);
+        if (existing != null) {
             return existing;
         }
         PeerAuthState authState = new PeerAuthState(
