@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * An HTTP client for the admin server. The client uses {@link HttpURLConnection}, because {@code
@@ -24,6 +25,10 @@ final class AdminClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_BODY_BYTES = 64 << 20;
+    private static final int PAGE_SIZE = 1000;
+
+    /** Prevents an endless loop if the server never returns a last page. */
+    private static final int MAX_PAGES = 10_000;
 
     /** An HTTP response. */
     record Response(int status, String body) {
@@ -31,6 +36,9 @@ final class AdminClient {
             return status / 100 == 2;
         }
     }
+
+    /** The last page that was read of a list, and the number of items on all pages that were read. */
+    record ListEnd(JSONObject lastPage, int itemsRead) {}
 
     private final String baseUrl;
     private final Optional<String> token;
@@ -79,22 +87,46 @@ final class AdminClient {
     }
 
     /**
-     * Sends a GET request and returns the response if it is successful.
+     * Sends a GET request and returns the body of the response if it is successful.
      *
      * @throws CliException if {@link #get} fails or the response has an error status. The exception for an error status
      *     contains the error message of the response
      */
-    Response getOrThrow(String path) throws CliException {
+    String getOrThrow(String path) throws CliException {
         Response response = get(path);
         if (!response.isSuccessful()) {
             throw new CliException(ExitCode.FAILURE, errorMessage(response));
         }
-        return response;
+        return response.body();
     }
 
     /** Sends a GET request and returns the body of the successful response as a JSON object. */
     JSONObject json(String path) throws CliException {
-        return parseObject(getOrThrow(path).body());
+        return parseObject(getOrThrow(path));
+    }
+
+    /**
+     * Reads a list page by page, up to {@code maximum} items.
+     *
+     * @param query the filter parameters, each starting with {@code &}
+     * @param reader receives each page, as text and parsed
+     */
+    ListEnd readPages(String path, String query, int maximum, BiConsumer<String, JSONObject> reader)
+            throws CliException {
+        int itemsRead = 0;
+        String cursor = "";
+        for (int pages = 1; ; pages++) {
+            String body = getOrThrow(path + "?limit=" + Math.min(PAGE_SIZE, maximum - itemsRead) + query + cursor);
+            JSONObject page = parseObject(body);
+            reader.accept(body, page);
+            int items = JsonFields.array(page, "items").size();
+            itemsRead += items;
+            Optional<String> next = JsonFields.optionalText(page, "next");
+            if (next.isEmpty() || items == 0 || itemsRead >= maximum || pages == MAX_PAGES) {
+                return new ListEnd(page, itemsRead);
+            }
+            cursor = "&cursor=" + urlEncode(next.get());
+        }
     }
 
     /** Parses the body of a response, which must be a JSON object. */

@@ -1,9 +1,7 @@
 package io.namesrv.server.cli;
 
 import com.alibaba.fastjson2.JSONObject;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,12 +18,7 @@ final class BrokersCommand extends ListCommand {
     private Optional<String> text = Optional.empty();
 
     BrokersCommand(CliContext cliContext) {
-        super(cliContext);
-    }
-
-    @Override
-    String path() {
-        return "/api/v1/brokers";
+        super(cliContext, "/api/v1/brokers");
     }
 
     @Override
@@ -75,18 +68,11 @@ final class BrokersCommand extends ListCommand {
 
     @Override
     void addLastRows(JSONObject lastPage, Table table, int limit) {
-        JsonFields.objects(JsonFields.array(lastPage, "gone")).stream()
-                .filter(this::matches)
+        // The server filters only the registered brokers.
+        JsonFields.objects(lastPage, "gone").stream()
+                .filter(event -> JsonFields.anyContains(event, text, "cluster", "broker", "addr"))
                 .limit(limit)
                 .forEach(event -> addOfflineBroker(event, table));
-    }
-
-    /** Returns whether an offline broker matches the search text. The server filters only the registered brokers. */
-    private boolean matches(JSONObject event) {
-        String searched = text.orElse("").toLowerCase(Locale.ROOT);
-        return Stream.of("cluster", "broker", "addr")
-                .anyMatch(name ->
-                        JsonFields.text(event, name).toLowerCase(Locale.ROOT).contains(searched));
     }
 
     private void addOfflineBroker(JSONObject event, Table table) {

@@ -12,12 +12,7 @@ final class ClientsCommand extends ListCommand {
     private Optional<String> text = Optional.empty();
 
     ClientsCommand(CliContext cliContext) {
-        super(cliContext);
-    }
-
-    @Override
-    String path() {
-        return "/api/v1/clients";
+        super(cliContext, "/api/v1/clients");
     }
 
     @Override

@@ -8,12 +8,7 @@ import picocli.CommandLine.Command;
 @Command(name = "clusters", description = "list clusters with the number of their groups, brokers and topics")
 final class ClustersCommand extends ListCommand {
     ClustersCommand(CliContext cliContext) {
-        super(cliContext);
-    }
-
-    @Override
-    String path() {
-        return "/api/v1/clusters";
+        super(cliContext, "/api/v1/clusters");
     }
 
     @Override

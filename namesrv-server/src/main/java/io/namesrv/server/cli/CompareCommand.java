@@ -143,8 +143,8 @@ final class CompareCommand implements Callable<Integer> {
             int differences = comparison.differences().size();
             cliContext
                     .terminal()
-                    .error(differences + (differences == 1 ? " difference" : " differences") + ", comparing again in "
-                            + watch + " s: " + comparison.differences().get(0).text());
+                    .error(HumanReadable.count(differences, "difference") + ", comparing again in " + watch + " s: "
+                            + comparison.differences().get(0).text());
             if (!cliContext.sleeper().sleep(interval)) {
                 return comparison;
             }

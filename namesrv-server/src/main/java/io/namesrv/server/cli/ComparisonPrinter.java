@@ -44,7 +44,7 @@ final class ComparisonPrinter {
         int differences = comparison.differences().size();
         return comparison.equal()
                 ? new StyledText("equal", AnsiStyle.GOOD)
-                : new StyledText(differences + (differences == 1 ? " difference" : " differences"), AnsiStyle.BAD);
+                : new StyledText(HumanReadable.count(differences, "difference"), AnsiStyle.BAD);
     }
 
     private static void add(ServerSummary server, Table table) {

@@ -16,12 +16,7 @@ final class ConfigCommand extends ListCommand {
     private boolean changed;
 
     ConfigCommand(CliContext cliContext) {
-        super(cliContext);
-    }
-
-    @Override
-    String path() {
-        return "/api/v1/config";
+        super(cliContext, "/api/v1/config");
     }
 
     @Override

@@ -68,12 +68,9 @@ final class DrainCommand implements Callable<Integer> {
                 cliContext.clock())) {
             DrainResult result = drain.run(broker, undo, RemotingClientOptions.progress(terminal));
             if (remotingOptions.json()) {
-                terminal.json(
-                        JSON.toJSONString(DrainResultPrinter.json(result, ROUTE_REFRESH_TIME), Feature.WriteNulls));
+                terminal.json(JSON.toJSONString(DrainResultPrinter.json(result), Feature.WriteNulls));
             } else {
-                DrainResultPrinter.lines(
-                                result, ROUTE_REFRESH_TIME, cliContext.clock().instant())
-                        .forEach(terminal::line);
+                DrainResultPrinter.lines(result, cliContext.clock().instant()).forEach(terminal::line);
             }
             terminal.flush();
             if (wait && result.lastSuccess().isPresent()) {

@@ -31,7 +31,7 @@ final class DrainResultPrinter {
 
     private DrainResultPrinter() {}
 
-    static List<String> lines(DrainResult result, Duration refreshTime, Instant now) {
+    static List<String> lines(DrainResult result, Instant now) {
         String broker = UntrustedText.sanitizeForLog(result.broker());
         List<String> lines = new ArrayList<>();
         for (Outcome server : result.servers()) {
@@ -63,7 +63,7 @@ final class DrainResultPrinter {
                     + "\"");
         }
         result.lastSuccess().ifPresent(last -> {
-            Instant refreshedAt = last.plus(refreshTime);
+            Instant refreshedAt = last.plus(DrainCommand.ROUTE_REFRESH_TIME);
             long remainingSeconds = Math.max(
                     0, Duration.between(now, refreshedAt).plusMillis(999).toSeconds());
             lines.add("All producers will have refreshed their routes at "
@@ -81,8 +81,7 @@ final class DrainResultPrinter {
         long touched = server.touched().get();
         String action = result.undo() ? " restored" : " removed";
         String suffix = server.registered() ? "" : " (the broker is not registered)";
-        return server.server() + ": write permission" + action + ", " + touched + (touched == 1 ? " topic" : " topics")
-                + suffix;
+        return server.server() + ": write permission" + action + ", " + HumanReadable.count(touched, "topic") + suffix;
     }
 
     private static Optional<String> describeRoutes(DrainResult result, Outcome server) {
@@ -95,13 +94,13 @@ final class DrainResultPrinter {
         if (!result.undo() && server.writable() == 0) {
             return Optional.empty();
         }
-        String topics = server.writable() + (server.writable() == 1 ? " topic" : " topics");
+        String topics = HumanReadable.count(server.writable(), "topic");
         String examples = server.examples().isEmpty() ? "" : ": " + String.join(", ", server.examples());
         String ellipsis = server.writable() > server.examples().size() ? ", ..." : "";
         return Optional.of(server.server() + ": broker is writable in the routes of " + topics + examples + ellipsis);
     }
 
-    static Map<String, @Nullable Object> json(DrainResult result, Duration refreshTime) {
+    static Map<String, @Nullable Object> json(DrainResult result) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("broker", UntrustedText.sanitizeForLog(result.broker()));
         json.put("undo", result.undo());
@@ -111,7 +110,7 @@ final class DrainResultPrinter {
         json.put(
                 "noticedAt",
                 result.lastSuccess()
-                        .map(last -> last.plus(refreshTime)
+                        .map(last -> last.plus(DrainCommand.ROUTE_REFRESH_TIME)
                                 .truncatedTo(ChronoUnit.MILLIS)
                                 .toString())
                         .orElse(null));

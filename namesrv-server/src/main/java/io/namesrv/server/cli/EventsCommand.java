@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,9 +17,6 @@ import picocli.CommandLine.Parameters;
 /** The command {@code events}: lists events of brokers, topics and the name server. */
 @Command(name = "events", description = "list events of brokers, topics and the name server, the latest last")
 final class EventsCommand extends AdminCommand {
-    private static final int PAGE_SIZE = 1000;
-    private static final int MAX_PAGES = 1000;
-
     /** The number of past events that {@code --follow} prints first. */
     private static final int DEFAULT_HISTORY = 10;
 
@@ -66,12 +63,13 @@ final class EventsCommand extends AdminCommand {
             throw new CliException(ExitCode.FAILURE, "--limit: " + maximum + " (expected: 0 or more)");
         }
         if (json() && !follow && limit.isEmpty()) {
-            return readPages(client, body -> terminal().json(body));
+            readPages(client, (body, page) -> terminal().json(body));
+            return ExitCode.SUCCESS;
         }
         Deque<JSONObject> latest = new ArrayDeque<>();
         long[] lastSeq = {since.orElse(0L)};
-        int code = readPages(client, body -> {
-            for (JSONObject event : JsonFields.objects(JsonFields.array(client.parseObject(body), "items"))) {
+        readPages(client, (body, page) -> {
+            for (JSONObject event : JsonFields.objects(page, "items")) {
                 lastSeq[0] = Math.max(lastSeq[0], JsonFields.number(event, "seq"));
                 latest.add(event);
                 if (latest.size() > maximum) {
@@ -80,45 +78,24 @@ final class EventsCommand extends AdminCommand {
             }
         });
         latest.forEach(this::print);
-        return follow ? new EventStreamReader(client, context(), this::onStreamEvent).readEvents(lastSeq[0]) : code;
+        return follow
+                ? new EventStreamReader(client, context(), this::onStreamEvent).readEvents(lastSeq[0])
+                : ExitCode.SUCCESS;
     }
 
-    private interface PageReader {
-        void read(String body) throws CliException;
-    }
-
-    private int readPages(AdminClient client, PageReader reader) throws CliException {
+    private void readPages(AdminClient client, BiConsumer<String, JSONObject> reader) throws CliException {
         String query = ListCommand.parameter("kind", kind)
                 + ListCommand.parameter("q", text)
                 + ListCommand.parameter("since", since.map(String::valueOf));
-        String cursor = "";
-        for (int page = 0; page < MAX_PAGES; page++) {
-            String body = client.getOrThrow("/api/v1/events?limit=" + PAGE_SIZE + query + cursor)
-                    .body();
-            reader.read(body);
-            Optional<String> next = JsonFields.optionalText(client.parseObject(body), "next");
-            if (next.isEmpty()) {
-                break;
-            }
-            cursor = ListCommand.parameter("cursor", next);
-        }
-        return ExitCode.SUCCESS;
+        client.readPages("/api/v1/events", query, Integer.MAX_VALUE, reader);
     }
 
     /** Prints an event if it matches the options. The stream contains all events, so the command must filter them. */
     private void onStreamEvent(JSONObject event) {
         boolean matchesKind = kind.isEmpty() || kind.get().equals(JsonFields.text(event, "kind"));
-        if (matchesKind && matchesText(event)) {
+        if (matchesKind && JsonFields.anyContains(event, text, "cluster", "broker", "addr", "topic", "peer", "text")) {
             print(event);
         }
-    }
-
-    private boolean matchesText(JSONObject event) {
-        return text.isEmpty()
-                || Stream.of("cluster", "broker", "addr", "topic", "peer", "text")
-                        .anyMatch(name -> JsonFields.text(event, name)
-                                .toLowerCase(Locale.ROOT)
-                                .contains(text.get().toLowerCase(Locale.ROOT)));
     }
 
     private void print(JSONObject event) {

@@ -19,14 +19,13 @@ final class ExplainCommand extends AdminCommand {
 
     @Override
     int show(AdminClient client) throws CliException {
-        String body = client.getOrThrow("/api/v1/explain?topic=" + AdminClient.urlEncode(topic))
-                .body();
+        String body = client.getOrThrow("/api/v1/explain?topic=" + AdminClient.urlEncode(topic));
         JSONObject explanation = client.parseObject(body);
         if (json()) {
             terminal().json(body);
         } else {
             Table steps = new Table("STEP", "", "RESULT");
-            for (JSONObject step : JsonFields.objects(JsonFields.array(explanation, "steps"))) {
+            for (JSONObject step : JsonFields.objects(explanation, "steps")) {
                 StyledText mark = JsonFields.flag(step, "ok")
                         ? new StyledText("ok", AnsiStyle.GOOD)
                         : new StyledText("no", AnsiStyle.BAD);

@@ -3,7 +3,7 @@ package io.namesrv.server.cli;
 import java.util.List;
 import java.util.Locale;
 
-/** Formats durations and sizes. */
+/** Formats durations, counts and sizes. */
 final class HumanReadable {
     private static final List<String> SIZES = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
 
@@ -25,6 +25,11 @@ final class HumanReadable {
             return seconds / 3_600 + "h " + seconds / 60 % 60 + "m";
         }
         return seconds / 86_400 + "d " + seconds / 3_600 % 24 + "h";
+    }
+
+    /** Formats a number with a noun: {@code 1 topic}, {@code 2 topics}. */
+    static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
     }
 
     /** Formats a size: {@code 812 B}, {@code 1.5 MiB}. */

@@ -6,9 +6,10 @@ import com.alibaba.fastjson2.JSONObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads fields of JSON responses. Fields can be missing, null or of an unexpected type, because the server can have
@@ -74,15 +75,19 @@ final class JsonFields {
         return object.get(name) instanceof JSONObject inner ? inner : new JSONObject();
     }
 
-    /** Returns the elements that are objects. */
-    static List<JSONObject> objects(JSONArray array) {
-        List<JSONObject> objects = new ArrayList<>(array.size());
-        for (Object element : array) {
-            if (element instanceof JSONObject object) {
-                objects.add(object);
-            }
-        }
-        return objects;
+    /** Returns the objects in an array field. */
+    static List<JSONObject> objects(JSONObject object, String name) {
+        return array(object, name).stream()
+                .filter(JSONObject.class::isInstance)
+                .map(JSONObject.class::cast)
+                .toList();
+    }
+
+    /** Returns whether one of the fields contains a text, ignoring case; true if there is no text. */
+    static boolean anyContains(JSONObject object, Optional<String> text, String... names) {
+        String searched = text.orElse("").toLowerCase(Locale.ROOT);
+        return Stream.of(names)
+                .anyMatch(name -> text(object, name).toLowerCase(Locale.ROOT).contains(searched));
     }
 
     /** Returns the elements separated by commas; a dash if there are none. */

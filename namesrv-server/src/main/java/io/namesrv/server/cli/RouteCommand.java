@@ -1,6 +1,7 @@
 package io.namesrv.server.cli;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.data.PermName;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -8,9 +9,6 @@ import picocli.CommandLine.Parameters;
 /** The command {@code route}: shows the route that clients get for a topic. */
 @Command(name = "route", description = "show the route that clients get for a topic; exit code 1 if there is none")
 final class RouteCommand extends AdminCommand {
-    private static final int PERM_READ = 4;
-    private static final int PERM_WRITE = 2;
-
     @Parameters(paramLabel = "TOPIC", description = "complete name of the topic")
     private String topic = "";
 
@@ -20,8 +18,7 @@ final class RouteCommand extends AdminCommand {
 
     @Override
     int show(AdminClient client) throws CliException {
-        String body = client.getOrThrow("/api/v1/topics/" + AdminClient.urlEncode(topic))
-                .body();
+        String body = client.getOrThrow("/api/v1/topics/" + AdminClient.urlEncode(topic));
         if (json()) {
             terminal().json(body);
             return ExitCode.SUCCESS;
@@ -35,7 +32,7 @@ final class RouteCommand extends AdminCommand {
         table.printTo(terminal());
         terminal().line("");
         Table queues = new Table("BROKER", ">WRITE", ">READ", "PERM");
-        for (JSONObject queue : JsonFields.objects(JsonFields.array(route, "queues"))) {
+        for (JSONObject queue : JsonFields.objects(route, "queues")) {
             queues.row(
                     JsonFields.cell(queue, "broker"),
                     JsonFields.cell(queue, "write"),
@@ -45,7 +42,7 @@ final class RouteCommand extends AdminCommand {
         queues.printTo(terminal());
         terminal().line("");
         Table brokers = new Table("CLUSTER", "BROKER", "ADDRESSES");
-        for (JSONObject broker : JsonFields.objects(JsonFields.array(route, "brokers"))) {
+        for (JSONObject broker : JsonFields.objects(route, "brokers")) {
             String addresses = JsonFields.object(broker, "addrs").entrySet().stream()
                     .map(address -> address.getKey() + "=" + address.getValue())
                     .collect(Collectors.joining(" "));
@@ -72,7 +69,7 @@ final class RouteCommand extends AdminCommand {
     }
 
     private static String permText(long perm) {
-        String letters = ((perm & PERM_READ) == 0 ? "" : "R") + ((perm & PERM_WRITE) == 0 ? "" : "W");
+        String letters = ((perm & PermName.READ) == 0 ? "" : "R") + ((perm & PermName.WRITE) == 0 ? "" : "W");
         return letters.isEmpty() ? "none" : letters;
     }
 }

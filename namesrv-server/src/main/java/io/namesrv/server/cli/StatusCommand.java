@@ -14,7 +14,7 @@ final class StatusCommand extends AdminCommand {
 
     @Override
     int show(AdminClient client) throws CliException {
-        String body = client.getOrThrow("/api/v1/status").body();
+        String body = client.getOrThrow("/api/v1/status");
         JSONObject health = client.parseObject(client.get("/healthz").body());
         String healthStatus = JsonFields.text(health, "status");
         if (json()) {
@@ -23,7 +23,7 @@ final class StatusCommand extends AdminCommand {
             JSONObject status = client.parseObject(body);
             JSONObject version = client.json("/api/v1/version");
             createTable(status, version, healthStatus).printTo(terminal());
-            for (JSONObject check : JsonFields.objects(JsonFields.array(health, "checks"))) {
+            for (JSONObject check : JsonFields.objects(health, "checks")) {
                 if (!JsonFields.flag(check, "ok")) {
                     terminal()
                             .line(

@@ -39,10 +39,6 @@ final class Table {
         return this;
     }
 
-    int size() {
-        return rows.size();
-    }
-
     void printTo(Terminal terminal) {
         int[] widths = new int[head.size()];
         measure(head, widths);

@@ -30,12 +30,7 @@ final class TopicsCommand extends ListCommand {
     private Optional<String> kind = Optional.empty();
 
     TopicsCommand(CliContext cliContext) {
-        super(cliContext);
-    }
-
-    @Override
-    String path() {
-        return "/api/v1/topics";
+        super(cliContext, "/api/v1/topics");
     }
 
     @Override

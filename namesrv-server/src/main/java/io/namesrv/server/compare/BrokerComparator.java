@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Compares the clusters and brokers of the servers. Finds missing clusters and brokers, different broker addresses, and
@@ -56,14 +57,9 @@ final class BrokerComparator {
                 .flatMap(info -> Optional.ofNullable(info.brokerAddrTable().get(brokerName)));
     }
 
-    @FunctionalInterface
-    private interface NameExtractor {
-        Set<String> of(ClusterInfo info);
-    }
-
-    private SortedSet<String> union(NameExtractor extractor) {
+    private SortedSet<String> union(Function<ClusterInfo, Set<String>> names) {
         SortedSet<String> union = new TreeSet<>();
-        clusterInfos.values().forEach(info -> union.addAll(extractor.of(info)));
+        clusterInfos.values().forEach(info -> union.addAll(names.apply(info)));
         return union;
     }
 
@@ -108,11 +104,8 @@ final class BrokerComparator {
                 missing.computeIfAbsent(missingAt, first -> new ArrayList<>())
                         .add(member + " " + String.join(" or ", distinct));
             }
-            if (distinct.size() > 1) {
-                addDifference(
-                        Set.of(brokerName),
-                        new DifferenceKey(DifferenceKind.BROKER_ADDRESS, "address of " + member, addrs));
-            }
+            DifferenceKey.ifDifferent(DifferenceKind.BROKER_ADDRESS, "address of " + member, addrs)
+                    .ifPresent(difference -> addDifference(Set.of(brokerName), difference));
         }
         missing.forEach((servers, members) -> addDifference(
                 Set.of(brokerName),
@@ -126,11 +119,8 @@ final class BrokerComparator {
         clusterInfos
                 .keySet()
                 .forEach(server -> group(server, brokerName).ifPresent(group -> clusters.put(server, group.cluster())));
-        if (new LinkedHashSet<>(clusters.values()).size() > 1) {
-            addDifference(
-                    Set.of(brokerName),
-                    new DifferenceKey(DifferenceKind.BROKER_CLUSTER, "cluster of " + brokerName, clusters));
-        }
+        DifferenceKey.ifDifferent(DifferenceKind.BROKER_CLUSTER, "cluster of " + brokerName, clusters)
+                .ifPresent(difference -> addDifference(Set.of(brokerName), difference));
     }
 
     private void addDifference(Set<String> brokers, DifferenceKey differenceKey) {

@@ -1,7 +1,6 @@
 package io.namesrv.server.compare;
 
 import io.namesrv.core.data.PermName;
-import io.namesrv.core.data.QueueData;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.server.client.RouteAnswer;
 import io.netty.handler.ssl.SslContext;
@@ -10,13 +9,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -26,7 +22,7 @@ import java.util.function.Supplier;
 public final class BrokerDrain implements AutoCloseable {
     private final CompareOptions options;
     private final Clock clock;
-    private final List<ServerProbe> servers = new ArrayList<>();
+    private final List<ServerProbe> servers;
 
     /**
      * Prepares the change without connecting to the servers.
@@ -44,12 +40,7 @@ public final class BrokerDrain implements AutoCloseable {
             throw new IllegalArgumentException(
                     "name servers: " + distinct.size() + " (expected: 1.." + ServerComparator.MAX_SERVERS + ")");
         }
-        try {
-            distinct.forEach(address -> servers.add(new ServerProbe(address, options, tls)));
-        } catch (IllegalArgumentException e) {
-            close();
-            throw e;
-        }
+        this.servers = ServerProbe.of(distinct, options, tls);
     }
 
     /**
@@ -59,46 +50,21 @@ public final class BrokerDrain implements AutoCloseable {
      */
     public DrainResult run(String broker, boolean undo, ProgressListener progress) throws InterruptedException {
         servers.forEach(ServerProbe::reset);
-        Map<ServerProbe, CompletableFuture<ServerReply<Long>>> pending = new LinkedHashMap<>();
-        servers.forEach(server -> pending.put(server, server.writePerm(undo, broker)));
-        Map<String, ServerReply<Long>> replies = new LinkedHashMap<>();
-        pending.forEach((server, response) -> replies.put(server.address(), response.join()));
-        boolean anySuccess =
-                replies.values().stream().anyMatch(reply -> reply.value().isPresent());
-        Optional<Instant> lastSuccess = anySuccess ? Optional.of(clock.instant()) : Optional.empty();
-        return new DrainResult(broker, undo, verify(broker, replies, progress), lastSuccess);
-    }
-
-    private List<DrainResult.Outcome> verify(
-            String broker, Map<String, ServerReply<Long>> replies, ProgressListener progress)
-            throws InterruptedException {
+        Map<String, String> failures = new HashMap<>();
+        Map<String, Long> touched =
+                ServerInventories.queryAll(servers, server -> server.writePerm(undo, broker), failures);
+        Optional<Instant> lastSuccess = touched.isEmpty() ? Optional.empty() : Optional.of(clock.instant());
         ServerInventories inventories = ServerInventories.query(servers, options);
-        Map<String, TopicSample> writable = new HashMap<>();
-        servers.forEach(server -> writable.put(server.address(), new TopicSample()));
-        List<ServerProbe> responding = servers.stream()
-                .filter(server -> inventories.clusters().containsKey(server.address()))
-                .toList();
-        SortedSet<String> topics = new TreeSet<>(options.topics());
-        topics.addAll(options.topics().isEmpty() ? inventories.listing().topics() : List.of());
-        new RouteFetcher(responding, options.concurrency())
-                .fetch(
-                        topics,
-                        (topic, responses) -> responses.forEach((server, response) -> {
-                            if (isWritable(response, broker)) {
-                                Optional.ofNullable(writable.get(server)).ifPresent(sample -> sample.add(topic));
-                            }
-                        }),
-                        progress);
+        Map<String, TopicSample> writable = writableTopics(broker, inventories, progress);
         BrokerComparator brokers = new BrokerComparator(inventories.clusters());
         List<DrainResult.Outcome> outcomes = new ArrayList<>();
         for (ServerProbe server : servers) {
             String address = server.address();
-            ServerReply<Long> reply = replies.getOrDefault(address, ServerReply.failed("not queried"));
             TopicSample writableTopics = writable.getOrDefault(address, new TopicSample());
             outcomes.add(new DrainResult.Outcome(
                     address,
-                    reply.value(),
-                    reply.failure(),
+                    Optional.ofNullable(touched.get(address)),
+                    failures.getOrDefault(address, ""),
                     server.reached(),
                     !brokers.members(address, broker).isEmpty(),
                     isStored(server, broker),
@@ -106,7 +72,25 @@ public final class BrokerDrain implements AutoCloseable {
                     writableTopics.toList(),
                     whyUnverified(server, inventories)));
         }
-        return outcomes;
+        return new DrainResult(broker, undo, outcomes, lastSuccess);
+    }
+
+    /** Returns the topics whose routes show the broker as writable, by server address. */
+    private Map<String, TopicSample> writableTopics(
+            String broker, ServerInventories inventories, ProgressListener progress) throws InterruptedException {
+        Map<String, TopicSample> writable = new ConcurrentHashMap<>();
+        RouteFetcher.fetch(
+                inventories.responding(),
+                inventories.topics(options),
+                options.concurrency(),
+                progress,
+                (topic, responses) -> responses.forEach((server, response) -> {
+                    if (isWritable(response, broker)) {
+                        writable.computeIfAbsent(server, first -> new TopicSample())
+                                .add(topic);
+                    }
+                }));
+        return writable;
     }
 
     /** Returns whether the server has stored permanently that the broker has no write permission. */
@@ -131,15 +115,9 @@ public final class BrokerDrain implements AutoCloseable {
     }
 
     private static boolean isWritable(RouteAnswer response, String broker) {
-        if (!(response instanceof RouteAnswer.Found found)) {
-            return false;
-        }
-        for (QueueData queue : found.route().data().queueDatas()) {
-            if (queue.brokerName().equals(broker) && (queue.perm() & PermName.WRITE) != 0) {
-                return true;
-            }
-        }
-        return false;
+        return response instanceof RouteAnswer.Found found
+                && found.route().data().queueDatas().stream()
+                        .anyMatch(queue -> queue.brokerName().equals(broker) && (queue.perm() & PermName.WRITE) != 0);
     }
 
     @Override

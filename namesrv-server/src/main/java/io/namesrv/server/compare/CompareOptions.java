@@ -1,5 +1,6 @@
 package io.namesrv.server.compare;
 
+import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.remoting.protocol.Credentials;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -25,9 +26,6 @@ public record CompareOptions(
         Duration requestTimeout,
         Duration recheckDelay,
         Optional<Credentials> credentials) {
-    /** The namespace that contains the order configurations of topics. */
-    static final String ORDER_TOPIC_CONFIG = "ORDER_TOPIC_CONFIG";
-
     /**
      * The maximum number of topics that can be queried at the same time. The value is half the maximum number of
      * pending requests on a connection.
@@ -43,7 +41,7 @@ public record CompareOptions(
 
     public CompareOptions {
         Set<String> all = new LinkedHashSet<>();
-        all.add(ORDER_TOPIC_CONFIG);
+        all.add(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG);
         all.addAll(namespaces);
         namespaces = Set.copyOf(all);
         topics = topics.stream().distinct().sorted().toList();

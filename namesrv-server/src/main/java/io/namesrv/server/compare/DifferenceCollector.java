@@ -23,25 +23,20 @@ final class DifferenceCollector {
 
     /** Adds a difference that does not concern topics. */
     synchronized void add(DifferenceKey differenceKey) {
-        if (accept(differenceKey)) {
-            samples.putIfAbsent(differenceKey, new TopicSample());
-        }
+        var ignored = sampleOf(differenceKey);
     }
 
     /** Adds the differences in the routes of a topic. */
     synchronized void add(String topic, Collection<DifferenceKey> findings) {
-        for (DifferenceKey differenceKey : findings) {
-            if (accept(differenceKey)) {
-                samples.computeIfAbsent(differenceKey, first -> new TopicSample())
-                        .add(topic);
-            }
-        }
+        findings.forEach(differenceKey -> sampleOf(differenceKey).add(topic));
     }
 
-    private boolean accept(DifferenceKey differenceKey) {
-        boolean accepted = samples.size() < maximum || samples.containsKey(differenceKey);
-        omitted += accepted ? 0 : 1;
-        return accepted;
+    private TopicSample sampleOf(DifferenceKey differenceKey) {
+        if (samples.size() < maximum || samples.containsKey(differenceKey)) {
+            return samples.computeIfAbsent(differenceKey, first -> new TopicSample());
+        }
+        omitted++;
+        return new TopicSample();
     }
 
     /** Returns the collected differences and notes, sorted by kind. */

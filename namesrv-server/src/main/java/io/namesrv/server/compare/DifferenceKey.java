@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Identifies a difference, regardless of which topics it affects. Differences with equal keys have the same cause, and
@@ -25,6 +27,14 @@ record DifferenceKey(DifferenceKind kind, String subject, Map<String, String> va
         Map<String, String> sanitized = new LinkedHashMap<>();
         valuesByServer.forEach((server, text) -> sanitized.put(server, UntrustedText.sanitizeForLog(text)));
         valuesByServer = Collections.unmodifiableMap(sanitized);
+    }
+
+    /** Returns a difference if the servers have different values, or else an empty value. */
+    static Optional<DifferenceKey> ifDifferent(
+            DifferenceKind kind, String subject, Map<String, String> valuesByServer) {
+        return Set.copyOf(valuesByServer.values()).size() > 1
+                ? Optional.of(new DifferenceKey(kind, subject, valuesByServer))
+                : Optional.empty();
     }
 
     /** Creates a difference for an entry that is missing at some servers. */

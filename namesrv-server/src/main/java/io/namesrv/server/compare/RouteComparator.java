@@ -7,6 +7,7 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.server.client.RouteAnswer;
 import io.namesrv.server.client.TopicRoute;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -20,7 +21,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Compares the routes of a topic. If a broker is missing at a server or has another address there, the routes of all
@@ -138,7 +138,7 @@ final class RouteComparator {
             }
         });
         if (!missingAt.isEmpty()) {
-            unexplained.merge(missingAt, List.of(broker), RouteComparator::concat);
+            unexplained.computeIfAbsent(missingAt, first -> new ArrayList<>()).add(broker);
         }
         findDifference(
                         DifferenceKind.QUEUES,
@@ -191,17 +191,11 @@ final class RouteComparator {
         return effective > 1 ? DifferenceKind.PERM : DifferenceKind.INHERIT_FLAG;
     }
 
-    private static List<String> concat(List<String> before, List<String> more) {
-        return Stream.concat(before.stream(), more.stream()).toList();
-    }
-
     private static Optional<DifferenceKey> findDifference(
             DifferenceKind kind, String subject, Map<String, RouteView> views, Function<RouteView, String> value) {
         Map<String, String> valuesByServer = new LinkedHashMap<>();
         views.forEach((server, view) -> valuesByServer.put(server, value.apply(view)));
-        return new LinkedHashSet<>(valuesByServer.values()).size() > 1
-                ? Optional.of(new DifferenceKey(kind, subject, valuesByServer))
-                : Optional.empty();
+        return DifferenceKey.ifDifferent(kind, subject, valuesByServer);
     }
 
     private static QueueData queue(RouteView view, String broker) {
@@ -212,8 +206,14 @@ final class RouteComparator {
         return queue.readQueueNums() + " to read, " + queue.writeQueueNums() + " to write";
     }
 
+    /** Returns the permission as a number and as letters: R for read, W for write, X for inherit, P for priority. */
     private static String perm(QueueData queue) {
-        return queue.perm() + " (" + PermFormat.format(queue.perm()) + ")";
+        int perm = queue.perm();
+        String letters = ((perm & PermName.READ) != 0 ? "R" : "")
+                + ((perm & PermName.WRITE) != 0 ? "W" : "")
+                + ((perm & PermName.INHERIT) != 0 ? "X" : "")
+                + ((perm & PermName.PRIORITY) != 0 ? "P" : "");
+        return perm + " (" + (letters.isEmpty() ? "-" : letters) + ")";
     }
 
     private static String mapping(TopicQueueMappingInfo mapping) {

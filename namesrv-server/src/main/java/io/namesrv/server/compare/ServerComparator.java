@@ -2,6 +2,7 @@ package io.namesrv.server.compare;
 
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.kv.KVConfigManager;
 import io.netty.handler.ssl.SslContext;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Compares name servers. If the comparator finds differences, it checks them again after a delay and reports only the
@@ -40,7 +40,7 @@ public final class ServerComparator implements AutoCloseable {
 
     private final CompareOptions options;
     private final Clock clock;
-    private final List<ServerProbe> servers = new ArrayList<>();
+    private final List<ServerProbe> servers;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /**
@@ -60,12 +60,7 @@ public final class ServerComparator implements AutoCloseable {
             throw new IllegalArgumentException(
                     "name servers to compare: " + distinct.size() + " (expected: 2.." + MAX_SERVERS + ")");
         }
-        try {
-            distinct.forEach(address -> servers.add(new ServerProbe(address, options, tls)));
-        } catch (IllegalArgumentException e) {
-            close();
-            throw e;
-        }
+        this.servers = ServerProbe.of(distinct, options, tls);
     }
 
     /**
@@ -88,7 +83,9 @@ public final class ServerComparator implements AutoCloseable {
             topics = Math.max(topics, pass.topicCount());
         }
         ServerInventories inventories = pass.inventories();
-        Map<String, ResponseTimes> times = ResponseTimes.measure(respondingServers(inventories), anyTopic(inventories));
+        // TBW102 is the default topic of brokers.
+        String anyTopic = inventories.topics(options).stream().findFirst().orElse("TBW102");
+        Map<String, ResponseTimes> times = ResponseTimes.measure(inventories.responding(), anyTopic);
         List<ServerSummary> reports = servers.stream()
                 .map(server -> summarize(server, inventories, times.getOrDefault(server.address(), ResponseTimes.NONE)))
                 .toList();
@@ -130,32 +127,28 @@ public final class ServerComparator implements AutoCloseable {
         BrokerComparator brokers = new BrokerComparator(inventories.clusters());
         DifferenceCollector differences = new DifferenceCollector(MAX_DIFFERENCES);
         inventories.differences(brokers).forEach(differences::add);
-        List<ServerProbe> responding = respondingServers(inventories);
+        List<ServerProbe> responding = inventories.responding();
         SortedMap<String, DifferenceKey> settings = compareSettings(responding, differences);
         Collection<String> topics = firstPass
-                .filter(pass -> respondingServers(pass.inventories()).containsAll(responding))
+                .filter(pass -> pass.inventories().responding().containsAll(responding))
                 .map(Pass::differing)
-                .orElse(options.topics().isEmpty() ? inventories.listing().topics() : options.topics());
+                .orElse(inventories.topics(options));
         if (responding.size() < 2) {
             return new Pass(inventories, 0, List.of(), differences);
         }
         RouteComparator routeComparator = new RouteComparator(
                 brokers,
                 inventories.listing(),
-                inventories.settings().getOrDefault(CompareOptions.ORDER_TOPIC_CONFIG, Map.of()),
+                inventories.settings().getOrDefault(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, Map.of()),
                 settings);
         SortedSet<String> differing = Collections.synchronizedSortedSet(new TreeSet<>());
-        new RouteFetcher(responding, options.concurrency())
-                .fetch(
-                        topics,
-                        (topic, responses) -> {
-                            Set<DifferenceKey> routeDifferences = routeComparator.compare(topic, responses);
-                            differences.add(topic, routeDifferences);
-                            if (!routeDifferences.isEmpty() || responses.size() < responding.size()) {
-                                differing.add(topic);
-                            }
-                        },
-                        progress);
+        RouteFetcher.fetch(responding, topics, options.concurrency(), progress, (topic, responses) -> {
+            Set<DifferenceKey> routeDifferences = routeComparator.compare(topic, responses);
+            differences.add(topic, routeDifferences);
+            if (!routeDifferences.isEmpty() || responses.size() < responding.size()) {
+                differing.add(topic);
+            }
+        });
         if (closed.getCount() == 0) {
             throw new InterruptedException("closed");
         }
@@ -174,22 +167,6 @@ public final class ServerComparator implements AutoCloseable {
         missing.forEach(differences::add);
         settings.values().forEach(differences::add);
         return settings;
-    }
-
-    private List<ServerProbe> respondingServers(ServerInventories inventories) {
-        return servers.stream()
-                .filter(server -> inventories.clusters().containsKey(server.address()))
-                .toList();
-    }
-
-    /**
-     * Returns the topic whose route is queried to measure response times. If no topic is known, this is TBW102, the
-     * default topic of brokers.
-     */
-    private String anyTopic(ServerInventories inventories) {
-        return Stream.concat(options.topics().stream(), inventories.listing().topics().stream())
-                .findFirst()
-                .orElse("TBW102");
     }
 
     private static ServerSummary summarize(ServerProbe server, ServerInventories inventories, ResponseTimes times) {

@@ -2,6 +2,7 @@ package io.namesrv.server.compare;
 
 import io.namesrv.core.data.ClusterInfo;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.function.Function;
 /**
  * The clusters, brokers, topic lists and key/value settings of all servers.
  *
+ * @param responding the servers that returned their clusters
  * @param unreachable the reason why a server did not respond, by server address. The other maps of this record do
  *     not contain these servers.
  * @param clusters the clusters and brokers of each server, by server address
@@ -23,6 +25,7 @@ import java.util.function.Function;
  * @param missingData a difference for each part of the data that a server did not return
  */
 record ServerInventories(
+        List<ServerProbe> responding,
         Map<String, String> unreachable,
         Map<String, ClusterInfo> clusters,
         TopicPresence listing,
@@ -56,7 +59,7 @@ record ServerInventories(
                             missingData));
         }
         return new ServerInventories(
-                unreachable, clusters, new TopicPresence(topics), topicCounts, settings, missingData);
+                responding, unreachable, clusters, new TopicPresence(topics), topicCounts, settings, missingData);
     }
 
     /**
@@ -81,7 +84,7 @@ record ServerInventories(
      * Returns the responses in the order of the servers. For each server without a response, adds the reason to {@code
      * failures}.
      */
-    private static <T> Map<String, T> queryAll(
+    static <T> Map<String, T> queryAll(
             List<ServerProbe> servers,
             Function<ServerProbe, CompletableFuture<ServerReply<T>>> request,
             Map<String, String> failures) {
@@ -94,6 +97,11 @@ record ServerInventories(
                     .ifPresentOrElse(value -> values.put(server, value), () -> failures.put(server, reply.failure()));
         });
         return values;
+    }
+
+    /** Returns the topics that the options select, or else all topics of the servers. */
+    Collection<String> topics(CompareOptions options) {
+        return options.topics().isEmpty() ? listing.topics() : options.topics();
     }
 
     /** Returns all differences between the servers in this data. */

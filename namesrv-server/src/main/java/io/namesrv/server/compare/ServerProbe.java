@@ -12,6 +12,7 @@ import io.namesrv.server.client.RouteAnswer;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,7 @@ final class ServerProbe implements AutoCloseable {
     private boolean reached;
     private Optional<ServerReply<SortedMap<String, String>>> configRejection = Optional.empty();
 
-    ServerProbe(String address, CompareOptions options, Supplier<Optional<SslContext>> tls) {
+    private ServerProbe(String address, CompareOptions options, Supplier<Optional<SslContext>> tls) {
         this.address = address;
         this.client = new NamesrvClient(
                 address,
@@ -45,6 +46,22 @@ final class ServerProbe implements AutoCloseable {
                         .withRequestTimeout(options.requestTimeout())
                         .withRemoting(ClientOptions.DEFAULT.withCredentials(options.credentials())),
                 tls);
+    }
+
+    /**
+     * Creates a probe for each address, without connecting.
+     *
+     * @throws IllegalArgumentException if an address is invalid
+     */
+    static List<ServerProbe> of(List<String> addresses, CompareOptions options, Supplier<Optional<SslContext>> tls) {
+        List<ServerProbe> probes = new ArrayList<>();
+        try {
+            addresses.forEach(address -> probes.add(new ServerProbe(address, options, tls)));
+        } catch (IllegalArgumentException e) {
+            probes.forEach(ServerProbe::close);
+            throw e;
+        }
+        return probes;
     }
 
     String address() {

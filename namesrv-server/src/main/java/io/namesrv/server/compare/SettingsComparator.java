@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Compares the settings of name servers that change responses to clients and brokers. */
 final class SettingsComparator {
@@ -54,27 +55,17 @@ final class SettingsComparator {
      */
     static SortedMap<String, DifferenceKey> compare(Map<String, SortedMap<String, String>> configs) {
         SortedMap<String, DifferenceKey> differences = new TreeMap<>();
-        DEFAULTS.forEach((key, value) -> {
-            Map<String, String> values = new LinkedHashMap<>();
-            configs.forEach((server, config) -> values.put(server, config.getOrDefault(key, value)));
-            addIfDifferent(key, values, differences);
-        });
-        for (String key : OWN_SETTINGS) {
+        Stream.concat(DEFAULTS.keySet().stream(), OWN_SETTINGS.stream()).forEach(key -> {
             Map<String, String> values = new LinkedHashMap<>();
             configs.forEach((server, config) -> {
-                if (config.containsKey(key)) {
-                    values.put(server, config.getOrDefault(key, ""));
+                String value = config.containsKey(key) ? config.get(key) : DEFAULTS.get(key);
+                if (value != null) {
+                    values.put(server, value);
                 }
             });
-            addIfDifferent(key, values, differences);
-        }
+            DifferenceKey.ifDifferent(DifferenceKind.SETTING, "setting " + key, values)
+                    .ifPresent(difference -> differences.put(key, difference));
+        });
         return Collections.unmodifiableSortedMap(differences);
-    }
-
-    private static void addIfDifferent(
-            String key, Map<String, String> values, SortedMap<String, DifferenceKey> differences) {
-        if (Set.copyOf(values.values()).size() > 1) {
-            differences.put(key, new DifferenceKey(DifferenceKind.SETTING, "setting " + key, values));
-        }
     }
 }
