@@ -28,6 +28,7 @@
             <configuration>
               <includes>
                 <include>io/namesrv/core/testing/**</include>
+                <include>io/namesrv/core/route/RouteInvariants.class</include>
               </includes>
             </configuration>
           </execution>

@@ -34,7 +34,7 @@ final class ArchitectureTest {
     static final class DoNotIncludeTestJar implements ImportOption {
         @Override
         public boolean includes(Location location) {
-            return !location.contains("/io/namesrv/core/testing/");
+            return !location.contains("-tests.jar");
         }
     }
 

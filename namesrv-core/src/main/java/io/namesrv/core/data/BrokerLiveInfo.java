@@ -1,22 +1,17 @@
 package io.namesrv.core.data;
 
+import io.namesrv.core.data.Registration.Broker;
+
 /**
  * An entry of {@code brokerLiveTable}: one registered broker process.
  *
  * <p>{@code registration} and {@code connection} identify the last accepted registration of the broker. A caller can
  * compare them later to find out whether the broker has registered again.
  *
- * @param clusterName the cluster of the broker group
- * @param brokerName the name of the broker group
- * @param brokerId the id within the group, 0 = master
- * @param brokerAddr the {@code host:port} that clients connect to
- * @param haServerAddr the {@code host:port} of the replication service; empty if the broker has none
- * @param enableActingMaster whether this broker allows a slave of its group to act as master
- * @param zoneName the zone of this broker; empty if it has none
+ * @param broker the broker as it registered last
  * @param dataVersion the version of the topic table that the broker registered last
  * @param lastSeen the time of the last heartbeat or registration, in {@link io.namesrv.core.MonotonicClock}
  *     milliseconds
- * @param timeoutMillis the time without a heartbeat after which the broker expires
  * @param connection the connection of the last registration; {@link ConnectionId#NONE} if the broker was loaded from
  *     the snapshot and has not registered yet
  * @param registration the sequence number of the last accepted registration, counted across all brokers
@@ -24,16 +19,10 @@ package io.namesrv.core.data;
  * @param misses the number of consecutive scans that found the broker expired
  */
 public record BrokerLiveInfo(
-        String clusterName,
-        String brokerName,
-        long brokerId,
-        String brokerAddr,
-        String haServerAddr,
-        boolean enableActingMaster,
-        String zoneName,
+        Broker broker,
         DataVersion dataVersion,
         long lastSeen,
-        long timeoutMillis,
+
         ConnectionId connection,
         long registration,
         int registrations,
@@ -41,7 +30,39 @@ public record BrokerLiveInfo(
         int misses) {
 
     public BrokerAddrInfo key() {
-        return new BrokerAddrInfo(clusterName, brokerAddr);
+        return broker.key();
+    }
+
+    public String clusterName() {
+        return broker.clusterName();
+    }
+
+    public String brokerName() {
+        return broker.brokerName();
+    }
+
+    public long brokerId() {
+        return broker.brokerId();
+    }
+
+    public String brokerAddr() {
+        return broker.brokerAddr();
+    }
+
+    public String haServerAddr() {
+        return broker.haServerAddr();
+    }
+
+    public boolean enableActingMaster() {
+        return broker.enableActingMaster();
+    }
+
+    public String zoneName() {
+        return broker.zoneName();
+    }
+
+    public long timeoutMillis() {
+        return broker.timeoutMillis();
     }
 
     /**
@@ -50,10 +71,10 @@ public record BrokerLiveInfo(
      * heartbeat does not change its entry at all.
      */
     public BrokerLiveInfo withHeartbeat(long now) {
-        if (isRestored()) {
-            return this;
+        if (isProvisional()) {
+            return isRestored() ? this : provisionalSince(now);
         }
-        return with(now, isProvisional() ? BrokerState.PROVISIONAL : BrokerState.ALIVE, 0);
+        return with(now, BrokerState.ALIVE, 0);
     }
 
     /** Returns a provisional copy of this entry, with {@code since} as the time of the last heartbeat. */
@@ -77,8 +98,8 @@ public record BrokerLiveInfo(
      */
     public boolean hasSameGroupView(BrokerLiveInfo other) {
         return state == other.state
-                && enableActingMaster == other.enableActingMaster
-                && zoneName.equals(other.zoneName);
+                && enableActingMaster() == other.enableActingMaster()
+                && zoneName().equals(other.zoneName());
     }
 
     /** Returns whether the broker must register again before it counts as alive. */
@@ -88,45 +109,21 @@ public record BrokerLiveInfo(
 
     /** Returns the updated entry after the broker has renewed its registration over the same connection. */
     public BrokerLiveInfo renewed(long now, long number) {
-        return with(now, number, registrations + 1, BrokerState.ALIVE, 0);
+        return new BrokerLiveInfo(
+                broker, dataVersion, now, connection, number, registrations + 1, BrokerState.ALIVE, 0);
     }
 
     private BrokerLiveInfo with(long newLastSeen, BrokerState newState, int newMisses) {
-        return with(newLastSeen, registration, registrations, newState, newMisses);
-    }
-
-    private BrokerLiveInfo with(long newLastSeen, long number, int count, BrokerState newState, int newMisses) {
         return new BrokerLiveInfo(
-                clusterName,
-                brokerName,
-                brokerId,
-                brokerAddr,
-                haServerAddr,
-                enableActingMaster,
-                zoneName,
-                dataVersion,
-                newLastSeen,
-                timeoutMillis,
-                connection,
-                number,
-                count,
-                newState,
-                newMisses);
+                broker, dataVersion, newLastSeen, connection, registration, registrations, newState, newMisses);
     }
 
     /** Returns a copy of this entry in another cluster, for a broker group that moves to that cluster. */
     public BrokerLiveInfo inCluster(String cluster) {
         return new BrokerLiveInfo(
-                cluster,
-                brokerName,
-                brokerId,
-                brokerAddr,
-                haServerAddr,
-                enableActingMaster,
-                zoneName,
+                broker.inCluster(cluster),
                 dataVersion,
                 lastSeen,
-                timeoutMillis,
                 connection,
                 registration,
                 registrations,

@@ -3,30 +3,51 @@ package io.namesrv.core.data;
 import java.util.List;
 import java.util.Set;
 
-/**
- * A decoded and validated broker registration (code 103).
- *
- * @param brokerName the name of the broker group
- * @param brokerId the id within the group, 0 = master
- * @param brokerAddr the {@code host:port} that clients connect to
- * @param haServerAddr the {@code host:port} of the replication service; empty if the broker has none
- * @param actingMaster whether a slave of the group may act as master
- * @param zoneName the zone of the broker; empty if it has none
- * @param timeoutMillis the time without a heartbeat after which the broker expires
- * @param table the topic table of the broker
- * @param filterServers the filter servers of the broker
- */
-public record Registration(
-        String clusterName,
-        String brokerName,
-        long brokerId,
-        String brokerAddr,
-        String haServerAddr,
-        ActingMasterSupport actingMaster,
-        String zoneName,
-        long timeoutMillis,
-        TopicTable table,
-        FilterServers filterServers) {
+/** A decoded and validated broker registration (code 103). */
+public record Registration(Broker broker, TopicTable table, FilterServers filterServers) {
+    /**
+     * A broker process as it describes itself in the header of its registration.
+     *
+     * @param brokerName the name of the broker group
+     * @param brokerId the id within the group, 0 = master
+     * @param brokerAddr the {@code host:port} that clients connect to
+     * @param haServerAddr the {@code host:port} of the replication service; empty if the broker has none
+     * @param actingMaster whether a slave of the group may act as master
+     * @param zoneName the zone of the broker; empty if it has none
+     * @param timeoutMillis the time without a heartbeat after which the broker expires
+     */
+    public record Broker(
+            String clusterName,
+            String brokerName,
+            long brokerId,
+            String brokerAddr,
+            String haServerAddr,
+            ActingMasterSupport actingMaster,
+            String zoneName,
+            long timeoutMillis) {
+
+        public boolean isMaster() {
+            return brokerId == MasterAddress.ID;
+        }
+
+        public BrokerAddrInfo key() {
+            return new BrokerAddrInfo(clusterName, brokerAddr);
+        }
+
+        public boolean enableActingMaster() {
+            return actingMaster == ActingMasterSupport.ENABLED;
+        }
+
+        public Broker inCluster(String cluster) {
+            return new Broker(
+                    cluster, brokerName, brokerId, brokerAddr, haServerAddr, actingMaster, zoneName, timeoutMillis);
+        }
+
+        public Broker withTimeout(long millis) {
+            return new Broker(
+                    clusterName, brokerName, brokerId, brokerAddr, haServerAddr, actingMaster, zoneName, millis);
+        }
+    }
 
     /**
      * The topic table of a registration.
@@ -86,13 +107,5 @@ public record Registration(
         public FilterServers {
             addresses = List.copyOf(addresses);
         }
-    }
-
-    public boolean isMaster() {
-        return brokerId == MasterAddress.ID;
-    }
-
-    public BrokerAddrInfo key() {
-        return new BrokerAddrInfo(clusterName, brokerAddr);
     }
 }

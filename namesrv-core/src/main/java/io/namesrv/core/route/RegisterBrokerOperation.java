@@ -14,6 +14,7 @@ import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.RegisterBrokerResult.SingleTopicOfUnknownBroker;
 import io.namesrv.core.data.RegisterBrokerResult.StaleStateVersion;
 import io.namesrv.core.data.Registration;
+import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.RegistrationFingerprint;
@@ -37,6 +38,7 @@ final class RegisterBrokerOperation {
     private final RouteTables tables;
     private final RouteTransaction transaction;
     private final Registration registration;
+    private final Broker broker;
     private final ConnectionId connection;
     private final long now;
     private final MinBrokerIdTracker minBrokerIdTracker;
@@ -68,16 +70,16 @@ final class RegisterBrokerOperation {
         this.tables = tables;
         this.transaction = new RouteTransaction(tables);
         this.registration = registration;
+        this.broker = registration.broker();
         this.connection = connection;
         this.now = now;
         this.minBrokerIdTracker = new MinBrokerIdTracker(tables);
-        SortedMap<Long, String> members = tables.group(registration.brokerName())
-                .map(BrokerData::brokerAddrs)
-                .orElseGet(TreeMap::new);
-        this.currentAddr = members.get(registration.brokerId());
+        SortedMap<Long, String> members =
+                tables.group(broker.brokerName()).map(BrokerData::brokerAddrs).orElseGet(TreeMap::new);
+        this.currentAddr = members.get(broker.brokerId());
         this.addrs = new TreeMap<>(members);
-        this.addrs.values().removeIf(registration.brokerAddr()::equals);
-        this.addrs.put(registration.brokerId(), registration.brokerAddr());
+        this.addrs.values().removeIf(broker.brokerAddr()::equals);
+        this.addrs.put(broker.brokerId(), broker.brokerAddr());
     }
 
     /**
@@ -98,7 +100,8 @@ final class RegisterBrokerOperation {
             Optional<RegistrationFingerprint> fingerprint) {
         Registration registration = diff.registration();
         RegisterBrokerOperation operation = new RegisterBrokerOperation(tables, registration, connection, now);
-        Optional<RegisterBrokerResult> rejection = findRejection(tables, registration)
+        Optional<RegisterBrokerResult> rejection = operation
+                .findRejection()
                 .or(() ->
                         identity == BrokerIdentityPolicy.STICKY ? operation.findIdentityConflict() : Optional.empty());
         if (rejection.isPresent()) {
@@ -123,9 +126,9 @@ final class RegisterBrokerOperation {
 
     // ---- checks
 
-    private static Optional<RegisterBrokerResult> findRejection(RouteTables tables, Registration registration) {
-        Optional<BrokerLiveInfo> holder = tables.group(registration.brokerName())
-                .flatMap(group -> Optional.ofNullable(group.brokerAddrs().get(registration.brokerId()))
+    private Optional<RegisterBrokerResult> findRejection() {
+        Optional<BrokerLiveInfo> holder = tables.group(broker.brokerName())
+                .flatMap(group -> Optional.ofNullable(group.brokerAddrs().get(broker.brokerId()))
                         .flatMap(addr -> tables.live(group.cluster(), addr)))
                 .filter(live -> live.state() != BrokerState.PROVISIONAL);
         if (holder.isEmpty()) {
@@ -133,7 +136,7 @@ final class RegisterBrokerOperation {
         }
         long currentStateVersion = holder.get().dataVersion().stateVersion();
         long newStateVersion = registration.table().dataVersion().stateVersion();
-        if (!holder.get().brokerAddr().equals(registration.brokerAddr()) && currentStateVersion > newStateVersion) {
+        if (!holder.get().brokerAddr().equals(broker.brokerAddr()) && currentStateVersion > newStateVersion) {
             return Optional.of(new StaleStateVersion(holder.get().brokerAddr(), currentStateVersion, newStateVersion));
         }
         return Optional.empty();
@@ -144,14 +147,14 @@ final class RegisterBrokerOperation {
      * is in another cluster. There is no conflict if the registration has a newer data version than the live broker.
      */
     private Optional<RegisterBrokerResult> findIdentityConflict() {
-        Optional<BrokerData> group = tables.group(registration.brokerName());
+        Optional<BrokerData> group = tables.group(broker.brokerName());
         Stream<BrokerLiveInfo> members = group.stream()
                 .flatMap(data -> data.brokerAddrs().entrySet().stream()
-                        .filter(member -> member.getKey() == registration.brokerId()
-                                || !data.cluster().equals(registration.clusterName()))
+                        .filter(member -> member.getKey() == broker.brokerId()
+                                || !data.cluster().equals(broker.clusterName()))
                         .flatMap(member -> tables.live(data.cluster(), member.getValue()).stream()));
-        Stream<BrokerLiveInfo> namesake = tables.live(registration.clusterName(), registration.brokerAddr()).stream()
-                .filter(row -> !row.brokerName().equals(registration.brokerName()));
+        Stream<BrokerLiveInfo> namesake = tables.live(broker.clusterName(), broker.brokerAddr()).stream()
+                .filter(row -> !row.brokerName().equals(broker.brokerName()));
         return Stream.concat(members, namesake)
                 .filter(row -> row.state() == BrokerState.ALIVE)
                 .filter(row -> !isSameBroker(row)
@@ -165,22 +168,19 @@ final class RegisterBrokerOperation {
      * counts as the same broker.
      */
     private boolean isSameBroker(BrokerLiveInfo row) {
-        return row.brokerName().equals(registration.brokerName())
-                && row.brokerId() == registration.brokerId()
-                && row.brokerAddr().equals(registration.brokerAddr());
+        return row.brokerName().equals(broker.brokerName())
+                && row.brokerId() == broker.brokerId()
+                && row.brokerAddr().equals(broker.brokerAddr());
     }
 
     /** Determines which other brokers this registration removes or moves. */
     private void resolveConflicts() {
-        Optional<String> currentCluster =
-                tables.group(registration.brokerName()).map(BrokerData::cluster);
-        if (currentAddr != null && !currentAddr.equals(registration.brokerAddr())) {
+        Optional<String> currentCluster = tables.group(broker.brokerName()).map(BrokerData::cluster);
+        if (currentAddr != null && !currentAddr.equals(broker.brokerAddr())) {
             takeOverId(currentCluster.orElseThrow(), currentAddr);
         }
         takeOverAddress();
-        currentCluster
-                .filter(cluster -> !cluster.equals(registration.clusterName()))
-                .ifPresent(this::moveMembers);
+        currentCluster.filter(cluster -> !cluster.equals(broker.clusterName())).ifPresent(this::moveMembers);
     }
 
     /**
@@ -188,9 +188,9 @@ final class RegisterBrokerOperation {
      * process can listen at an address, so the other broker no longer runs there.
      */
     private void takeOverAddress() {
-        tables.live(registration.clusterName(), registration.brokerAddr())
-                .filter(row -> !row.brokerName().equals(registration.brokerName()))
-                .ifPresent(row -> displace(row, registration.brokerName(), registration.brokerId()));
+        tables.live(broker.clusterName(), broker.brokerAddr())
+                .filter(row -> !row.brokerName().equals(broker.brokerName()))
+                .ifPresent(row -> displace(row, broker.brokerName(), broker.brokerId()));
     }
 
     /**
@@ -201,13 +201,13 @@ final class RegisterBrokerOperation {
     private void moveMembers(String previousCluster) {
         for (String addr : List.copyOf(addrs.values())) {
             Optional<BrokerLiveInfo> memberEntry = tables.live(previousCluster, addr)
-                    .filter(row -> row.brokerName().equals(registration.brokerName()));
+                    .filter(row -> row.brokerName().equals(broker.brokerName()));
             if (memberEntry.isEmpty()) {
                 continue;
             }
             BrokerLiveInfo member = memberEntry.get();
-            Optional<BrokerLiveInfo> conflicting = tables.live(registration.clusterName(), addr)
-                    .filter(row -> !addr.equals(registration.brokerAddr()));
+            Optional<BrokerLiveInfo> conflicting =
+                    tables.live(broker.clusterName(), addr).filter(row -> !addr.equals(broker.brokerAddr()));
             if (conflicting.isPresent() && conflicting.get().registration() > member.registration()) {
                 addrs.remove(member.brokerId());
                 replacedMembers.add(member);
@@ -220,8 +220,8 @@ final class RegisterBrokerOperation {
                 movingMembers.add(member);
             }
         }
-        conflicts.add(new RegistrationConflict(
-                Kind.GROUP_MOVED, registration.brokerName(), previousCluster, registration.clusterName()));
+        conflicts.add(
+                new RegistrationConflict(Kind.GROUP_MOVED, broker.brokerName(), previousCluster, broker.clusterName()));
     }
 
     private void displace(BrokerLiveInfo displaced, String newName, long newId) {
@@ -244,23 +244,20 @@ final class RegisterBrokerOperation {
     private void takeOverId(String cluster, String previousAddr) {
         tables.live(cluster, previousAddr).ifPresent(replacedMembers::add);
         conflicts.add(new RegistrationConflict(
-                Kind.ID_TAKEN_OVER,
-                registration.brokerName() + "/" + registration.brokerId(),
-                previousAddr,
-                registration.brokerAddr()));
+                Kind.ID_TAKEN_OVER, broker.brokerName() + "/" + broker.brokerId(), previousAddr, broker.brokerAddr()));
     }
 
     // ---- changes
 
     private RegisterBrokerResult accept(RegistrationDiff diff, List<TopicEntry> missingTopics) {
-        minBrokerIdTracker.capture(registration.brokerName());
+        minBrokerIdTracker.capture(broker.brokerName());
         boolean first = currentAddr == null;
         replacedMembers.forEach(transaction::removeBroker);
         BrokerRemoval.remove(tables, transaction, minBrokerIdTracker, displacedBrokers);
-        movingMembers.forEach(row -> transaction.moveMember(row, registration.clusterName()));
-        Optional<BrokerLiveInfo> previousEntry = tables.live(registration.clusterName(), registration.brokerAddr());
+        movingMembers.forEach(row -> transaction.moveMember(row, broker.clusterName()));
+        Optional<BrokerLiveInfo> previousEntry = tables.live(broker.clusterName(), broker.brokerAddr());
         transaction.putBroker(newEntry());
-        transaction.regroup(registration.clusterName(), registration.brokerName(), addrs);
+        transaction.regroup(broker.clusterName(), broker.brokerName(), addrs);
 
         if (mayUpdateTopics()) {
             boolean sameVersion = !first
@@ -272,18 +269,18 @@ final class RegisterBrokerOperation {
             new RegistrationTopicWriter(tables, transaction, diff, conflicts)
                     .write(existingEntries(sameVersion, repeated), missingTopics);
         } else {
-            tables.registrationParts.remove(registration.key());
+            tables.registrationParts.remove(broker.key());
         }
         if (registration.filterServers().specified()) {
             transaction.putFilterServers(
-                    registration.key(),
-                    registration.brokerName(),
+                    broker.key(),
+                    broker.brokerName(),
                     registration.filterServers().addresses());
         }
         return new Registered(
                 transaction.commit(Cause.REGISTER, Optional.of(connection)),
                 first,
-                tables.masterOf(registration.brokerName(), registration.brokerId()),
+                tables.masterOf(broker.brokerName(), broker.brokerId()),
                 minBrokerIdTracker.changes(),
                 List.copyOf(conflicts));
     }
@@ -299,20 +296,13 @@ final class RegisterBrokerOperation {
     }
 
     private BrokerLiveInfo newEntry() {
-        int previousRegistrations = tables.live(registration.clusterName(), registration.brokerAddr())
+        int previousRegistrations = tables.live(broker.clusterName(), broker.brokerAddr())
                 .map(BrokerLiveInfo::registrations)
                 .orElse(0);
         return new BrokerLiveInfo(
-                registration.clusterName(),
-                registration.brokerName(),
-                registration.brokerId(),
-                registration.brokerAddr(),
-                registration.haServerAddr(),
-                registration.actingMaster() == ActingMasterSupport.ENABLED,
-                registration.zoneName(),
+                registration.broker(),
                 registration.table().dataVersion(),
                 now,
-                registration.timeoutMillis(),
                 connection,
                 tables.registrations.incrementAndGet(),
                 previousRegistrations + 1,
@@ -327,16 +317,16 @@ final class RegisterBrokerOperation {
      * again, no slave could update the topics.
      */
     private boolean mayUpdateTopics() {
-        if (registration.isMaster()) {
+        if (broker.isMaster()) {
             return true;
         }
         String cluster =
-                tables.group(registration.brokerName()).map(BrokerData::cluster).orElse(registration.clusterName());
-        boolean hasSmallestId = addrs.headMap(registration.brokerId()).values().stream()
+                tables.group(broker.brokerName()).map(BrokerData::cluster).orElse(broker.clusterName());
+        boolean hasSmallestId = addrs.headMap(broker.brokerId()).values().stream()
                 .allMatch(addr -> tables.live(cluster, addr)
                         .filter(BrokerLiveInfo::isRestored)
                         .isPresent());
-        return hasSmallestId && registration.actingMaster() != ActingMasterSupport.UNSPECIFIED;
+        return hasSmallestId && broker.actingMaster() != ActingMasterSupport.UNSPECIFIED;
     }
 
     /**
@@ -345,7 +335,7 @@ final class RegisterBrokerOperation {
      * and register their own changes.
      */
     private boolean isActingForRestoredMembers() {
-        return !addrs.headMap(registration.brokerId()).isEmpty();
+        return !addrs.headMap(broker.brokerId()).isEmpty();
     }
 
     /** Returns whether the topics that the registration does not contain may be removed from the broker. */
@@ -360,7 +350,7 @@ final class RegisterBrokerOperation {
      * because the conflicts must be logged each time the broker registers.
      */
     private void remember(Optional<RegistrationFingerprint> fingerprint, boolean deleteMissing) {
-        tables.registrationCache.remove(registration.brokerName(), registration.key());
+        tables.registrationCache.remove(broker.brokerName(), broker.key());
         if (conflicts.isEmpty()) {
             fingerprint
                     .map(newFingerprint -> new CachedRegistration(

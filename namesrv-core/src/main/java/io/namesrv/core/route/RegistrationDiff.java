@@ -68,7 +68,7 @@ final class RegistrationDiff {
 
     /** Compares the topics with the current tables. */
     RegistrationDiff compare(RouteTables tables) {
-        comparedTopics = tables.topicQueueTable.topicsOf(registration.brokerName());
+        comparedTopics = tables.topicQueueTable.topicsOf(registration.broker().brokerName());
         if (comparedTopics == null) {
             return this;
         }
@@ -76,7 +76,8 @@ final class RegistrationDiff {
         differentIndexes = new int[hashes.length];
         firstDifferent = hashes.length;
         long[] filter = new long[FILTER_BITS / Long.SIZE];
-        BrokerTopics.Finder finder = new BrokerTopics.Finder(registration.brokerName());
+        BrokerTopics.Finder finder =
+                new BrokerTopics.Finder(registration.broker().brokerName());
         for (int i = 0; i < hashes.length; i++) {
             TopicEntry row = comparedTopics.rows().get(topics.get(i).topicName(), hashes[i]);
             TopicQueueEntry current = row == null ? null : finder.in(row);
@@ -112,7 +113,7 @@ final class RegistrationDiff {
      * Calls {@code indexes} with the index of each topic that may differ from the current tables, in ascending order.
      */
     void forEachDifferent(RouteTables tables, IntConsumer indexes) {
-        BrokerTopics now = tables.topicQueueTable.topicsOf(registration.brokerName());
+        BrokerTopics now = tables.topicQueueTable.topicsOf(registration.broker().brokerName());
         if (now == null || now != comparedTopics || now.changes() != comparedChanges) {
             for (int i = 0; i < hashes.length; i++) {
                 indexes.accept(i);
@@ -126,7 +127,8 @@ final class RegistrationDiff {
 
     /** Returns the topics of the broker that the registration does not contain. */
     List<TopicEntry> missingTopics(RouteTables tables) {
-        BrokerTopics current = tables.topicQueueTable.topicsOf(registration.brokerName());
+        BrokerTopics current =
+                tables.topicQueueTable.topicsOf(registration.broker().brokerName());
         if (current == null) {
             return List.of();
         }

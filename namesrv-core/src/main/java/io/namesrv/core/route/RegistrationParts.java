@@ -27,13 +27,13 @@ final class RegistrationParts {
      */
     boolean isRepeated(Registration registration, boolean sameVersion) {
         if (!sameVersion) {
-            parts.remove(registration.key());
+            parts.remove(registration.broker().key());
         }
         List<TopicConfig> topics = registration.table().topics();
         if (topics.isEmpty()) {
             return false;
         }
-        Map<String, Integer> sizes = parts.computeIfAbsent(registration.key(), key -> new HashMap<>(2));
+        Map<String, Integer> sizes = parts.computeIfAbsent(registration.broker().key(), key -> new HashMap<>(2));
         String firstTopic = topics.get(0).topicName();
         if (sizes.getOrDefault(firstTopic, 0) >= topics.size()) {
             return true;

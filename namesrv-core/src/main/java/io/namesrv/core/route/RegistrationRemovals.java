@@ -38,7 +38,7 @@ record RegistrationRemovals(List<TopicEntry> missingTopics, List<BrokerLiveInfo>
         long bytes = 0;
         for (TopicEntry row : missingTopics) {
             removedQueues.put(row, 1);
-            bytes += bytesOfQueue(tables, row, registration.brokerName());
+            bytes += bytesOfQueue(tables, row, registration.broker().brokerName());
         }
         for (String group : displacedGroups(tables)) {
             BrokerTopics topics = tables.topicQueueTable.topicsOf(group);

@@ -41,7 +41,7 @@ final class RegistrationTopicWriter {
         this.registration = diff.registration();
         this.diff = diff;
         this.conflicts = conflicts;
-        this.brokerName = registration.brokerName();
+        this.brokerName = registration.broker().brokerName();
         this.finder = new BrokerTopics.Finder(brokerName);
     }
 

@@ -69,7 +69,7 @@ import java.util.function.Function;
  * group to its topics. Therefore only queries that list topics iterate over the topic table; registrations, removals
  * and route queries do not.
  *
- * <p><b>Invariants</b>, which hold after each operation ({@link #invariantViolations()} checks them):
+ * <p><b>Invariants</b>, which hold after each operation:
  *
  * <ol>
  *   <li>The entry of a cluster contains exactly the groups that are registered in this cluster. A cluster is removed
@@ -504,10 +504,5 @@ public final class RouteInfoManager {
     /** Returns an estimated upper bound of the heap usage of the tables, in bytes. */
     public long bytes() {
         return tables.read(RouteTables::bytes);
-    }
-
-    /** Returns a description of each violated invariant. Iterates over all tables, so use it in tests only. */
-    public List<String> invariantViolations() {
-        return tables.read(RouteInvariants::violations);
     }
 }

@@ -61,23 +61,25 @@ final class RouteRestore {
     }
 
     private void restoreMember(Member member) {
-        SortedMap<Long, String> addrs = groups.getOrDefault(member.brokerName(), new TreeMap<>());
-        boolean hasNames = !member.clusterName().isEmpty()
-                && !member.brokerName().isEmpty()
-                && !member.brokerAddr().isEmpty();
+        SortedMap<Long, String> addrs = groups.getOrDefault(member.broker().brokerName(), new TreeMap<>());
+        boolean hasNames = !member.broker().clusterName().isEmpty()
+                && !member.broker().brokerName().isEmpty()
+                && !member.broker().brokerAddr().isEmpty();
         boolean isValid = hasNames
-                && clusters.getOrDefault(member.brokerName(), member.clusterName())
-                        .equals(member.clusterName())
-                && !addrs.containsKey(member.brokerId())
-                && tables.live(member.clusterName(), member.brokerAddr()).isEmpty()
+                && clusters.getOrDefault(
+                                member.broker().brokerName(), member.broker().clusterName())
+                        .equals(member.broker().clusterName())
+                && !addrs.containsKey(member.broker().brokerId())
+                && tables.live(member.broker().clusterName(), member.broker().brokerAddr())
+                        .isEmpty()
                 && tables.brokerLiveTable.size() < limits.brokers();
         if (!isValid) {
             skipped++;
             return;
         }
-        clusters.put(member.brokerName(), member.clusterName());
-        groups.computeIfAbsent(member.brokerName(), name -> new TreeMap<>())
-                .put(member.brokerId(), member.brokerAddr());
+        clusters.put(member.broker().brokerName(), member.broker().clusterName());
+        groups.computeIfAbsent(member.broker().brokerName(), name -> new TreeMap<>())
+                .put(member.broker().brokerId(), member.broker().brokerAddr());
         BrokerLiveInfo row = newEntry(member);
         transaction.putBroker(row);
         transaction.putFilterServers(row.key(), row.brokerName(), member.filterServers());
@@ -85,16 +87,9 @@ final class RouteRestore {
 
     private BrokerLiveInfo newEntry(Member member) {
         return new BrokerLiveInfo(
-                member.clusterName(),
-                member.brokerName(),
-                member.brokerId(),
-                member.brokerAddr(),
-                member.haServerAddr(),
-                member.enableActingMaster(),
-                member.zoneName(),
+                member.broker().withTimeout(timeoutMillis),
                 member.dataVersion(),
                 now,
-                timeoutMillis,
                 ConnectionId.NONE,
                 tables.registrations.incrementAndGet(),
                 0,

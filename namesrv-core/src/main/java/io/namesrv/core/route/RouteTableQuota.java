@@ -82,11 +82,12 @@ final class RouteTableQuota {
      * same.
      */
     private Optional<LimitExceeded> checkClusterLimit(Registration registration) {
-        boolean allowed = tables.clusterAddrTable.containsKey(registration.clusterName())
-                || tables.clusterAddrTable.size() < limits.clusters()
-                || tables.group(registration.brokerName())
-                        .filter(this::isAloneInItsCluster)
-                        .isPresent();
+        boolean allowed =
+                tables.clusterAddrTable.containsKey(registration.broker().clusterName())
+                        || tables.clusterAddrTable.size() < limits.clusters()
+                        || tables.group(registration.broker().brokerName())
+                                .filter(this::isAloneInItsCluster)
+                                .isPresent();
         return allowed ? Optional.empty() : Optional.of(new LimitExceeded("clustersMax", limits.clusters()));
     }
 
@@ -97,13 +98,13 @@ final class RouteTableQuota {
 
     private Optional<LimitExceeded> checkBrokerLimit(Registration registration) {
         boolean allowed = tables.brokerLiveTable.size() < limits.brokers()
-                || tables.brokerLiveTable.containsKey(registration.key())
+                || tables.brokerLiveTable.containsKey(registration.broker().key())
                 || !replacedKeys(registration).isEmpty();
         return allowed ? Optional.empty() : Optional.of(new LimitExceeded("brokersMax", limits.brokers()));
     }
 
     private Optional<LimitExceeded> checkGroupLimit(Registration registration) {
-        boolean allowed = tables.group(registration.brokerName())
+        boolean allowed = tables.group(registration.broker().brokerName())
                         .filter(group -> group.brokerAddrs().size() >= limits.brokersPerGroup())
                         .isEmpty()
                 || !replacedKeys(registration).isEmpty();
@@ -115,7 +116,7 @@ final class RouteTableQuota {
     private Optional<LimitExceeded> checkConnectionLimit(Registration registration, ConnectionId connection) {
         Set<BrokerAddrInfo> brokers = tables.brokersOfConnection.getOrDefault(connection, Set.of());
         boolean allowed = brokers.size() < limits.brokersPerConnection()
-                || brokers.contains(registration.key())
+                || brokers.contains(registration.broker().key())
                 || replacedKeys(registration).stream().anyMatch(brokers::contains);
         return allowed
                 ? Optional.empty()
@@ -128,9 +129,10 @@ final class RouteTableQuota {
      */
     private Set<BrokerAddrInfo> replacedKeys(Registration registration) {
         Set<BrokerAddrInfo> keys = new HashSet<>();
-        Optional<BrokerData> group = tables.group(registration.brokerName());
+        Optional<BrokerData> group = tables.group(registration.broker().brokerName());
         group.ifPresent(members -> members.brokerAddrs().forEach((id, addr) -> {
-            if (id == registration.brokerId() || addr.equals(registration.brokerAddr())) {
+            if (id == registration.broker().brokerId()
+                    || addr.equals(registration.broker().brokerAddr())) {
                 keys.add(new BrokerAddrInfo(members.cluster(), addr));
             }
         }));
@@ -139,8 +141,9 @@ final class RouteTableQuota {
 
     private Optional<LimitExceeded> checkTopicLimits(Registration registration, int missingTopics, int removedTopics) {
         List<TopicConfig> topics = registration.table().topics();
-        BrokerTopics brokerTopics = tables.topicQueueTable.topicsOf(registration.brokerName());
-        int topicCount = tables.topicQueueTable.topicCount(registration.brokerName());
+        BrokerTopics brokerTopics =
+                tables.topicQueueTable.topicsOf(registration.broker().brokerName());
+        int topicCount = tables.topicQueueTable.topicCount(registration.broker().brokerName());
         boolean allFit = tables.topicQueueTable.size() + topics.size() <= limits.topics()
                 && topicCount + topics.size() <= limits.topicsPerBroker();
         if (allFit) {
@@ -182,11 +185,13 @@ final class RouteTableQuota {
         if (tables.bytes() + maxAddedBytes(registration, writesTopics) <= limits.bytes()) {
             return Optional.empty();
         }
-        long addedBytes = tables.brokerLiveTable.containsKey(registration.key())
-                        || !replacedKeys(registration).isEmpty()
-                ? 0
-                : bytesOfBroker(registration);
-        List<String> filterServers = tables.filterServerTable.getOrDefault(registration.key(), List.of());
+        long addedBytes =
+                tables.brokerLiveTable.containsKey(registration.broker().key())
+                                || !replacedKeys(registration).isEmpty()
+                        ? 0
+                        : bytesOfBroker(registration);
+        List<String> filterServers =
+                tables.filterServerTable.getOrDefault(registration.broker().key(), List.of());
         addedBytes += Math.max(
                 0,
                 RouteTableSizeEstimator.ofFilterServers(
@@ -223,11 +228,11 @@ final class RouteTableQuota {
 
     private static long bytesOfBroker(Registration registration) {
         return RouteTableSizeEstimator.ofBroker(
-                registration.clusterName(),
-                registration.brokerName(),
-                registration.brokerAddr(),
-                registration.haServerAddr(),
-                registration.zoneName());
+                registration.broker().clusterName(),
+                registration.broker().brokerName(),
+                registration.broker().brokerAddr(),
+                registration.broker().haServerAddr(),
+                registration.broker().zoneName());
     }
 
     /**
@@ -238,7 +243,8 @@ final class RouteTableQuota {
      * @param replacesAll whether the broker has only the topics of this registration afterwards
      */
     private long bytesOfNewTopics(Registration registration, boolean replacesAll) {
-        BrokerTopics brokerTopics = tables.topicQueueTable.topicsOf(registration.brokerName());
+        BrokerTopics brokerTopics =
+                tables.topicQueueTable.topicsOf(registration.broker().brokerName());
         BrokerTopics queuesOfNew = new BrokerTopics();
         BrokerTopics queuesOfKnown = new BrokerTopics();
         Set<String> countedNames = new HashSet<>();
@@ -250,7 +256,8 @@ final class RouteTableQuota {
                 bytes += RouteTableSizeEstimator.QUEUE
                         + (tables.topicQueueTable.contains(name) ? 0 : RouteTableSizeEstimator.ofTopic(name));
             }
-            TopicQueueEntry queue = new TopicQueueEntry(topic.queuesOn(registration.brokerName()), PermOverride.NONE);
+            TopicQueueEntry queue =
+                    new TopicQueueEntry(topic.queuesOn(registration.broker().brokerName()), PermOverride.NONE);
             if (replacesAll) {
                 queuesOfKnown.intern(queue);
             } else if (brokerTopics == null || !brokerTopics.has(queue)) {
@@ -266,7 +273,8 @@ final class RouteTableQuota {
     private long bytesOfNewMappings(Registration registration) {
         long bytes = 0;
         for (TopicQueueMappingInfo mapping : registration.table().mappings()) {
-            long currentBytes = tables.mapping(mapping.topic(), registration.brokerName())
+            long currentBytes = tables.mapping(
+                            mapping.topic(), registration.broker().brokerName())
                     .map(RouteTableSizeEstimator::of)
                     .orElse(0L);
             bytes += Math.max(0, RouteTableSizeEstimator.of(mapping) - currentBytes);

@@ -49,7 +49,7 @@ class BrokerDepartureTest {
 
     @AfterEach
     void check_invariants() {
-        assertThat(tables.routes.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(tables.routes)).isEmpty();
     }
 
     // ---- unregister

@@ -49,7 +49,7 @@ class ClusterMoveTest {
 
     @AfterEach
     void check_invariants() {
-        assertThat(tables.routes.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(tables.routes)).isEmpty();
     }
 
     @Test

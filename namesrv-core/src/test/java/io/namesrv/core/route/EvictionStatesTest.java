@@ -58,7 +58,7 @@ class EvictionStatesTest {
 
         for (String expected : List.of(states.split(" ", -1))) {
             assertThat(scan(evictionMisses)).isEqualTo(expected);
-            assertThat(tables.routes.invariantViolations()).isEmpty();
+            assertThat(RouteInvariants.violations(tables.routes)).isEmpty();
             tables.ticker.advance(INTERVAL);
         }
 

@@ -108,16 +108,9 @@ final class Fixtures {
 
     static BrokerLiveInfo liveRow(Registration registration, long lastSeen) {
         return new BrokerLiveInfo(
-                registration.clusterName(),
-                registration.brokerName(),
-                registration.brokerId(),
-                registration.brokerAddr(),
-                registration.haServerAddr(),
-                registration.actingMaster() == ActingMasterSupport.ENABLED,
-                registration.zoneName(),
+                registration.broker(),
                 registration.table().dataVersion(),
                 lastSeen,
-                registration.timeoutMillis(),
                 CONNECTION,
                 1,
                 1,
@@ -232,14 +225,7 @@ final class Fixtures {
 
         Registration build() {
             return new Registration(
-                    cluster,
-                    name,
-                    id,
-                    addr,
-                    haServerAddr,
-                    actingMaster,
-                    zone,
-                    timeoutMillis,
+                    new Registration.Broker(cluster, name, id, addr, haServerAddr, actingMaster, zone, timeoutMillis),
                     new TopicTable(version, topics.size() + skipped.size(), topics, skipped, mappings),
                     filterServers);
         }
@@ -346,7 +332,7 @@ final class Fixtures {
                     plain,
                     acting,
                     versions,
-                    routes.invariantViolations());
+                    RouteInvariants.violations(routes));
         }
     }
 }

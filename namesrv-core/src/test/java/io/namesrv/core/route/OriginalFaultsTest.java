@@ -56,7 +56,7 @@ class OriginalFaultsTest {
 
     @AfterEach
     void check_invariants() {
-        assertThat(tables.routes.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(tables.routes)).isEmpty();
     }
 
     @Test

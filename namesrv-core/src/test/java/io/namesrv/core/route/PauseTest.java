@@ -173,7 +173,7 @@ class PauseTest {
         assertThat(routes.unregisterBroker(CLUSTER, BROKER, MASTER_ADDR, OPERATOR)
                         .brokers())
                 .hasSize(1);
-        assertThat(routes.invariantViolations()).isEqualTo(List.of());
+        assertThat(RouteInvariants.violations(routes)).isEqualTo(List.of());
     }
 
     @Test

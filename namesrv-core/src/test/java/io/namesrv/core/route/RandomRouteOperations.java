@@ -143,14 +143,15 @@ final class RandomRouteOperations {
         }
         TopicTable table = new TopicTable(pick(VERSIONS), topics.size() + skipped.size(), topics, skipped, mappings);
         Registration registration = new Registration(
-                pick(CLUSTERS),
-                name,
-                random.nextInt(3),
-                pick(ADDRS),
-                pick(List.of("", "ha1", "ha2")),
-                pick(List.of(ActingMasterSupport.values())),
-                pick(List.of("", "z1")),
-                pick(TIMEOUTS),
+                new Registration.Broker(
+                        pick(CLUSTERS),
+                        name,
+                        random.nextInt(3),
+                        pick(ADDRS),
+                        pick(List.of("", "ha1", "ha2")),
+                        pick(List.of(ActingMasterSupport.values())),
+                        pick(List.of("", "z1")),
+                        pick(TIMEOUTS)),
                 table,
                 pick(List.of(
                         FilterServers.NONE,

@@ -58,7 +58,7 @@ class RegisterBrokerOperationTest {
 
     @AfterEach
     void check_invariants() {
-        assertThat(tables.routes.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(tables.routes)).isEmpty();
     }
 
     // ---- members
@@ -460,16 +460,9 @@ class RegisterBrokerOperationTest {
 
     private static BrokerLiveInfo provisional(BrokerLiveInfo row) {
         return new BrokerLiveInfo(
-                row.clusterName(),
-                row.brokerName(),
-                row.brokerId(),
-                row.brokerAddr(),
-                row.haServerAddr(),
-                row.enableActingMaster(),
-                row.zoneName(),
+                row.broker(),
                 row.dataVersion(),
                 row.lastSeen(),
-                row.timeoutMillis(),
                 row.connection(),
                 row.registration(),
                 row.registrations(),

@@ -117,9 +117,9 @@ class RegistrationRenewalPropertyTest {
 
         private void register(Register operation, String context) {
             RegistrationFingerprint fingerprint = new RegistrationFingerprint(
-                    operation.registration().clusterName(),
-                    operation.registration().brokerName(),
-                    operation.registration().brokerAddr(),
+                    operation.registration().broker().clusterName(),
+                    operation.registration().broker().brokerName(),
+                    operation.registration().broker().brokerAddr(),
                     operation.registration());
             Optional<RegistrationRenewal> renewal =
                     caching.renewRegistration(fingerprint, operation.connection(), operation.deleteMissing());
@@ -141,7 +141,7 @@ class RegistrationRenewalPropertyTest {
 
         private void compare(String context) {
             assertSame(context, queryAll(caching), queryAll(decoding));
-            assertSame(context, caching.invariantViolations(), List.of());
+            assertSame(context, RouteInvariants.violations(caching), List.of());
             assertSame(context, content(caching.snapshot()), content(decoding.snapshot()));
             assertSame(context, caching.bytes(), decoding.bytes());
             RouteChangeBatch changes = caching.drainChanges();

@@ -60,7 +60,10 @@ class RegistrationRenewalTest {
 
     private static RegistrationFingerprint fingerprint(Registration registration) {
         return new RegistrationFingerprint(
-                registration.clusterName(), registration.brokerName(), registration.brokerAddr(), registration);
+                registration.broker().clusterName(),
+                registration.broker().brokerName(),
+                registration.broker().brokerAddr(),
+                registration);
     }
 
     private RegisterBrokerResult register(RegistrationBuilder broker) {
@@ -100,7 +103,7 @@ class RegistrationRenewalTest {
         assertThat(result.minBrokerIdChanges()).isEmpty();
         assertThat(renewal.topics()).isEqualTo(new TopicSummary(2, 1, "bad topic"));
         assertThat(routes.snapshot()).isEqualTo(snapshotBefore);
-        assertThat(routes.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(routes)).isEmpty();
     }
 
     @Test

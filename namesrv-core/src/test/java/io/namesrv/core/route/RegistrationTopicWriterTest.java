@@ -53,7 +53,7 @@ class RegistrationTopicWriterTest {
 
     @AfterEach
     void check_invariants() {
-        assertThat(tables.routes.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(tables.routes)).isEmpty();
     }
 
     // ---- which registrations update topics
@@ -172,7 +172,7 @@ class RegistrationTopicWriterTest {
 
         assertThat(routes.pickupTopicRouteData("d", false).orElseThrow().queueDatas())
                 .containsExactly(topicWithPerm("d", 4).queuesOn(BROKER));
-        assertThat(routes.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(routes)).isEmpty();
     }
 
     @ParameterizedTest

@@ -72,7 +72,7 @@ class RouteConcurrencyTest {
             for (int number = 0; number < BROKERS; number++) {
                 assertThat(tables.members("broker-" + number)).isEqualTo(addrs(0, addr(number)));
             }
-            assertThat(tables.routes.invariantViolations()).isEmpty();
+            assertThat(RouteInvariants.violations(tables.routes)).isEmpty();
         }
     }
 
@@ -104,7 +104,7 @@ class RouteConcurrencyTest {
                 assertThat(evicted).as("evicted after a successful heartbeat").isEqualTo(!isRegistered);
                 heartbeats += isRegistered ? 1 : 0;
             }
-            assertThat(tables.routes.invariantViolations()).isEmpty();
+            assertThat(RouteInvariants.violations(tables.routes)).isEmpty();
         }
         assertThat(heartbeats).as("heartbeats before the scan").isPositive();
     }
@@ -132,7 +132,7 @@ class RouteConcurrencyTest {
 
         assertThat(tables.routes.sizes().brokers()).isZero();
         assertThat(tables.topics()).isEmpty();
-        assertThat(tables.routes.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(tables.routes)).isEmpty();
     }
 
     @Test
@@ -163,7 +163,7 @@ class RouteConcurrencyTest {
 
         runConcurrently(List.of(changes, queries, queries));
 
-        assertThat(tables.routes.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(tables.routes)).isEmpty();
     }
 
     @Test

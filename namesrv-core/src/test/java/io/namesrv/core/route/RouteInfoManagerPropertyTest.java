@@ -140,7 +140,7 @@ class RouteInfoManagerPropertyTest {
             topicRoutes = topicRoutes();
             compareTopicVersions(before, topicRoutes, change);
             checkReportedTopics(before, brokersBefore, change);
-            assertSame("violations", routes.invariantViolations(), List.of());
+            assertSame("violations", RouteInvariants.violations(routes), List.of());
         }
 
         /** Restores a snapshot of the tables in new tables. */
@@ -156,7 +156,7 @@ class RouteInfoManagerPropertyTest {
             replica.assertEqualTo(model);
             compareQueries();
             topicRoutes = topicRoutes();
-            assertSame("violations", routes.invariantViolations(), List.of());
+            assertSame("violations", RouteInvariants.violations(routes), List.of());
         }
 
         /**

@@ -60,25 +60,25 @@ final class RouteTableModel {
         List<String> filterServers;
 
         Member(Registration registration, ConnectionId connection, long number, long now, List<String> filterServers) {
-            this.cluster = registration.clusterName();
+            this.cluster = registration.broker().clusterName();
             this.registration = registration;
             this.connection = connection;
-            this.timeout = registration.timeoutMillis();
+            this.timeout = registration.broker().timeoutMillis();
             this.number = number;
             this.lastSeen = now;
             this.filterServers = filterServers;
         }
 
         String name() {
-            return registration.brokerName();
+            return registration.broker().brokerName();
         }
 
         long id() {
-            return registration.brokerId();
+            return registration.broker().brokerId();
         }
 
         String addr() {
-            return registration.brokerAddr();
+            return registration.broker().brokerAddr();
         }
 
         DataVersion version() {
@@ -146,11 +146,16 @@ final class RouteTableModel {
     // ---- operations
 
     Outcome register(Registration r, ConnectionId connection, long now, boolean deleteMissing) {
-        boolean first = members.stream().noneMatch(p -> p.name().equals(r.brokerName()) && p.id() == r.brokerId());
+        boolean first = members.stream()
+                .noneMatch(p -> p.name().equals(r.broker().brokerName())
+                        && p.id() == r.broker().brokerId());
         Optional<Member> holder = members.stream()
-                .filter(p -> p.name().equals(r.brokerName()) && p.id() == r.brokerId() && !p.provisional)
+                .filter(p -> p.name().equals(r.broker().brokerName())
+                        && p.id() == r.broker().brokerId()
+                        && !p.provisional)
                 .findFirst();
-        boolean sameProcess = holder.isPresent() && holder.get().addr().equals(r.brokerAddr());
+        boolean sameProcess =
+                holder.isPresent() && holder.get().addr().equals(r.broker().brokerAddr());
         long newStateVersion = r.table().dataVersion().stateVersion();
         if (holder.isPresent() && !sameProcess && holder.get().version().stateVersion() > newStateVersion) {
             return new Outcome(false, true, false, Optional.empty(), Set.of());
@@ -160,17 +165,19 @@ final class RouteTableModel {
         }
         Map<String, SortedMap<Long, String>> before = groups(Member::isAnnounced);
 
-        members.removeIf(
-                p -> hasAddress(p, r.clusterName(), r.brokerAddr()) && !p.name().equals(r.brokerName()));
-        members.removeIf(p -> p.name().equals(r.brokerName())
-                && p.id() == r.brokerId()
-                && !p.addr().equals(r.brokerAddr()));
+        members.removeIf(p -> hasAddress(p, r.broker().clusterName(), r.broker().brokerAddr())
+                && !p.name().equals(r.broker().brokerName()));
+        members.removeIf(p -> p.name().equals(r.broker().brokerName())
+                && p.id() == r.broker().brokerId()
+                && !p.addr().equals(r.broker().brokerAddr()));
         Optional<Member> previous = members.stream()
-                .filter(p -> p.name().equals(r.brokerName()) && p.addr().equals(r.brokerAddr()))
+                .filter(p -> p.name().equals(r.broker().brokerName())
+                        && p.addr().equals(r.broker().brokerAddr()))
                 .findFirst();
         for (Member member : List.copyOf(members)) {
-            if (member.name().equals(r.brokerName()) && !member.cluster.equals(r.clusterName())) {
-                move(member, r.clusterName());
+            if (member.name().equals(r.broker().brokerName())
+                    && !member.cluster.equals(r.broker().clusterName())) {
+                move(member, r.broker().clusterName());
             }
         }
         previous.ifPresent(members::remove);
@@ -181,10 +188,15 @@ final class RouteTableModel {
         members.add(registered);
 
         boolean hasSmallestId = members.stream()
-                .noneMatch(p -> p.name().equals(r.brokerName()) && p.id() < r.brokerId() && !p.restored);
-        if (r.brokerId() == 0 || (hasSmallestId && r.actingMaster() != ActingMasterSupport.UNSPECIFIED)) {
+                .noneMatch(p -> p.name().equals(r.broker().brokerName())
+                        && p.id() < r.broker().brokerId()
+                        && !p.restored);
+        if (r.broker().brokerId() == 0
+                || (hasSmallestId && r.broker().actingMaster() != ActingMasterSupport.UNSPECIFIED)) {
             boolean isActing = members.stream()
-                    .anyMatch(p -> p.name().equals(r.brokerName()) && p.id() < r.brokerId() && p.restored);
+                    .anyMatch(p -> p.name().equals(r.broker().brokerName())
+                            && p.id() < r.broker().brokerId()
+                            && p.restored);
             boolean changed = !isActing
                     && (first
                             || previous.isEmpty()
@@ -205,7 +217,9 @@ final class RouteTableModel {
         }
         removeOrphans();
 
-        Optional<MasterAddress> master = r.brokerId() == 0 ? Optional.empty() : masterOf(r.brokerName());
+        Optional<MasterAddress> master = r.broker().brokerId() == 0
+                ? Optional.empty()
+                : masterOf(r.broker().brokerName());
         return new Outcome(true, false, first, master, smallestIdChanges(before));
     }
 
@@ -233,9 +247,10 @@ final class RouteTableModel {
         if (deleteMissing && !isActing && r.table().mappings().isEmpty()) {
             for (String topic : List.copyOf(topics.keySet())) {
                 if (!registeredTopics.contains(topic)
-                        && topics.getOrDefault(topic, Map.of()).containsKey(r.brokerName())) {
-                    removeEntry(topics, topic, r.brokerName());
-                    removeEntry(mappings, topic, r.brokerName());
+                        && topics.getOrDefault(topic, Map.of())
+                                .containsKey(r.broker().brokerName())) {
+                    removeEntry(topics, topic, r.broker().brokerName());
+                    removeEntry(mappings, topic, r.broker().brokerName());
                 }
             }
         }
@@ -243,20 +258,22 @@ final class RouteTableModel {
         r.table().topics().forEach(t -> lastByName.put(t.topicName(), t));
         lastByName.values().forEach(t -> {
             Map<String, Declared> rows = topics.computeIfAbsent(t.topicName(), k -> new TreeMap<>());
-            QueueData queue =
-                    new QueueData(r.brokerName(), t.readQueueNums(), t.writeQueueNums(), t.perm(), t.topicSysFlag());
-            Declared current = rows.get(r.brokerName());
+            QueueData queue = new QueueData(
+                    r.broker().brokerName(), t.readQueueNums(), t.writeQueueNums(), t.perm(), t.topicSysFlag());
+            Declared current = rows.get(r.broker().brokerName());
             if (changed || current == null) {
-                rows.put(r.brokerName(), new Declared(queue, ' '));
+                rows.put(r.broker().brokerName(), new Declared(queue, ' '));
             } else {
-                rows.put(r.brokerName(), new Declared(isActing || repeated ? current.queue() : queue, current.mark()));
+                rows.put(
+                        r.broker().brokerName(),
+                        new Declared(isActing || repeated ? current.queue() : queue, current.mark()));
             }
         });
         for (TopicQueueMappingInfo mapping : r.table().mappings()) {
             Map<String, TopicQueueMappingInfo> rows = mappings.computeIfAbsent(mapping.topic(), k -> new TreeMap<>());
             TopicQueueMappingInfo current = rows.get(mapping.bname());
             boolean newer = current == null || (!isActing && mapping.epoch() >= current.epoch());
-            if (mapping.bname().equals(r.brokerName()) && newer) {
+            if (mapping.bname().equals(r.broker().brokerName()) && newer) {
                 rows.put(mapping.bname(), mapping);
             }
             if (rows.isEmpty()) {
@@ -281,7 +298,8 @@ final class RouteTableModel {
         for (RouteSnapshot.Member member : order) {
             registrations++;
             members.stream()
-                    .filter(p -> hasAddress(p, member.clusterName(), member.brokerAddr()))
+                    .filter(p -> hasAddress(
+                            p, member.broker().clusterName(), member.broker().brokerAddr()))
                     .forEach(p -> p.number = registrations);
         }
         for (Member p : members) {
@@ -521,14 +539,14 @@ final class RouteTableModel {
             Member smallestMember = smallestOf(name, Member::isAnnounced).orElseThrow();
             if (previous.isEmpty()
                     || Objects.equals(previous.firstKey(), group.firstKey())
-                    || smallestMember.registration.actingMaster() != ActingMasterSupport.ENABLED) {
+                    || smallestMember.registration.broker().actingMaster() != ActingMasterSupport.ENABLED) {
                 return;
             }
             List<String> recipients = new ArrayList<>(group.values());
             Optional<String> haServerAddr = Optional.empty();
             Optional<String> offline = Optional.empty();
             if (group.firstKey() < previous.firstKey()) {
-                haServerAddr = Optional.of(smallestMember.registration.haServerAddr());
+                haServerAddr = Optional.of(smallestMember.registration.broker().haServerAddr());
                 if (recipients.size() > 1) {
                     recipients.remove(smallestMember.addr());
                 }
@@ -544,12 +562,17 @@ final class RouteTableModel {
     private BrokerData group(String name, Predicate<Member> filter, boolean showAsMaster) {
         Member smallestMember = smallestOf(name, filter).orElseThrow();
         SortedMap<Long, String> addrs = new TreeMap<>(groups(filter).getOrDefault(name, new TreeMap<>()));
-        boolean acting = smallestMember.registration.actingMaster() == ActingMasterSupport.ENABLED;
+        boolean acting = smallestMember.registration.broker().actingMaster() == ActingMasterSupport.ENABLED;
         if (showAsMaster && acting && smallestMember.id() != 0) {
             addrs.remove(smallestMember.id());
             addrs.put(0L, smallestMember.addr());
         }
-        return new BrokerData(smallestMember.cluster, name, addrs, acting, smallestMember.registration.zoneName());
+        return new BrokerData(
+                smallestMember.cluster,
+                name,
+                addrs,
+                acting,
+                smallestMember.registration.broker().zoneName());
     }
 
     Optional<TopicRouteData> route(String topic, boolean supportActingMaster) {
@@ -655,7 +678,7 @@ final class RouteTableModel {
     private Optional<MasterAddress> masterOf(String name) {
         return members.stream()
                 .filter(p -> p.name().equals(name) && p.id() == 0 && p.isAvailable())
-                .map(p -> new MasterAddress(p.addr(), p.registration.haServerAddr()))
+                .map(p -> new MasterAddress(p.addr(), p.registration.broker().haServerAddr()))
                 .findFirst();
     }
 
@@ -670,9 +693,9 @@ final class RouteTableModel {
                     describe(
                             p.name(),
                             p.id(),
-                            p.registration.haServerAddr(),
-                            p.registration.actingMaster() == ActingMasterSupport.ENABLED,
-                            p.registration.zoneName(),
+                            p.registration.broker().haServerAddr(),
+                            p.registration.broker().actingMaster() == ActingMasterSupport.ENABLED,
+                            p.registration.broker().zoneName(),
                             p.version(),
                             p.timeout,
                             p.state()));

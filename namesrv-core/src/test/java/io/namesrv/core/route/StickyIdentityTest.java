@@ -41,7 +41,7 @@ class StickyIdentityTest {
 
     @AfterEach
     void check_invariants() {
-        assertThat(routes.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(routes)).isEmpty();
     }
 
     private RegisterBrokerResult claim(RegistrationBuilder registration) {

@@ -46,7 +46,7 @@ class WithheldWritePermTest {
 
     @AfterEach
     void check_invariants() {
-        assertThat(tables.routes.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(tables.routes)).isEmpty();
     }
 
     static IntStream allPermissions() {

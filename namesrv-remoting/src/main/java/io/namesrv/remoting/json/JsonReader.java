@@ -94,6 +94,16 @@ public final class JsonReader {
         return true;
     }
 
+    /** Like {@link #nextMember}, but skips members whose value is {@code null}. */
+    public boolean nextNonNullMember() {
+        while (nextMember()) {
+            if (!tryNull()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Moves to the next member without reading its name. {@link #name} still returns the previous name. */
     public boolean skipToNextMember() {
         if (!nextItem('}')) {
@@ -123,6 +133,16 @@ public final class JsonReader {
      */
     public boolean nextElement() {
         return nextItem(']');
+    }
+
+    /** Like {@link #nextElement}, but skips elements that are {@code null}. */
+    public boolean nextNonNullElement() {
+        while (nextElement()) {
+            if (!tryNull()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Checks that only whitespace and NUL characters remain. */

@@ -73,14 +73,15 @@ public class TableBenchmark {
             topics.add(new TopicConfig("topic-" + i, 8, i % 100 == 0 ? 4 + (int) (version % 4) : 8, 6, 0));
         }
         return new Registration(
-                "c1",
-                "broker-" + broker,
-                0,
-                "10.0.0." + broker + ":10911",
-                "",
-                ActingMasterSupport.UNSPECIFIED,
-                "",
-                120_000,
+                new Registration.Broker(
+                        "c1",
+                        "broker-" + broker,
+                        0,
+                        "10.0.0." + broker + ":10911",
+                        "",
+                        ActingMasterSupport.UNSPECIFIED,
+                        "",
+                        120_000),
                 new TopicTable(new DataVersion(0, 0, version), TOPICS, topics, Set.of(), List.of()),
                 FilterServers.NONE);
     }

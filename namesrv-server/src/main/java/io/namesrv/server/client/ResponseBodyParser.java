@@ -126,10 +126,7 @@ final class ResponseBodyParser {
         int perm = 0;
         int sysFlag = 0;
         json.beginObject();
-        while (json.nextMember()) {
-            if (json.tryNull()) {
-                continue;
-            }
+        while (json.nextNonNullMember()) {
             switch (json.name()) {
                 case "brokerName" -> brokerName = json.string();
                 case "readQueueNums" -> read = json.intValue();
@@ -153,10 +150,7 @@ final class ResponseBodyParser {
         boolean enableActingMaster = false;
         String zoneName = "";
         json.beginObject();
-        while (json.nextMember()) {
-            if (json.tryNull()) {
-                continue;
-            }
+        while (json.nextNonNullMember()) {
             switch (json.name()) {
                 case "cluster" -> cluster = json.string();
                 case "brokerName" -> brokerName = json.string();
@@ -207,11 +201,9 @@ final class ResponseBodyParser {
         JsonReader json = new JsonReader(body, MAX_DEPTH);
         Set<String> missing = new HashSet<>(required);
         json.beginObject();
-        while (json.nextMember()) {
-            if (!json.tryNull()) {
-                missing.remove(json.name());
-                member.read(json.name(), json);
-            }
+        while (json.nextNonNullMember()) {
+            missing.remove(json.name());
+            member.read(json.name(), json);
         }
         json.end();
         if (!missing.isEmpty()) {
@@ -227,19 +219,15 @@ final class ResponseBodyParser {
 
     private static void readEntries(JsonReader json, EntryReader entry) {
         json.beginObject();
-        while (json.nextMember()) {
-            if (!json.tryNull()) {
-                entry.read(json.name());
-            }
+        while (json.nextNonNullMember()) {
+            entry.read(json.name());
         }
     }
 
     private static void readElements(JsonReader json, Runnable element) {
         json.beginArray();
-        while (json.nextElement()) {
-            if (!json.tryNull()) {
-                element.run();
-            }
+        while (json.nextNonNullElement()) {
+            element.run();
         }
     }
 }

@@ -24,10 +24,7 @@ public final class TopicQueueMappingParser {
         boolean dirty = false;
         SortedMap<Integer, Integer> currIdMap = new TreeMap<>();
         json.beginObject();
-        while (json.nextMember()) {
-            if (json.tryNull()) {
-                continue;
-            }
+        while (json.nextNonNullMember()) {
             switch (json.name()) {
                 case "topic" -> topic = json.stringOrText();
                 case "scope" -> scope = json.stringOrText();

@@ -105,10 +105,7 @@ public final class RegistrationBodyParser {
         TopicTableBuilder table = newTableBuilder(reservation);
         List<String> filterServers = new ArrayList<>();
         json.beginObject();
-        while (json.nextMember()) {
-            if (json.tryNull()) {
-                continue;
-            }
+        while (json.nextNonNullMember()) {
             switch (json.name()) {
                 case "topicConfigSerializeWrapper" -> readWrapper(json, table);
                 case "filterServerList" -> readFilterServers(json, filterServers);
@@ -133,10 +130,7 @@ public final class RegistrationBodyParser {
 
     private void readWrapper(JsonReader json, TopicTableBuilder table) {
         json.beginObject();
-        while (json.nextMember()) {
-            if (json.tryNull()) {
-                continue;
-            }
+        while (json.nextNonNullMember()) {
             switch (json.name()) {
                 case "dataVersion" -> table.dataVersion(readDataVersion(json));
                 case "topicConfigTable" -> readTopics(json, table);
@@ -189,10 +183,7 @@ public final class RegistrationBodyParser {
         int permission = defaultPerm;
         int sysFlag = 0;
         json.beginObject();
-        while (json.nextMember()) {
-            if (json.tryNull()) {
-                continue;
-            }
+        while (json.nextNonNullMember()) {
             switch (json.name()) {
                 case "readQueueNums" -> readQueues = readInt(json);
                 case "writeQueueNums" -> writeQueues = readInt(json);
@@ -242,10 +233,8 @@ public final class RegistrationBodyParser {
 
     private static void readMappings(JsonReader json, TopicTableBuilder table) {
         json.beginObject();
-        while (json.nextMember()) {
-            if (!json.tryNull()) {
-                table.add(TopicQueueMappingParser.parse(json, table::countMappedQueue));
-            }
+        while (json.nextNonNullMember()) {
+            table.add(TopicQueueMappingParser.parse(json, table::countMappedQueue));
         }
     }
 
@@ -258,10 +247,7 @@ public final class RegistrationBodyParser {
         JsonReader json = newReader(body);
         Map<String, QueueData> queues = new LinkedHashMap<>();
         json.beginObject();
-        while (json.nextMember()) {
-            if (json.tryNull()) {
-                continue;
-            }
+        while (json.nextNonNullMember()) {
             if (json.name().equals("queueDatas")) {
                 readRouteQueues(json, queues);
             } else {
@@ -274,23 +260,18 @@ public final class RegistrationBodyParser {
 
     private static void readRouteQueues(JsonReader json, Map<String, QueueData> target) {
         json.beginArray();
-        while (json.nextElement()) {
-            if (!json.tryNull()) {
-                TopicConfig queue = readQueueConfig(json, "brokerName", 0, 0);
-                target.put(queue.topicName(), queue.queuesOn(queue.topicName()));
-                if (target.size() > QUEUE_DATAS_MAX) {
-                    throw new JsonFormatException("queueDatas has more than " + QUEUE_DATAS_MAX + " brokers");
-                }
+        while (json.nextNonNullElement()) {
+            TopicConfig queue = readQueueConfig(json, "brokerName", 0, 0);
+            target.put(queue.topicName(), queue.queuesOn(queue.topicName()));
+            if (target.size() > QUEUE_DATAS_MAX) {
+                throw new JsonFormatException("queueDatas has more than " + QUEUE_DATAS_MAX + " brokers");
             }
         }
     }
 
     private void readFilterServers(JsonReader json, List<String> target) {
         json.beginArray();
-        while (json.nextElement()) {
-            if (json.tryNull()) {
-                continue;
-            }
+        while (json.nextNonNullElement()) {
             String filterServer = json.stringOrText();
             if (target.size() < FILTER_SERVERS_MAX
                     && validator.checkText(filterServer).isEmpty()) {
@@ -343,10 +324,7 @@ public final class RegistrationBodyParser {
         long stateVersion = 0;
         long timestamp = 0;
         json.beginObject();
-        while (json.nextMember()) {
-            if (json.tryNull()) {
-                continue;
-            }
+        while (json.nextNonNullMember()) {
             switch (json.name()) {
                 case "counter" -> counter = json.longValue();
                 case "stateVersion" -> stateVersion = json.longValue();

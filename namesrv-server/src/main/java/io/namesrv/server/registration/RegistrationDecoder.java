@@ -75,14 +75,15 @@ public final class RegistrationDecoder {
         }
         Body body = decodeBody(header, content, request.callerVersion(), reservation);
         return new Registration(
-                broker.clusterName(),
-                broker.brokerName(),
-                broker.brokerId(),
-                broker.brokerAddr(),
-                header.haServerAddr(),
-                header.actingMaster(),
-                header.zoneName(),
-                timeoutMillis(header),
+                new Registration.Broker(
+                        broker.clusterName(),
+                        broker.brokerName(),
+                        broker.brokerId(),
+                        broker.brokerAddr(),
+                        header.haServerAddr(),
+                        header.actingMaster(),
+                        header.zoneName(),
+                        timeoutMillis(header)),
                 body.table(),
                 body.filterServers());
     }

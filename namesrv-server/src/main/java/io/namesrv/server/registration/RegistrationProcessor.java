@@ -237,16 +237,18 @@ public final class RegistrationProcessor {
 
     private static void logClampedTimeout(
             Registration registration, UndecodedRegistration request, RequestContext context) {
-        long requested = request.header().heartbeatTimeoutMillis().orElse(registration.timeoutMillis());
-        if (requested != registration.timeoutMillis()) {
+        long requested = request.header()
+                .heartbeatTimeoutMillis()
+                .orElse(registration.broker().timeoutMillis());
+        if (requested != registration.broker().timeoutMillis()) {
             log.info(
                     "heartbeatTimeoutMillis out of range, adjusted requested={} used={} cluster={} broker={} id={}"
                             + " from={}",
                     requested,
-                    registration.timeoutMillis(),
-                    UntrustedText.sanitizeForLog(registration.clusterName()),
-                    UntrustedText.sanitizeForLog(registration.brokerName()),
-                    registration.brokerId(),
+                    registration.broker().timeoutMillis(),
+                    UntrustedText.sanitizeForLog(registration.broker().clusterName()),
+                    UntrustedText.sanitizeForLog(registration.broker().brokerName()),
+                    registration.broker().brokerId(),
                     context);
         }
     }

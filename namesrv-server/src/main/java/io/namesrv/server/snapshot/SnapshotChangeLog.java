@@ -180,8 +180,8 @@ final class SnapshotChangeLog {
             return; // only the state of the broker has changed, and it is not persisted
         }
         line("putMember", writer -> {
-            SnapshotJson.text(writer, "cluster", after.clusterName());
-            SnapshotJson.text(writer, "brokerName", after.brokerName());
+            SnapshotJson.text(writer, "cluster", after.broker().clusterName());
+            SnapshotJson.text(writer, "brokerName", after.broker().brokerName());
             SnapshotJson.member(writer, after);
         });
     }

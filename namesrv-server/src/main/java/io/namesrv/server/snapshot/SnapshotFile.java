@@ -127,7 +127,7 @@ final class SnapshotFile {
     private static Iterable<List<Member>> groups(List<Member> members) {
         Map<String, List<Member>> groups = new LinkedHashMap<>();
         for (Member member : members) {
-            groups.computeIfAbsent(member.brokerName(), name -> new ArrayList<>())
+            groups.computeIfAbsent(member.broker().brokerName(), name -> new ArrayList<>())
                     .add(member);
         }
         return groups.values();
@@ -139,15 +139,16 @@ final class SnapshotFile {
      */
     private static byte[] group(List<Member> members) {
         Member smallest = members.stream()
-                .min((first, second) -> Long.compare(first.brokerId(), second.brokerId()))
+                .min((first, second) ->
+                        Long.compare(first.broker().brokerId(), second.broker().brokerId()))
                 .orElseThrow();
         return SnapshotJson.object(writer -> {
             SnapshotJson.group(
                     writer,
-                    smallest.clusterName(),
-                    smallest.brokerName(),
-                    smallest.enableActingMaster(),
-                    smallest.zoneName());
+                    smallest.broker().clusterName(),
+                    smallest.broker().brokerName(),
+                    smallest.broker().enableActingMaster(),
+                    smallest.broker().zoneName());
             writer.writeName("members");
             writer.writeColon();
             writer.startArray();

@@ -1,7 +1,6 @@
 package io.namesrv.server.snapshot;
 
 import io.namesrv.core.data.RouteSnapshot;
-import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.FileOperations;
 import java.io.IOException;
@@ -38,7 +37,7 @@ public final class SnapshotInspector {
         static Counts of(RouteSnapshot snapshot) {
             return new Counts(
                     snapshot.members().stream()
-                            .map(Member::brokerName)
+                            .map(member -> member.broker().brokerName())
                             .distinct()
                             .count(),
                     snapshot.members().size(),

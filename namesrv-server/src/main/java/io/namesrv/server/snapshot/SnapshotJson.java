@@ -58,10 +58,10 @@ final class SnapshotJson {
 
     /** Writes the JSON members that describe a single broker of a group: {@code "id":0,"addr":...}. */
     static void member(JSONWriter writer, Member member) {
-        number(writer, "id", member.brokerId());
-        text(writer, "addr", member.brokerAddr());
-        text(writer, "ha", member.haServerAddr());
-        number(writer, "timeoutMillis", member.timeoutMillis());
+        number(writer, "id", member.broker().brokerId());
+        text(writer, "addr", member.broker().brokerAddr());
+        text(writer, "ha", member.broker().haServerAddr());
+        number(writer, "timeoutMillis", member.broker().timeoutMillis());
         writer.writeName("dataVersion");
         writer.writeColon();
         writer.startObject();

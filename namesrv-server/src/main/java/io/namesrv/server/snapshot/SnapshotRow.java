@@ -1,8 +1,10 @@
 package io.namesrv.server.snapshot;
 
+import io.namesrv.core.data.ActingMasterSupport;
 import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
@@ -66,10 +68,8 @@ final class SnapshotRow {
     static SnapshotRow of(JsonReader reader, TopicQueueParseCache parseCache) {
         SnapshotRow row = new SnapshotRow();
         reader.beginObject();
-        while (reader.nextMember()) {
-            if (!reader.tryNull()) {
-                row.readMember(reader, parseCache);
-            }
+        while (reader.nextNonNullMember()) {
+            row.readMember(reader, parseCache);
         }
         return row;
     }
@@ -149,14 +149,15 @@ final class SnapshotRow {
     /** Returns the broker that this row describes. The parameters are values from the row of the broker group. */
     Member member(String clusterName, String groupName, boolean actingMaster, String zone) {
         return new Member(
-                clusterName,
-                groupName,
-                id,
-                addr,
-                ha,
-                actingMaster,
-                zone,
-                timeoutMillis,
+                new Broker(
+                        clusterName,
+                        groupName,
+                        id,
+                        addr,
+                        ha,
+                        actingMaster ? ActingMasterSupport.ENABLED : ActingMasterSupport.DISABLED,
+                        zone,
+                        timeoutMillis),
                 dataVersion,
                 List.copyOf(filterServers));
     }

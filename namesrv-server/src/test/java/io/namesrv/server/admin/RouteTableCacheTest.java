@@ -33,14 +33,8 @@ class RouteTableCacheTest {
         TopicTable table = new TopicTable(new DataVersion(0, 0, topicCount), topicCount, topics, Set.of(), List.of());
         routes.registerBroker(
                 new Registration(
-                        "c1",
-                        "b1",
-                        0,
-                        "10.0.0.1:1",
-                        "",
-                        ActingMasterSupport.UNSPECIFIED,
-                        "",
-                        120_000,
+                        new Registration.Broker(
+                                "c1", "b1", 0, "10.0.0.1:1", "", ActingMasterSupport.UNSPECIFIED, "", 120_000),
                         table,
                         FilterServers.NONE),
                 new ConnectionId(1),

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.core.route.RouteInvariants;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
@@ -76,7 +77,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     @Override
     public void afterEach(ExtensionContext context) throws Exception {
         try {
-            assertThat(routes().invariantViolations()).isEmpty();
+            assertThat(RouteInvariants.violations(routes())).isEmpty();
             assertThat(controller.routeWatchers().invariantViolations()).isEmpty();
         } finally {
             stop();

@@ -2,10 +2,12 @@ package io.namesrv.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.data.ActingMasterSupport;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.Registration;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
@@ -19,16 +21,9 @@ import org.junit.jupiter.api.Test;
 class BrokerAgeMetricsTest {
     private static BrokerLiveInfo broker(String name, long lastSeen, BrokerState state) {
         return new BrokerLiveInfo(
-                "c1",
-                name,
-                0,
-                name + ":10911",
-                "",
-                false,
-                "",
+                new Registration.Broker("c1", name, 0, name + ":10911", "", ActingMasterSupport.DISABLED, "", 120_000),
                 new DataVersion(0, 0, 0),
                 lastSeen,
-                120_000,
                 new ConnectionId(1),
                 1,
                 1,

@@ -26,14 +26,15 @@ class VersionedBodyCacheTest {
     private void change(int broker) {
         routes.registerBroker(
                 new Registration(
-                        "c1",
-                        "b" + broker,
-                        0,
-                        "10.0.0." + broker + ":10911",
-                        "",
-                        ActingMasterSupport.UNSPECIFIED,
-                        "",
-                        120_000,
+                        new Registration.Broker(
+                                "c1",
+                                "b" + broker,
+                                0,
+                                "10.0.0." + broker + ":10911",
+                                "",
+                                ActingMasterSupport.UNSPECIFIED,
+                                "",
+                                120_000),
                         TopicTable.NONE,
                         FilterServers.NONE),
                 new ConnectionId(1),

@@ -106,14 +106,15 @@ class RouteResponseCacheTest {
                 .toList();
         routes.registerBroker(
                 new Registration(
-                        "c1",
-                        "b" + broker,
-                        0,
-                        "10.0.0." + broker + ":10911",
-                        "",
-                        ActingMasterSupport.UNSPECIFIED,
-                        "",
-                        120_000,
+                        new Registration.Broker(
+                                "c1",
+                                "b" + broker,
+                                0,
+                                "10.0.0." + broker + ":10911",
+                                "",
+                                ActingMasterSupport.UNSPECIFIED,
+                                "",
+                                120_000),
                         new TopicTable(new DataVersion(0, 0, queues), topics.size() + 2, configs, Set.of(), List.of()),
                         FilterServers.NONE),
                 PEER,

@@ -204,14 +204,15 @@ class RouteVersionPropertyTest {
                 }
             }
             Registration registration = new Registration(
-                    "c1",
-                    name,
-                    random.nextInt(4) == 0 ? 1 : 0,
-                    random.nextInt(20) == 0 ? "10.0.0.9:1" : address(name),
-                    "",
-                    pick(List.of(ActingMasterSupport.values())),
-                    pick(List.of("", "z1", "z2")),
-                    120_000,
+                    new Registration.Broker(
+                            "c1",
+                            name,
+                            random.nextInt(4) == 0 ? 1 : 0,
+                            random.nextInt(20) == 0 ? "10.0.0.9:1" : address(name),
+                            "",
+                            pick(List.of(ActingMasterSupport.values())),
+                            pick(List.of("", "z1", "z2")),
+                            120_000),
                     new TopicTable(
                             new DataVersion(1, 7, random.nextInt(1000)),
                             topics.size() + 1,

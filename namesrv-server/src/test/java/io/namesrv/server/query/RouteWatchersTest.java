@@ -93,7 +93,9 @@ class RouteWatchersTest {
                 Set.of(),
                 List.of());
         Registration registration = new Registration(
-                "c", "b", 0, "10.0.0.1:1", "", ActingMasterSupport.UNSPECIFIED, "", 120_000, table, FilterServers.NONE);
+                new Registration.Broker("c", "b", 0, "10.0.0.1:1", "", ActingMasterSupport.UNSPECIFIED, "", 120_000),
+                table,
+                FilterServers.NONE);
         return ((Registered) routes.registerBroker(registration, new ConnectionId(1), false)).change();
     }
 

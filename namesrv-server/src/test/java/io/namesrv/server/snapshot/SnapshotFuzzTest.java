@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.core.route.RouteInvariants;
 import io.namesrv.core.testing.ResourceAssertions;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import java.io.ByteArrayOutputStream;
@@ -102,7 +103,7 @@ class SnapshotFuzzTest {
     private static RouteInfoManager restore(SnapshotBuilder builder) {
         RouteInfoManager routes = new RouteInfoManager(() -> 0);
         routes.restore(builder.build(), 120_000);
-        assertThat(routes.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(routes)).isEmpty();
         return routes;
     }
 

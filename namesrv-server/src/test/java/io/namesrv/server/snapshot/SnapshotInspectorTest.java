@@ -73,14 +73,8 @@ final class SnapshotInspectorTest {
     private static Registration broker() {
         List<TopicConfig> topics = List.of(new TopicConfig("t1", 4, 4, 6, 0), new TopicConfig("t2", 4, 4, 6, 0));
         return new Registration(
-                "c1",
-                "b1",
-                0,
-                "10.0.0.1:10911",
-                "10.0.0.1:10912",
-                ActingMasterSupport.ENABLED,
-                "",
-                120_000,
+                new Registration.Broker(
+                        "c1", "b1", 0, "10.0.0.1:10911", "10.0.0.1:10912", ActingMasterSupport.ENABLED, "", 120_000),
                 new TopicTable(new DataVersion(0, 7, 1), topics.size(), topics, Set.of(), List.of()),
                 new FilterServers(true, List.of()));
     }

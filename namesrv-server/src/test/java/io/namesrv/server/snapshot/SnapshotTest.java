@@ -17,6 +17,7 @@ import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.core.route.RouteInvariants;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.file.AtomicFile;
 import java.io.IOException;
@@ -119,7 +120,7 @@ final class SnapshotTest {
     private String describeRestored() throws IOException {
         RouteInfoManager other = new RouteInfoManager(() -> millis);
         load().ifPresent(snapshot -> other.restore(snapshot, 120_000));
-        assertThat(other.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(other)).isEmpty();
         return describe(other);
     }
 
@@ -137,14 +138,15 @@ final class SnapshotTest {
         }
         TopicTable table = new TopicTable(new DataVersion(0, 7, number), configs.size(), configs, Set.of(), List.of());
         return new Registration(
-                "c" + number % 2,
-                "b" + number,
-                0,
-                "10.0.0." + number + ":10911",
-                "10.0.0." + number + ":10912",
-                ActingMasterSupport.ENABLED,
-                "zone",
-                120_000,
+                new Registration.Broker(
+                        "c" + number % 2,
+                        "b" + number,
+                        0,
+                        "10.0.0." + number + ":10911",
+                        "10.0.0." + number + ":10912",
+                        ActingMasterSupport.ENABLED,
+                        "zone",
+                        120_000),
                 change.apply(table),
                 new FilterServers(true, List.of("f" + number)));
     }
@@ -528,7 +530,7 @@ final class SnapshotTest {
             Files.write(full, damage.getValue().of(Files.readAllBytes(full)));
 
             List<String> names = run.load().orElseThrow().members().stream()
-                    .map(RouteSnapshot.Member::brokerName)
+                    .map(member -> member.broker().brokerName())
                     .toList();
 
             assertThat(names).as(damage.getKey()).contains("b1", "b2");
@@ -721,7 +723,7 @@ final class SnapshotTest {
 
         assertThat(small.restore(load().orElseThrow(), 1_000).skipped()).isEqualTo(17);
         assertThat(small.sizes().topics()).isEqualTo(3);
-        assertThat(small.invariantViolations()).isEmpty();
+        assertThat(RouteInvariants.violations(small)).isEmpty();
     }
 
     private List<String> fileNames() throws IOException {

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Checks the invariants of the route tables. Iterates over all tables, so use it in tests only. */
-final class RouteInvariants {
+/** Checks the invariants of the route tables. */
+public final class RouteInvariants {
     private final RouteTables tables;
     private final List<String> violations = new ArrayList<>();
 
@@ -24,6 +24,10 @@ final class RouteInvariants {
     }
 
     /** Returns a description of each violation. */
+    public static List<String> violations(RouteInfoManager routes) {
+        return routes.tables.read(RouteInvariants::violations);
+    }
+
     static List<String> violations(RouteTables tables) {
         RouteInvariants check = new RouteInvariants(tables);
         check.clustersAndGroupsAgree();
