@@ -1,35 +1,18 @@
 package io.namesrv.server.access;
 
+import io.namesrv.server.file.ReloadingFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The current accounts, reloaded when their file changes. If the new file is invalid, the previous accounts stay in
- * effect. A changed file is parsed only after two successive checks have found the same content, because another
- * program may still be writing it.
- */
+/** The current accounts, {@linkplain ReloadingFile reloaded} when their file changes. */
 final class ReloadingAccounts {
     private static final Logger log = LoggerFactory.getLogger(ReloadingAccounts.class);
 
     private final Path file;
     private final boolean certificatesVerified;
-
-    /** The file content that was parsed last. It can be invalid. */
-    private byte[] parsedContent;
-
-    /** The content of the file at the last check. */
-    private byte[] lastContent;
-
-    /**
-     * The error at the last check; empty if there was none. If the next check fails with the same error, the error is
-     * not logged again.
-     */
-    private String lastError = "";
-
-    private volatile Accounts current;
+    private final ReloadingFile<Accounts> reloadingFile;
 
     /**
      * Reads the accounts.
@@ -40,33 +23,16 @@ final class ReloadingAccounts {
     ReloadingAccounts(Path file, boolean certificatesVerified) throws IOException {
         this.file = file;
         this.certificatesVerified = certificatesVerified;
-        parsedContent = AccountsFile.content(file);
-        lastContent = parsedContent;
-        current = parse(parsedContent);
+        this.reloadingFile = new ReloadingFile<>("accounts", () -> AccountsFile.content(file), this::parse);
     }
 
     Accounts current() {
-        return current;
+        return reloadingFile.current();
     }
 
     /** Checks the file and reloads it if necessary. Not thread-safe. */
     void reload() {
-        try {
-            byte[] content = AccountsFile.content(file);
-            boolean stable = Arrays.equals(content, lastContent);
-            lastContent = content;
-            if (stable && !Arrays.equals(content, parsedContent)) {
-                parsedContent = content;
-                current = parse(content);
-            }
-            lastError = "";
-        } catch (IOException e) {
-            String error = String.valueOf(e.getMessage());
-            if (!error.equals(lastError)) {
-                log.error("cannot reload accounts, the previous ones stay in effect: {}", error);
-            }
-            lastError = error;
-        }
+        reloadingFile.reload();
     }
 
     private Accounts parse(byte[] content) throws IOException {

@@ -1,4 +1,4 @@
-package io.namesrv.server.access;
+package io.namesrv.server.file;
 
 import java.math.BigInteger;
 import java.util.regex.Matcher;
@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * Reads unquoted numbers as brokers and {@code mqadmin} do. These programs read YAML 1.1, in which {@code 012345670} is
  * an octal number, and sign their requests with the decimal form 2739128.
  */
-final class Yaml11Number {
+public final class Yaml11Number {
     private static final Pattern INTEGER =
             Pattern.compile("([-+]?)(?:0b([01_]+)|0x([0-9a-fA-F_]+)|0([0-7_]*[0-7]_*)|(0|[1-9][0-9_]*))");
 
@@ -21,7 +21,7 @@ final class Yaml11Number {
     private Yaml11Number() {}
 
     /** Returns the decimal form of a number. Returns any other text unchanged. */
-    static String normalize(String text) {
+    public static String normalize(String text) {
         try {
             Matcher integer = INTEGER.matcher(text);
             if (integer.matches()) {

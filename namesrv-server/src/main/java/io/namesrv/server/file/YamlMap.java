@@ -1,7 +1,8 @@
-package io.namesrv.server.access;
+package io.namesrv.server.file;
 
 import io.namesrv.remoting.protocol.UntrustedText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,11 +27,11 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/** A map in a YAML file. */
-final class YamlMap {
+/** A map in a YAML file that a user wrote. Errors name the line and the key. */
+public final class YamlMap {
     /** Thrown for an invalid file. The message contains the line number, if it is known. */
-    static final class BadYamlException extends Exception {
-        BadYamlException(String message) {
+    public static final class BadYamlException extends Exception {
+        public BadYamlException(String message) {
             super(message);
         }
     }
@@ -44,6 +45,9 @@ final class YamlMap {
 
     private static final Pattern INDENTATION_WITH_TAB = Pattern.compile(" *\t");
 
+    /** A text in a list, with its line number. */
+    public record Item(String text, int line) {}
+
     private final int line;
     private final Map<String, Node> values;
     private final Map<String, Integer> lines;
@@ -55,7 +59,7 @@ final class YamlMap {
     }
 
     /** Parses a text that contains a map. Returns an empty map if the text is empty. */
-    static YamlMap parse(String text) throws BadYamlException {
+    public static YamlMap parse(String text) throws BadYamlException {
         try {
             Optional<Node> root = new Compose(SETTINGS).composeString(text);
             return root.isPresent() ? of(root.get()) : new YamlMap(1, Map.of(), Map.of());
@@ -71,6 +75,9 @@ final class YamlMap {
                     + ")");
         } catch (YamlEngineException ignored) {
             throw new BadYamlException("invalid YAML");
+        } catch (StackOverflowError ignored) {
+            // The parser is recursive and has no limit for the depth.
+            throw new BadYamlException("invalid YAML (nested too deeply)");
         }
     }
 
@@ -98,10 +105,32 @@ final class YamlMap {
         return node.getStartMark().map(mark -> mark.getLine() + 1).orElse(0);
     }
 
+    /** Returns the line number of a key, or of this map if the key is missing. */
+    public int line(String key) {
+        return lines.getOrDefault(key, line);
+    }
+
+    /** Returns the keys in the order of the file. */
+    public Set<String> keys() {
+        return Collections.unmodifiableSet(values.keySet());
+    }
+
+    /** Returns whether the value is a map. */
+    public boolean isMap(String key) {
+        return values.get(key) instanceof MappingNode;
+    }
+
+    /** Returns the map with this key, or an empty map if the value is missing. */
+    public YamlMap map(String key) throws BadYamlException {
+        Node value = values.get(key);
+        return value == null || (value instanceof ScalarNode && text(key).isBlank())
+                ? new YamlMap(line(key), Map.of(), Map.of())
+                : of(value);
+    }
+
     /** Creates the exception for an invalid value. */
-    BadYamlException invalidValue(String key, String reason) {
-        return new BadYamlException(
-                "line " + lines.getOrDefault(key, line) + ": " + UntrustedText.sanitizeForLog(key) + ": " + reason);
+    public BadYamlException invalidValue(String key, String reason) {
+        return new BadYamlException("line " + line(key) + ": " + UntrustedText.sanitizeForLog(key) + ": " + reason);
     }
 
     /**
@@ -109,7 +138,7 @@ final class YamlMap {
      *
      * @throws BadYamlException if the map contains any other key
      */
-    void rejectUnknownKeys(Set<String> keys) throws BadYamlException {
+    public void rejectUnknownKeys(Set<String> keys) throws BadYamlException {
         for (String key : values.keySet()) {
             if (!keys.contains(key)) {
                 String hint = keys.stream()
@@ -135,7 +164,7 @@ final class YamlMap {
      * Returns the text of a value as it is written, or an empty string if it is missing. For example, {@code 0123} does
      * not become a number.
      */
-    String text(String key) throws BadYamlException {
+    public String text(String key) throws BadYamlException {
         Node value = values.get(key);
         if (value == null || value.getTag().equals(Tag.NULL)) {
             return "";
@@ -147,7 +176,7 @@ final class YamlMap {
     }
 
     /** Like {@link #text}, but returns an unquoted number as brokers and {@code mqadmin} read it. */
-    String normalizedText(String key) throws BadYamlException {
+    public String normalizedText(String key) throws BadYamlException {
         String text = text(key);
         return values.get(key) instanceof ScalarNode scalar && scalar.getScalarStyle() == ScalarStyle.PLAIN
                 ? Yaml11Number.normalize(text)
@@ -155,7 +184,7 @@ final class YamlMap {
     }
 
     /** Returns the text of a value. Fails if the value is missing or blank. */
-    String required(String key) throws BadYamlException {
+    public String required(String key) throws BadYamlException {
         String text = text(key);
         if (text.isBlank()) {
             throw invalidValue(key, "missing");
@@ -164,7 +193,7 @@ final class YamlMap {
     }
 
     /** Returns the value as a boolean, or false if it is missing. */
-    boolean isTrue(String key) throws BadYamlException {
+    public boolean isTrue(String key) throws BadYamlException {
         return switch (text(key).strip().toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> true;
             case "false", "no", "off", "" -> false;
@@ -176,7 +205,7 @@ final class YamlMap {
      * Converts the text of a value with the given parser. The parser must throw an {@link IllegalArgumentException} if
      * the text is invalid.
      */
-    <T> T parsed(String key, String text, Function<String, T> parser) throws BadYamlException {
+    public <T> T parsed(String key, String text, Function<String, T> parser) throws BadYamlException {
         try {
             return parser.apply(text);
         } catch (IllegalArgumentException e) {
@@ -185,19 +214,30 @@ final class YamlMap {
     }
 
     /** Returns the list of texts with this key, or an empty list if the key is missing. */
-    List<String> stringList(String key) throws BadYamlException {
-        List<String> texts = new ArrayList<>();
+    public List<String> stringList(String key) throws BadYamlException {
+        return listItems(key).stream().map(Item::text).toList();
+    }
+
+    /** Like {@link #stringList}, but with line numbers. A single text counts as a list with one item. */
+    public List<Item> items(String key) throws BadYamlException {
+        return values.get(key) instanceof ScalarNode && !text(key).isBlank()
+                ? List.of(new Item(text(key), line(key)))
+                : listItems(key);
+    }
+
+    private List<Item> listItems(String key) throws BadYamlException {
+        List<Item> items = new ArrayList<>();
         for (Node element : list(key)) {
             if (!(element instanceof ScalarNode scalar)) {
                 throw new BadYamlException("line " + line(element) + ": " + key + ": not a text");
             }
-            texts.add(scalar.getValue());
+            items.add(new Item(scalar.getValue(), line(element)));
         }
-        return texts;
+        return items;
     }
 
     /** Returns the list of maps with this key, or an empty list if the key is missing. */
-    List<YamlMap> mapList(String key) throws BadYamlException {
+    public List<YamlMap> mapList(String key) throws BadYamlException {
         List<YamlMap> maps = new ArrayList<>();
         for (Node element : list(key)) {
             maps.add(of(element));
