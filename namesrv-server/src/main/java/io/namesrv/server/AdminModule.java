@@ -5,6 +5,7 @@ import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.access.ToolsCredentialsFile;
 import io.namesrv.server.admin.AdminService;
 import io.namesrv.server.compare.PeerComparisonJob;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.logging.DroppedLogEvents;
 import io.namesrv.server.metrics.NamesrvMetrics;
@@ -81,7 +82,7 @@ record AdminModule(
                         connectionStats));
         PeerComparisonJob peerComparison = peerComparison(serverContext, tls);
         AdminService adminService = new AdminService(
-                serverContext.config().admin(),
+                serverContext.config(),
                 new AdminService.Dependencies(
                         persistentState.routes(),
                         persistentState.kvConfig(),
@@ -149,7 +150,7 @@ record AdminModule(
                 BuildInfo.properties(),
                 tableStats::stats,
                 serverContext.clock(),
-                serverContext.config().admin().metricsPerBroker(),
+                serverContext.config().get(ConfigKeys.METRICS_PER_BROKER),
                 persistentState.routes()::brokers,
                 serverContext.allExecutors(),
                 routeModule.watchers()::watcherCount,
@@ -176,14 +177,14 @@ record AdminModule(
             throws IOException {
         NamesrvConfig config = serverContext.config();
         PeerComparisonJob peerComparison = new PeerComparisonJob(
-                config.peers().addresses(),
-                config.peers().interval(),
-                config.network().bindAddress(),
+                config.get(ConfigKeys.COMPARE_PEERS),
+                config.get(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS),
+                config.get(ConfigKeys.BIND_ADDRESS),
                 serverContext.readinessState()::port,
                 tls::client,
-                config.peers().addresses().isEmpty()
+                config.get(ConfigKeys.COMPARE_PEERS).isEmpty()
                         ? Optional.empty()
-                        : ToolsCredentialsFile.ofHome(config.paths().rocketmqHome()),
+                        : ToolsCredentialsFile.ofHome(config.get(ConfigKeys.ROCKETMQ_HOME)),
                 Clock.systemUTC());
         if (peerComparison.isEnabled()) {
             serverContext.metrics().registerComparison(peerComparison);

@@ -2,6 +2,7 @@ package io.namesrv.server;
 
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.netty.RemotingServer;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.monitor.ExpiredBrokerScanner;
 import io.namesrv.server.monitor.MemoryMonitor;
 import io.namesrv.server.monitor.PauseMonitor;
@@ -32,11 +33,14 @@ record BackgroundMonitors(
                 serverContext.eventLog(),
                 connection -> server.close(connection.value(), CloseReason.EVICTED),
                 serverContext.clock(),
-                () -> serverContext.dynamicConfig().current().liveness());
+                () -> serverContext.dynamicConfig().current());
         return new BackgroundMonitors(
                 scanner,
                 new ScannerWatchdog(
-                        scanner, serverContext.config().liveness().scanInterval(), serverContext.clock(), onFatalError),
+                        scanner,
+                        serverContext.config().get(ConfigKeys.SCAN_NOT_ACTIVE_BROKER_INTERVAL),
+                        serverContext.clock(),
+                        onFatalError),
                 new PauseMonitor(serverContext.clock(), serverContext.eventLog()),
                 new MemoryMonitor(serverContext.executors().bulk()::setShedding));
     }

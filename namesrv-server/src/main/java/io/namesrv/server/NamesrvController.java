@@ -8,6 +8,7 @@ import io.namesrv.remoting.netty.OnewaySender;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.access.NamesrvAccessControl;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLogWriter;
@@ -155,7 +156,7 @@ public final class NamesrvController implements AutoCloseable {
         persistentState.snapshots().serving();
         lifecycle.started("peer comparison", adminModule.peerComparison());
         adminModule.peerComparison().start();
-        Optional<Path> pidFile = serverContext.config().paths().pidFile();
+        Optional<Path> pidFile = serverContext.config().get(ConfigKeys.PID_FILE);
         pidFile.ifPresent(path -> lifecycle.started("pid file", PidFile.write(path)));
         lifecycle.started("shutdown notice", this::announceShutdown);
         serverContext.readinessState().setReady();
@@ -183,7 +184,7 @@ public final class NamesrvController implements AutoCloseable {
         lifecycle.started("file watcher", files);
         lifecycle.started("memory monitor", backgroundMonitors.memoryMonitor());
         files.scheduleWithFixedDelay(COLLECTION_INTERVAL, "memory monitor", backgroundMonitors.memoryMonitor());
-        Duration statusLog = serverContext.config().reports().statusLog();
+        Duration statusLog = serverContext.config().get(ConfigKeys.STATUS_LOG_SECONDS);
         if (!statusLog.isZero()) {
             files.scheduleWithFixedDelay(statusLog, "summary line", adminModule.statusReport()::logTotals);
         }
@@ -222,9 +223,9 @@ public final class NamesrvController implements AutoCloseable {
     private void loadRoutes() {
         boolean loaded = persistentState
                 .snapshots()
-                .start(serverContext.config().liveness().brokerExpiredTime())
+                .start(serverContext.config().get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS))
                 .isPresent();
-        if (loaded && serverContext.config().routes().needWaitForService()) {
+        if (loaded && serverContext.config().get(ConfigKeys.NEED_WAIT_FOR_SERVICE)) {
             log.info("routes are loaded from the snapshot, but needWaitForService still rejects route queries");
         }
     }
@@ -236,7 +237,7 @@ public final class NamesrvController implements AutoCloseable {
                 "after " + serverContext.requestStats().requests() + " requests");
         remotingModule.disconnectListener().stopping();
         routeModule.watchers().respondToAll();
-        sleep(serverContext.config().network().shutdownWait());
+        sleep(serverContext.config().shutdownWait());
     }
 
     private void reloadTls() {
@@ -317,7 +318,7 @@ public final class NamesrvController implements AutoCloseable {
 
     /** Returns the route of a topic as clients receive it now; empty if the topic has no route. */
     public Optional<TopicRouteData> route(String topic) {
-        boolean actingMaster = serverContext.dynamicConfig().current().routes().supportActingMaster();
+        boolean actingMaster = serverContext.dynamicConfig().get(ConfigKeys.SUPPORT_ACTING_MASTER);
         return persistentState.routes().pickupTopicRouteData(topic, actingMaster);
     }
 

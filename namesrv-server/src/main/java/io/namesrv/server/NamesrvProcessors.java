@@ -7,7 +7,9 @@ import io.namesrv.remoting.ProcessorTable;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.access.NamesrvAccessControl;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.operation.AdminOperations;
@@ -92,17 +94,17 @@ public final class NamesrvProcessors {
     /** Creates the processors and the table that assigns them to the request codes. */
     public static ProcessorTable table(Parts parts, RequestExecutors executors) {
         NamesrvConfig config = parts.config().current();
-        NameValidator rules = new NameValidator(config.stored().names());
+        NameValidator rules = new NameValidator(config.names());
         RegistrationBodyParser bodies = new RegistrationBodyParser(
                 rules,
-                config.limits().jsonMaxDepth(),
-                config.limits().jsonMaxNumberLength(),
-                config.stored().tables().topicsPerBroker());
+                config.get(LimitKeys.JSON_MAX_DEPTH),
+                config.get(LimitKeys.JSON_MAX_NUMBER_LENGTH),
+                config.get(LimitKeys.TOPICS_PER_BROKER_MAX));
         RegistrationDecoder reader = new RegistrationDecoder(
                 rules,
                 bodies,
-                new CompressedRegistrationDecoder(bodies, config.limits().bodyMaxDecompressed()),
-                config.liveness().brokerExpiredTime().toMillis(),
+                new CompressedRegistrationDecoder(bodies, config.get(LimitKeys.BODY_MAX_DECOMPRESSED)),
+                config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis(),
                 parts.rejectionListener());
 
         var broker = new BrokerProcessor(parts.routes(), bodies, parts.changePublisher());
@@ -125,7 +127,7 @@ public final class NamesrvProcessors {
         var kv = new KVConfigProcessor(
                 parts.kvConfig(),
                 parts.orderTopics(),
-                config.limits().kvValueMax(),
+                config.get(LimitKeys.KV_VALUE_MAX),
                 parts.access(),
                 parts.eventLog(),
                 parts.readOnlyReason());
@@ -141,7 +143,7 @@ public final class NamesrvProcessors {
                 .register(RequestCode.BROKER_HEARTBEAT, broker::brokerHeartbeat, executors.liveness())
                 .maxQueued(
                         RequestCode.UNREGISTER_BROKER,
-                        config.requests().unregisterQueueCapacity(),
+                        config.get(ConfigKeys.UN_REGISTER_BROKER_QUEUE_CAPACITY),
                         "too many waiting unregistrations (unRegisterBrokerQueueCapacity)")
                 .async(RequestCode.GET_ROUTEINFO_BY_TOPIC, route::getRouteInfoByTopic, executors.routes())
                 .fastPath(RequestCode.GET_ROUTEINFO_BY_TOPIC, route::respondFromCache)
@@ -188,7 +190,7 @@ public final class NamesrvProcessors {
                 parts.routes(),
                 parts.kvConfig(),
                 parts.config(),
-                new NameValidator(parts.config().current().stored().names()),
+                new NameValidator(parts.config().current().names()),
                 parts.changePublisher(),
                 parts.access(),
                 parts.eventLog(),

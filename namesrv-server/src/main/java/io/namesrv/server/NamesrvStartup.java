@@ -10,6 +10,7 @@ import io.namesrv.server.cli.NamesrvCli;
 import io.namesrv.server.cli.PreflightCheck;
 import io.namesrv.server.cli.SubCommands;
 import io.namesrv.server.config.ConfigException;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.ConfigValidator;
 import io.namesrv.server.config.LoadedConfig;
@@ -91,7 +92,7 @@ public final class NamesrvStartup {
         errors.forEach(System.err::println);
         boolean homeMissing = checked.loaded()
                 .filter(loaded ->
-                        loaded.config().paths().rocketmqHome().toString().isEmpty())
+                        loaded.config().get(ConfigKeys.ROCKETMQ_HOME).toString().isEmpty())
                 .isPresent();
         System.exit(homeMissing ? NO_HOME : START_FAILED);
     }
@@ -164,14 +165,14 @@ public final class NamesrvStartup {
             throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         LoadedConfig loaded = fitted.loaded();
-        log.info("{} home={}", BuildInfo.describe(), loaded.config().paths().rocketmqHome());
+        log.info("{} home={}", BuildInfo.describe(), loaded.config().get(ConfigKeys.ROCKETMQ_HOME));
         loaded.configValues().changed().forEach(line -> log.info("setting {}", line));
         loaded.warnings().forEach(log::warn);
         fitted.messages().forEach(log::info);
         NamesrvController controller =
                 new NamesrvController(loaded, tls, MonotonicClock.system(), serializeType, ProcessExit::halt);
         controller.keepEvents();
-        Duration drainTime = loaded.config().network().shutdownWait();
+        Duration drainTime = loaded.config().shutdownWait();
         SystemdNotifier systemdNotifier = new SystemdNotifier(System.getenv());
         Thread hook = new Thread(() -> ProcessExit.stop(controller, drainTime, systemdNotifier), "namesrv-stop");
         Runtime.getRuntime().addShutdownHook(hook);
@@ -186,8 +187,8 @@ public final class NamesrvStartup {
         log.info(
                 "started in {} ms",
                 Duration.ofNanos(System.nanoTime() - startNanos).toMillis());
-        String listening = loaded.config().network().bindAddress() + ":" + address.getPort();
-        printPlaces(loaded.config().admin(), controller.adminPort());
+        String listening = loaded.config().get(ConfigKeys.BIND_ADDRESS) + ":" + address.getPort();
+        printPlaces(loaded.config(), controller.adminPort());
         console.print("The Name Server boot success. serializeType=" + serializeType + ", address " + listening);
         console.close();
         systemdNotifier.ready("listening on " + listening);
@@ -195,9 +196,10 @@ public final class NamesrvStartup {
     }
 
     /** Prints where users find the console and the log files. */
-    private void printPlaces(NamesrvConfig.Admin admin, int adminPort) {
+    private void printPlaces(NamesrvConfig config, int adminPort) {
         if (adminPort > 0) {
-            console.print("console: http://" + HostPort.ofLocalServer(admin.bindAddress(), adminPort) + "/");
+            console.print("console: http://"
+                    + HostPort.ofLocalServer(config.get(ConfigKeys.ADMIN_BIND_ADDRESS), adminPort) + "/");
         }
         LogDirectory.directory().ifPresent(directory -> console.print("log files: " + directory));
     }

@@ -2,6 +2,7 @@ package io.namesrv.server;
 
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.file.AtomicFile;
 import io.namesrv.server.file.DataFileLock;
@@ -46,24 +47,25 @@ record PersistentState(
     static PersistentState open(ServerContext serverContext, Lifecycle lifecycle) throws IOException {
         NamesrvConfig config = serverContext.config();
         RouteInfoManager routes = new RouteInfoManager(
-                serverContext.clock(), config.stored().tables(), config.access().identity());
+                serverContext.clock(), config.routeTableLimits(), config.get(ConfigKeys.BROKER_IDENTITY));
         DataFileLock dataFileLock = DataFileLock.tryLock(
-                config.paths().kvConfigPath(), "kvConfigPath", "settings and key/value settings cannot be changed");
+                config.get(ConfigKeys.KV_CONFIG_PATH),
+                "kvConfigPath",
+                "settings and key/value settings cannot be changed");
         lifecycle.started("data file lock", dataFileLock);
         lifecycle.started("settings file lock", serverContext.dynamicConfig());
         RouteSnapshotManager snapshots = snapshots(serverContext, routes);
         lifecycle.started("route snapshot lock", snapshots.lock());
         DataFileLock.warn(List.of(dataFileLock, snapshots.lock()));
         ExecutorService fileWriter = Executors.newSingleThreadExecutor(PersistentState::fileWriterThread);
-        new AtomicFile(config.paths().configStorePath()).completePendingWrite();
-        KVConfigFile file = new KVConfigFile(config.paths().kvConfigPath(), dataFileLock);
+        new AtomicFile(config.get(ConfigKeys.CONFIG_STORE_PATH)).completePendingWrite();
+        KVConfigFile file = new KVConfigFile(config.get(ConfigKeys.KV_CONFIG_PATH), dataFileLock);
         Map<String, Map<String, String>> configTable = file.load();
-        KVConfigManager kvConfig = new KVConfigManager(
-                configTable, file, fileWriter, config.stored().kv());
-        KVConfigManager.exceededLimits(configTable, config.stored().kv())
+        KVConfigManager kvConfig = new KVConfigManager(configTable, file, fileWriter, config.kvLimits());
+        KVConfigManager.exceededLimits(configTable, config.kvLimits())
                 .forEach(limit -> log.warn(
                         "key/value settings exceed a limit, new values are rejected file={} limit={} max={}",
-                        config.paths().kvConfigPath(),
+                        config.get(ConfigKeys.KV_CONFIG_PATH),
                         limit.key(),
                         limit.max()));
         return new PersistentState(routes, snapshots, kvConfig, dataFileLock, damagedFiles(config), fileWriter);
@@ -72,13 +74,19 @@ record PersistentState(
     private static List<Path> damagedFiles(NamesrvConfig config) throws IOException {
         Instant start =
                 Instant.ofEpochMilli(ManagementFactory.getRuntimeMXBean().getStartTime());
-        List<Path> files = new ArrayList<>(Quarantine.since(config.paths().kvConfigPath(), start));
-        files.addAll(Quarantine.since(config.paths().configStorePath(), start));
+        List<Path> files = new ArrayList<>(Quarantine.since(config.get(ConfigKeys.KV_CONFIG_PATH), start));
+        files.addAll(Quarantine.since(config.get(ConfigKeys.CONFIG_STORE_PATH), start));
         return List.copyOf(files);
     }
 
     private static RouteSnapshotManager snapshots(ServerContext serverContext, RouteInfoManager routes) {
-        RouteSnapshotManager.Settings settings = serverContext.config().snapshots();
+        NamesrvConfig config = serverContext.config();
+        RouteSnapshotManager.Settings settings = new RouteSnapshotManager.Settings(
+                config.get(ConfigKeys.ROUTE_SNAPSHOT_ENABLE),
+                config.get(ConfigKeys.ROUTE_SNAPSHOT_DIR),
+                config.get(ConfigKeys.ROUTE_SNAPSHOT_FULL_INTERVAL_MINUTES),
+                config.get(ConfigKeys.ROUTE_SNAPSHOT_CHANGE_THRESHOLD),
+                config.get(ConfigKeys.ROUTE_SNAPSHOT_MAX_AGE_MINUTES));
         DataFileLock lock = settings.enable()
                 ? DataFileLock.tryLock(
                         settings.directory().resolve("routes"),

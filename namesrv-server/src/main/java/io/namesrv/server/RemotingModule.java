@@ -5,7 +5,10 @@ import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.netty.HandshakeOptions;
 import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
+import io.namesrv.server.access.AddressAllowlists;
 import io.namesrv.server.access.NamesrvAccessControl;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.ConnectionLimitEventListener;
 import io.namesrv.server.query.StartupGate;
@@ -43,10 +46,13 @@ record RemotingModule(
             throws IOException {
         NamesrvConfig config = serverContext.config();
         GlobalInboundQuota inboundQuota =
-                new GlobalInboundQuota(config.shared().registrationInFlightMax(), "registrationInFlightMax");
+                new GlobalInboundQuota(config.get(LimitKeys.REGISTRATION_IN_FLIGHT_MAX), "registrationInFlightMax");
         NamesrvAccessControl access = new NamesrvAccessControl(
-                config.access().lists(),
-                config.access().accounts(),
+                new AddressAllowlists(
+                        config.get(ConfigKeys.CLIENT_ALLOW_CIDRS),
+                        config.get(ConfigKeys.BROKER_ALLOW_CIDRS),
+                        config.get(ConfigKeys.ADMIN_ALLOW_CIDRS)),
+                config.accountsFile(),
                 tls.requiresTrustedClientCertificate(),
                 serverContext.eventLog());
         StartupGate startupGate = new StartupGate(serverContext.dynamicConfig(), serverContext.clock());
@@ -71,15 +77,15 @@ record RemotingModule(
                 NamesrvProcessors.table(processorParts, serverContext.executors()),
                 access,
                 serverContext.requestStats().andThen(serverContext.metrics().requests()),
-                config.requests().protocolVersion());
+                config.get(ConfigKeys.PROTOCOL_VERSION));
         BrokerDisconnectListener disconnectListener =
                 new BrokerDisconnectListener(persistentState.routes(), routeModule.changePublisher());
         RemotingServer server = new RemotingServer(
-                RemotingOptionsFactory.socketOptions(config.network()),
+                RemotingOptionsFactory.socketOptions(config),
                 new HandshakeOptions(
                         Optional.of(tls),
-                        config.network().proxyProtocolFrom(),
-                        config.limits().handshakeDeadline()),
+                        config.get(ConfigKeys.PROXY_PROTOCOL_FROM),
+                        config.get(LimitKeys.HANDSHAKE_DEADLINE_MILLIS)),
                 RemotingOptionsFactory.connectionLimits(config),
                 dispatcher,
                 disconnectListener

@@ -8,6 +8,8 @@ import io.namesrv.remoting.netty.ServerSocketOptions;
 import io.namesrv.remoting.protocol.HeaderLimits;
 import io.namesrv.remoting.protocol.JsonLimits;
 import io.namesrv.remoting.protocol.SerializeType;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import java.time.Duration;
 
@@ -28,69 +30,85 @@ final class RemotingOptionsFactory {
 
     private RemotingOptionsFactory() {}
 
-    static NamesrvProcessors.RequestExecutors executors(NamesrvConfig.Requests requests) {
-        int livenessThreads = Math.max(1, requests.defaultThreads() - BULK_THREADS);
+    static NamesrvProcessors.RequestExecutors executors(NamesrvConfig config) {
+        int livenessThreads = Math.max(1, config.get(ConfigKeys.DEFAULT_THREAD_POOL_NUMS) - BULK_THREADS);
         // Half of the processors remain available for other requests.
         int registrationThreads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         return new NamesrvProcessors.RequestExecutors(
-                RequestExecutor.pooled("liveness", livenessThreads, requests.defaultQueueCapacity(), Duration.ZERO),
                 RequestExecutor.pooled(
-                        "registrations", registrationThreads, requests.defaultQueueCapacity(), Duration.ZERO),
+                        "liveness",
+                        livenessThreads,
+                        config.get(ConfigKeys.DEFAULT_THREAD_POOL_QUEUE_CAPACITY),
+                        Duration.ZERO),
                 RequestExecutor.pooled(
-                        "routes", requests.clientThreads(), requests.clientQueueCapacity(), MAX_QUEUE_TIME),
-                RequestExecutor.pooled("bulk", BULK_THREADS, requests.defaultQueueCapacity(), MAX_QUEUE_TIME));
+                        "registrations",
+                        registrationThreads,
+                        config.get(ConfigKeys.DEFAULT_THREAD_POOL_QUEUE_CAPACITY),
+                        Duration.ZERO),
+                RequestExecutor.pooled(
+                        "routes",
+                        config.get(ConfigKeys.CLIENT_REQUEST_THREAD_POOL_NUMS),
+                        config.get(ConfigKeys.CLIENT_REQUEST_THREAD_POOL_QUEUE_CAPACITY),
+                        MAX_QUEUE_TIME),
+                RequestExecutor.pooled(
+                        "bulk",
+                        BULK_THREADS,
+                        config.get(ConfigKeys.DEFAULT_THREAD_POOL_QUEUE_CAPACITY),
+                        MAX_QUEUE_TIME));
     }
 
-    static ServerSocketOptions socketOptions(NamesrvConfig.Network network) {
-        int selectorThreads = network.selectorThreads() > 0
-                ? network.selectorThreads()
+    static ServerSocketOptions socketOptions(NamesrvConfig config) {
+        int selectorThreads = config.get(ConfigKeys.SERVER_SELECTOR_THREADS) > 0
+                ? config.get(ConfigKeys.SERVER_SELECTOR_THREADS)
                 : 2 * Runtime.getRuntime().availableProcessors();
         return new ServerSocketOptions(
-                network.bindAddress(),
-                network.listenPort(),
-                network.backlog(),
+                config.get(ConfigKeys.BIND_ADDRESS),
+                config.get(ConfigKeys.LISTEN_PORT),
+                config.get(ConfigKeys.SERVER_SOCKET_BACKLOG),
                 selectorThreads,
                 true,
-                network.sendBuffer(),
-                network.receiveBuffer(),
-                network.writeHighWaterMark(),
-                network.writeLowWaterMark(),
-                network.pooledBuffers());
+                config.get(ConfigKeys.SERVER_SOCKET_SND_BUF_SIZE),
+                config.get(ConfigKeys.SERVER_SOCKET_RCV_BUF_SIZE),
+                config.writeBufferWaterMark().high(),
+                config.writeBufferWaterMark().low(),
+                config.get(ConfigKeys.SERVER_POOLED_BYTE_BUF_ALLOCATOR_ENABLE));
     }
 
     static ConnectionLimits connectionLimits(NamesrvConfig config) {
-        NamesrvConfig.Limits limits = config.limits();
         HeaderLimits header = new HeaderLimits(
-                limits.headerMaxLength(),
-                limits.extFieldsMax(),
-                limits.extFieldNameMax(),
-                limits.extFieldValueMax(),
-                limits.kvValueMax(),
-                new JsonLimits(limits.jsonMaxDepth(), limits.jsonMaxNumberLength(), JsonReader.MAX_EXPONENT_LENGTH));
+                config.get(LimitKeys.HEADER_MAX_LENGTH),
+                config.get(LimitKeys.EXT_FIELDS_MAX),
+                config.get(LimitKeys.EXT_FIELD_NAME_MAX),
+                config.get(LimitKeys.EXT_FIELD_VALUE_MAX),
+                config.get(LimitKeys.KV_VALUE_MAX),
+                new JsonLimits(
+                        config.get(LimitKeys.JSON_MAX_DEPTH),
+                        config.get(LimitKeys.JSON_MAX_NUMBER_LENGTH),
+                        JsonReader.MAX_EXPONENT_LENGTH));
         return new ConnectionLimits(
-                limits.frameMaxLength(),
-                limits.frameDeadline(),
-                config.network().channelMaxIdle(),
-                limits.channelPendingMax(),
+                config.get(LimitKeys.FRAME_MAX_LENGTH),
+                config.get(LimitKeys.FRAME_DEADLINE_MILLIS),
+                config.get(ConfigKeys.SERVER_CHANNEL_MAX_IDLE_TIME_SECONDS),
+                config.get(LimitKeys.CHANNEL_PENDING_MAX),
                 ConnectionLimits.DEFAULT.drainDeadline(),
-                limits.channelOutboundMax(),
+                config.get(LimitKeys.CHANNEL_OUTBOUND_MAX),
                 header,
                 new ConnectionLimits.GlobalLimits(
-                        config.shared().connectionsMax(),
-                        config.shared().connectionsPerIpMax(),
-                        config.shared().outboundTotalMax()));
+                        config.get(LimitKeys.CONNECTIONS_MAX),
+                        config.get(LimitKeys.CONNECTIONS_PER_IP_MAX),
+                        config.get(LimitKeys.OUTBOUND_TOTAL_MAX)));
     }
 
     static OnewayOptions onewayOptions(NamesrvConfig config, SerializeType serializeType) {
         OnewayOptions defaults = OnewayOptions.DEFAULT;
         return new OnewayOptions(
-                config.network().onewayPermits(),
+                config.get(ConfigKeys.SERVER_ONEWAY_SEMAPHORE_VALUE),
                 defaults.connectionsMax(),
                 defaults.connectTimeout(),
                 defaults.sendTimeout(),
                 defaults.idle(),
                 serializeType,
-                config.requests().protocolVersion(),
+                config.get(ConfigKeys.PROTOCOL_VERSION),
                 defaults.nativeTransport());
     }
 }

@@ -3,7 +3,10 @@ package io.namesrv.server;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.netty.OnewaySender;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.MemoryBudget;
+import io.namesrv.server.config.Strictness;
 import io.namesrv.server.operation.OrderTopicConfPolicy;
 import io.namesrv.server.query.RouteEpoch;
 import io.namesrv.server.query.RouteQueryService;
@@ -42,7 +45,7 @@ record RouteModule(
         RouteWatchers watchers = new RouteWatchers(
                 queryService,
                 serverContext.executors().routes(),
-                serverContext.config().shared().routeWaitersMax());
+                serverContext.config().get(LimitKeys.ROUTE_WAITERS_MAX));
         RouteChangePublisher changePublisher = new RouteChangePublisher(
                 new MinBrokerIdNotifier(sender, serverContext.dynamicConfig()),
                 List.of(
@@ -53,7 +56,7 @@ record RouteModule(
         kvConfig.addListener(new OrderTopicConfListener(routes, changePublisher));
         serverContext.dynamicConfig().addListener(watchers::onSettingsChanged);
         OrderTopicConfPolicy orderTopics = new OrderTopicConfPolicy(
-                () -> serverContext.dynamicConfig().current().operators().orderConfStrict());
+                () -> serverContext.dynamicConfig().get(ConfigKeys.ORDER_CONF_CHECK) == Strictness.STRICT);
         orderTopics.checkLoaded(kvConfig);
         return new RouteModule(
                 queryService,

@@ -3,6 +3,7 @@ package io.namesrv.server;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.remoting.RequestExecutor;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.config.NamesrvConfig;
@@ -35,13 +36,13 @@ record ServerContext(
     static ServerContext of(LoadedConfig loaded, MonotonicClock monotonicClock) {
         NamesrvConfig config = loaded.config();
         DynamicConfig dynamicConfig = new DynamicConfig(loaded);
-        NamesrvProcessors.RequestExecutors executors = RemotingOptionsFactory.executors(config.requests());
+        NamesrvProcessors.RequestExecutors executors = RemotingOptionsFactory.executors(config);
         return new ServerContext(
                 config,
                 dynamicConfig,
                 new PauseAwareClock(monotonicClock),
-                new ReadinessState(config.network().listenPort()),
-                new EventLog(config.reports().eventsCapacity(), Clock.systemUTC()),
+                new ReadinessState(config.get(ConfigKeys.LISTEN_PORT)),
+                new EventLog(config.get(ConfigKeys.EVENTS_CAPACITY), Clock.systemUTC()),
                 new RequestStats(dynamicConfig),
                 new NamesrvMetrics(
                         all(executors).stream().map(RequestExecutor::name).toList(), Clock.systemUTC()),

@@ -4,6 +4,7 @@ import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.compare.PeerComparisonJob;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.EventLog;
@@ -80,7 +81,7 @@ public final class AdminService implements AutoCloseable {
     private static final int TOKEN_MAX = 4096;
     private static final int TOKEN_FILE_MAX = 1 << 16;
 
-    private final NamesrvConfig.Admin settings;
+    private final NamesrvConfig settings;
     private final Dependencies dependencies;
     private final TopicLongPoll topicLongPoll = new TopicLongPoll();
     private final VersionTimestamps versionTimestamps = new VersionTimestamps(Clock.systemUTC());
@@ -89,10 +90,10 @@ public final class AdminService implements AutoCloseable {
     private volatile int adminPort;
 
     /** Creates the service without opening a port. */
-    public AdminService(NamesrvConfig.Admin settings, Dependencies dependencies) {
+    public AdminService(NamesrvConfig settings, Dependencies dependencies) {
         this.settings = settings;
         this.dependencies = dependencies;
-        if (settings.port() > 0) {
+        if (settings.get(ConfigKeys.ADMIN_PORT) > 0) {
             dependencies.routeChanges().addListener(topicLongPoll);
             dependencies.routeChanges().addListener(versionTimestamps);
             dependencies.config().addListener((before, after) -> topicLongPoll.scheduleCheck());
@@ -106,13 +107,14 @@ public final class AdminService implements AutoCloseable {
      * @throws IOException if an explicitly configured port cannot be opened
      */
     public void start() throws IOException {
-        if (settings.port() > 0) {
+        if (settings.get(ConfigKeys.ADMIN_PORT) > 0) {
             startAdmin();
         }
-        if (settings.metricsPort() > 0) {
+        if (settings.get(ConfigKeys.METRICS_PORT) > 0) {
             AdminHttpServer server =
                     server(addCommonEndpoints(new Router()), Optional.empty(), "namesrv-metrics", true);
-            InetSocketAddress address = server.start(settings.metricsBindAddress(), settings.metricsPort());
+            InetSocketAddress address =
+                    server.start(settings.get(ConfigKeys.METRICS_BIND_ADDRESS), settings.get(ConfigKeys.METRICS_PORT));
             metrics = server;
             log.info("metrics server started address={}", address);
         }
@@ -120,18 +122,19 @@ public final class AdminService implements AutoCloseable {
 
     private void startAdmin() throws IOException {
         Optional<String> token = token(settings);
-        if (token.isEmpty() && !isLoopback(settings.bindAddress())) {
-            throw new IOException("adminBindAddress: " + settings.bindAddress()
+        if (token.isEmpty() && !isLoopback(settings.get(ConfigKeys.ADMIN_BIND_ADDRESS))) {
+            throw new IOException("adminBindAddress: " + settings.get(ConfigKeys.ADMIN_BIND_ADDRESS)
                     + " (an address other than loopback requires adminToken)");
         }
         AdminHttpServer server = server(allEndpoints(), token, "namesrv-admin", false);
         try {
-            InetSocketAddress address = server.start(settings.bindAddress(), settings.port());
+            InetSocketAddress address =
+                    server.start(settings.get(ConfigKeys.ADMIN_BIND_ADDRESS), settings.get(ConfigKeys.ADMIN_PORT));
             admin = server;
             adminPort = address.getPort();
             log.info("admin server started url=http://{}/", NetUtil.toSocketAddressString(address));
         } catch (IOException e) {
-            if (settings.portSet()) {
+            if (settings.isSet(ConfigKeys.ADMIN_PORT)) {
                 throw new IOException(e.getMessage() + " (change adminPort, or set it to 0)", e);
             }
             log.warn("admin server disabled: {} (change adminPort, or set it to 0)", e.getMessage());
@@ -143,11 +146,11 @@ public final class AdminService implements AutoCloseable {
      *
      * @throws IOException if {@code adminTokenFile} contains no token or cannot be read
      */
-    public static Optional<String> token(NamesrvConfig.Admin settings) throws IOException {
-        if (settings.tokenFile().isEmpty()) {
-            return settings.token();
+    public static Optional<String> token(NamesrvConfig settings) throws IOException {
+        if (settings.get(ConfigKeys.ADMIN_TOKEN_FILE).isEmpty()) {
+            return Optional.of(settings.get(ConfigKeys.ADMIN_TOKEN)).filter(token -> !token.isEmpty());
         }
-        Path file = settings.tokenFile().get();
+        Path file = settings.get(ConfigKeys.ADMIN_TOKEN_FILE).get();
         String token;
         try {
             token = TextFile.read(file, TOKEN_FILE_MAX).text().strip();
@@ -167,11 +170,12 @@ public final class AdminService implements AutoCloseable {
     }
 
     private AdminHttpServer server(Router router, Optional<String> token, String thread, boolean unrestricted) {
-        Set<String> hosts = new HashSet<>(settings.hosts());
-        hosts.add(settings.bindAddress());
-        AdminAuthorizer authorizer =
-                unrestricted ? AdminAuthorizer.UNRESTRICTED : new AdminAuthorizer(hosts, token, settings.writeEnable());
-        AdminLimits limits = AdminLimits.of(settings.connectionsMax());
+        Set<String> hosts = new HashSet<>(settings.get(ConfigKeys.ADMIN_HOSTS));
+        hosts.add(settings.get(ConfigKeys.ADMIN_BIND_ADDRESS));
+        AdminAuthorizer authorizer = unrestricted
+                ? AdminAuthorizer.UNRESTRICTED
+                : new AdminAuthorizer(hosts, token, settings.get(ConfigKeys.ADMIN_WRITE_ENABLE));
+        AdminLimits limits = AdminLimits.of(settings.get(ConfigKeys.ADMIN_CONNECTIONS_MAX));
         AdminHandler handler = new AdminHandler(
                 router,
                 authorizer,
@@ -184,7 +188,7 @@ public final class AdminService implements AutoCloseable {
     /** Adds the endpoints that both servers have: health checks, metrics and the list of name servers. */
     private Router addCommonEndpoints(Router router) {
         new HealthEndpoints(dependencies.health()).addTo(router);
-        new NameServerAddressEndpoint(settings.nsaddrList()).addTo(router);
+        new NameServerAddressEndpoint(String.join(";", settings.get(ConfigKeys.NSADDR_LIST))).addTo(router);
         return router.add("/metrics", request -> {
             NamesrvMetrics.ScrapeResult page =
                     dependencies.metrics().scrape(request.headers().get("Accept"));
@@ -228,7 +232,11 @@ public final class AdminService implements AutoCloseable {
                 .addTo(router);
         new EventEndpoint(dependencies.eventLog()).addTo(router);
         HeartbeatFeed heartbeatFeed = new HeartbeatFeed(tables, dependencies.monotonicClock());
-        new EventStreamEndpoint(dependencies.eventLog(), dependencies.status(), heartbeatFeed, settings.streamsMax())
+        new EventStreamEndpoint(
+                        dependencies.eventLog(),
+                        dependencies.status(),
+                        heartbeatFeed,
+                        settings.get(ConfigKeys.ADMIN_STREAMS_MAX))
                 .addTo(router);
         new ActionEndpoints(dependencies.adminOperations()).addTo(router);
         new SnapshotEndpoints(dependencies.snapshots(), dependencies.snapshotJobs(), dependencies.snapshot())

@@ -8,6 +8,7 @@ import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.TopicState;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.query.RouteQueryService;
@@ -118,7 +119,7 @@ final class ExplainEndpoint {
 
     private void explainRoute(Steps steps, TopicState topic, Optional<TopicRouteData> route, Optional<String> zone) {
         steps.add("topic", true, "registered, broker groups: " + topic.queues().size());
-        NamesrvConfig.Routes settings = config.current().routes();
+        NamesrvConfig settings = config.current();
         for (TopicQueueEntry queue : topic.queues()) {
             Optional<QueueData> published = route.flatMap(data -> data.queueDatas().stream()
                     .filter(queueData -> queueData.brokerName().equals(queue.brokerName()))
@@ -129,7 +130,7 @@ final class ExplainEndpoint {
             explainMembers(steps, queue.brokerName(), members, published.isPresent());
             published.ifPresent(data -> explainPermission(steps, queue, data, members));
         }
-        explainOrderConf(steps, topic.topic(), settings.orderMessageEnable());
+        explainOrderConf(steps, topic.topic(), settings.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
         if (zone.isPresent()) {
             steps.add(
                     "zone",

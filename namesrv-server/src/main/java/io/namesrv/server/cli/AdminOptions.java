@@ -2,6 +2,7 @@ package io.namesrv.server.cli;
 
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.admin.AdminService;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,22 +75,25 @@ final class AdminOptions {
         if (localConfig.isEmpty()) {
             return new AdminClient("127.0.0.1:" + DEFAULT_PORT, explicitToken);
         }
-        NamesrvConfig.Admin settings = localConfig.get().admin();
-        if (settings.port() > 0) {
+        NamesrvConfig settings = localConfig.get();
+        if (settings.get(ConfigKeys.ADMIN_PORT) > 0) {
             return new AdminClient(
-                    HostPort.ofLocalServer(settings.bindAddress(), settings.port()),
+                    HostPort.ofLocalServer(
+                            settings.get(ConfigKeys.ADMIN_BIND_ADDRESS), settings.get(ConfigKeys.ADMIN_PORT)),
                     explicitToken.or(() -> readToken(settings)));
         }
-        if (probe && settings.metricsPort() > 0) {
+        if (probe && settings.get(ConfigKeys.METRICS_PORT) > 0) {
             return new AdminClient(
-                    HostPort.ofLocalServer(settings.metricsBindAddress(), settings.metricsPort()), Optional.empty());
+                    HostPort.ofLocalServer(
+                            settings.get(ConfigKeys.METRICS_BIND_ADDRESS), settings.get(ConfigKeys.METRICS_PORT)),
+                    Optional.empty());
         }
         throw new CliException(
                 ExitCode.UNREACHABLE, "adminPort is 0: the admin server is disabled (use --admin for another server)");
     }
 
     /** Returns the token of the server on this machine; empty if this user cannot read its file. */
-    private static Optional<String> readToken(NamesrvConfig.Admin settings) {
+    private static Optional<String> readToken(NamesrvConfig settings) {
         try {
             return AdminService.token(settings);
         } catch (IOException ignored) {

@@ -6,7 +6,7 @@ import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.compare.ComparisonJson;
 import io.namesrv.server.compare.ComparisonResult;
 import io.namesrv.server.compare.ServerComparator;
-import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.config.ConfigKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,8 +125,8 @@ final class CompareCommand implements Callable<Integer> {
     /** Returns the address of the name server on this machine. */
     private String localAddress() throws CliException {
         return LocalDaemon.settings(cliContext, Optional.ofNullable(configFile))
-                .map(NamesrvConfig::network)
-                .map(network -> HostPort.ofLocalServer(network.bindAddress(), network.listenPort()))
+                .map(config ->
+                        HostPort.ofLocalServer(config.get(ConfigKeys.BIND_ADDRESS), config.get(ConfigKeys.LISTEN_PORT)))
                 .orElse(DEFAULT_LOCAL_ADDRESS);
     }
 

@@ -9,6 +9,7 @@ import io.namesrv.server.access.AccountsFile;
 import io.namesrv.server.admin.AdminService;
 import io.namesrv.server.client.NamesrvClient;
 import io.namesrv.server.client.NamesrvClientOptions;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigValidator;
 import io.namesrv.server.config.ConfigValidator.Finding;
 import io.namesrv.server.config.ConfigValidator.Level;
@@ -104,7 +105,7 @@ public final class PreflightCheck {
     }
 
     private void checkAccounts() {
-        Optional<Path> file = config.access().accounts();
+        Optional<Path> file = config.accountsFile();
         if (file.isEmpty()) {
             return;
         }
@@ -121,26 +122,27 @@ public final class PreflightCheck {
     // ---- files
 
     private void checkFiles() {
-        NamesrvConfig.Paths paths = config.paths();
         try {
             KVConfigManager.exceededLimits(
-                            new KVConfigFile(paths.kvConfigPath()).check(),
-                            config.stored().kv())
-                    .forEach(limit -> warning("kvConfigPath: " + paths.kvConfigPath() + " exceeds " + limit.key() + " ("
-                            + limit.max() + "), so new key/value settings are rejected"));
+                            new KVConfigFile(config.get(ConfigKeys.KV_CONFIG_PATH)).check(), config.kvLimits())
+                    .forEach(limit -> warning("kvConfigPath: " + config.get(ConfigKeys.KV_CONFIG_PATH) + " exceeds "
+                            + limit.key() + " (" + limit.max() + "), so new key/value settings are rejected"));
         } catch (IOException e) {
             error("kvConfigPath: " + e.getMessage());
         } catch (BadContentException e) {
-            warning("kvConfigPath: " + paths.kvConfigPath() + " is corrupt, a start moves it aside: " + e.getMessage());
+            warning("kvConfigPath: " + config.get(ConfigKeys.KV_CONFIG_PATH) + " is corrupt, a start moves it aside: "
+                    + e.getMessage());
         }
-        warnUnlessWritable("kvConfigPath", paths.kvConfigPath(), "key/value settings cannot be changed");
-        warnUnlessWritable("configStorePath", paths.configStorePath(), "settings cannot be changed at run time");
-        paths.pidFile()
+        warnUnlessWritable(
+                "kvConfigPath", config.get(ConfigKeys.KV_CONFIG_PATH), "key/value settings cannot be changed");
+        warnUnlessWritable(
+                "configStorePath", config.get(ConfigKeys.CONFIG_STORE_PATH), "settings cannot be changed at run time");
+        config.get(ConfigKeys.PID_FILE)
                 .ifPresent(file -> warnUnlessWritable("pidFile", file, "mqshutdown cannot find the name server"));
-        if (config.snapshots().enable()) {
+        if (config.get(ConfigKeys.ROUTE_SNAPSHOT_ENABLE)) {
             warnUnlessWritable(
                     "routeSnapshotDir",
-                    config.snapshots().directory().resolve("alive"),
+                    config.get(ConfigKeys.ROUTE_SNAPSHOT_DIR).resolve("alive"),
                     "routes are lost at a restart");
         }
         String logDirectory = cliContext.environment().getOrDefault(LOG_DIR, "");
@@ -188,29 +190,43 @@ public final class PreflightCheck {
     // ---- ports
 
     private void checkPorts() {
-        NamesrvConfig.Network network = config.network();
-        NamesrvConfig.Admin admin = config.admin();
         // All sockets stay open until the end, to detect two settings with the same port.
         List<ServerSocket> sockets = new ArrayList<>();
         try {
-            checkPort(sockets, LISTEN_PORT, network.bindAddress(), network.listenPort(), Level.ERROR);
-            if (admin.port() > 0) {
-                Level level = admin.portSet() ? Level.ERROR : Level.WARNING;
-                checkPort(sockets, "adminPort", admin.bindAddress(), admin.port(), level);
-                checkToken(admin);
+            checkPort(
+                    sockets,
+                    LISTEN_PORT,
+                    config.get(ConfigKeys.BIND_ADDRESS),
+                    config.get(ConfigKeys.LISTEN_PORT),
+                    Level.ERROR);
+            if (config.get(ConfigKeys.ADMIN_PORT) > 0) {
+                Level level = config.isSet(ConfigKeys.ADMIN_PORT) ? Level.ERROR : Level.WARNING;
+                checkPort(
+                        sockets,
+                        "adminPort",
+                        config.get(ConfigKeys.ADMIN_BIND_ADDRESS),
+                        config.get(ConfigKeys.ADMIN_PORT),
+                        level);
+                checkToken();
             }
-            if (admin.metricsPort() > 0) {
-                checkPort(sockets, "metricsPort", admin.metricsBindAddress(), admin.metricsPort(), Level.ERROR);
+            if (config.get(ConfigKeys.METRICS_PORT) > 0) {
+                checkPort(
+                        sockets,
+                        "metricsPort",
+                        config.get(ConfigKeys.METRICS_BIND_ADDRESS),
+                        config.get(ConfigKeys.METRICS_PORT),
+                        Level.ERROR);
             }
         } finally {
             sockets.forEach(PreflightCheck::close);
         }
     }
 
-    private void checkToken(NamesrvConfig.Admin admin) {
+    private void checkToken() {
         try {
-            if (AdminService.token(admin).isEmpty() && !AdminService.isLoopback(admin.bindAddress())) {
-                error("adminBindAddress: " + admin.bindAddress()
+            if (AdminService.token(config).isEmpty()
+                    && !AdminService.isLoopback(config.get(ConfigKeys.ADMIN_BIND_ADDRESS))) {
+                error("adminBindAddress: " + config.get(ConfigKeys.ADMIN_BIND_ADDRESS)
                         + " (an address other than loopback requires adminToken)");
             }
         } catch (IOException e) {
@@ -262,7 +278,7 @@ public final class PreflightCheck {
 
     /** Returns the process id in {@code pidFile} if that process is running. */
     private Optional<Long> runningDaemon() {
-        return config.paths().pidFile().filter(Files::isReadable).flatMap(PreflightCheck::readRunningPid);
+        return config.get(ConfigKeys.PID_FILE).filter(Files::isReadable).flatMap(PreflightCheck::readRunningPid);
     }
 
     private static Optional<Long> readRunningPid(Path pidFile) {

@@ -1,5 +1,6 @@
 package io.namesrv.server.cli;
 
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigValidator;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.snapshot.SnapshotInspector;
@@ -77,7 +78,7 @@ final class SnapshotCommand {
         return ConfigValidator.check(cliContext.properties(), cliContext.environment(), Optional.empty())
                 .loaded()
                 .map(LoadedConfig::config)
-                .map(config -> config.snapshots().maxAge())
+                .map(config -> config.get(ConfigKeys.ROUTE_SNAPSHOT_MAX_AGE_MINUTES))
                 .orElse(DEFAULT_MAX_AGE);
     }
 

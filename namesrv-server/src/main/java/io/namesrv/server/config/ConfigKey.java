@@ -1,34 +1,37 @@
 package io.namesrv.server.config;
 
 import io.namesrv.remoting.protocol.UntrustedText;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The declaration of a setting.
+ * The declaration of a setting. {@link NamesrvConfig#get} returns its value.
  *
+ * @param index a small, unique number that increases in the order of declaration
  * @param name the unique name in files and requests
  * @param defaultText the default as written in a file; paths can contain {@code ${user.home}}
  * @param defaultProperty the system property of Apache's NameServer that overrides the default, if there is one
  * @param updatable whether the setting can change at run time (request code 318)
  * @param secret whether the value is shown as {@code ***}
- * @param unsupported a value that the type allows but the server does not support, if there is one
+ * @param unsupported the values that the type allows but the server does not support, with the reasons
  * @param doc the description for the documentation, in one or more sentences
  */
-record ConfigKey<T>(
+public record ConfigKey<T>(
+        int index,
+        ConfigSection section,
         String name,
         ValueType<T> type,
         String defaultText,
         Optional<String> defaultProperty,
         boolean updatable,
         boolean secret,
-        Optional<UnsupportedValue<T>> unsupported,
+        Map<String, String> unsupported,
         String doc) {
 
     /** The placeholder that is shown instead of a secret value. */
     static final String SECRET_PLACEHOLDER = "***";
-
-    /** A value that the server does not support, with the reason for the error message. */
-    record UnsupportedValue<T>(T value, String reason) {}
 
     /** Resolves the variables in a path. */
     @FunctionalInterface
@@ -38,20 +41,20 @@ record ConfigKey<T>(
     }
 
     /**
-     * Parses a value.
+     * Validates the text of a value, and returns the form in which it is shown and saved.
      *
      * @throws ConfigException if the value is invalid, for example {@code listenPort: 99999 (expected: 0..65535)}
      */
-    T parse(String text) throws ConfigException {
-        return parse(text, path -> path);
+    String normalize(String text) throws ConfigException {
+        return normalize(text, path -> path);
     }
 
-    /** Like {@link #parse(String)}, but resolves the variables in a path. */
-    T parse(String text, PathResolver pathResolver) throws ConfigException {
-        Optional<T> value;
+    /** Like {@link #normalize(String)}, but resolves the variables in a path. */
+    String normalize(String text, PathResolver pathResolver) throws ConfigException {
+        Optional<String> value;
         try {
             String cleaned = ValueText.clean(text, type.isPath() || secret);
-            value = type.parser().apply(type.isPath() ? pathResolver.resolve(cleaned) : cleaned);
+            value = type.normalizer().apply(type.isPath() ? pathResolver.resolve(cleaned) : cleaned);
         } catch (ConfigException e) {
             throw new ConfigException(describe(text) + " (" + e.getMessage() + ")", e);
         }
@@ -59,8 +62,8 @@ record ConfigKey<T>(
             String hint = text.indexOf('#') < 0 ? "" : "; a comment needs a line of its own";
             throw new ConfigException(describe(text) + " (expected: " + type.expected() + hint + ")");
         }
-        if (unsupported.isPresent() && unsupported.get().value().equals(value.get())) {
-            throw new ConfigException(describe(text) + " (" + unsupported.get().reason() + ")");
+        if (unsupported.containsKey(value.get())) {
+            throw new ConfigException(describe(text) + " (" + unsupported.get(value.get()) + ")");
         }
         return value.get();
     }
@@ -71,11 +74,11 @@ record ConfigKey<T>(
      */
     boolean isUnset(String text) {
         boolean canBeEmpty =
-                defaultProperty.isEmpty() && (defaultText.isEmpty() || type.equals(ValueType.OPTIONAL_PATH));
+                defaultProperty.isEmpty() && (defaultText.isEmpty() || (type.isPath() && !type.equals(ValueType.PATH)));
         try {
             return !canBeEmpty && ValueText.clean(text, type.isPath() || secret).isEmpty();
         } catch (ConfigException ignored) {
-            return false; // parse reports the comment
+            return false; // normalize reports the comment
         }
     }
 
@@ -103,5 +106,67 @@ record ConfigKey<T>(
             upperSnake.append(Character.toUpperCase(c));
         }
         return upperSnake.toString();
+    }
+
+    /** Builds a key. {@link #doc} must be called last, because it completes the declaration. */
+    static final class Builder<T> {
+        private static final AtomicInteger NEXT_INDEX = new AtomicInteger();
+
+        private final List<ConfigKey<?>> declared;
+        private final ConfigSection section;
+        private final String name;
+        private final ValueType<T> type;
+        private final String defaultText;
+        private Optional<String> defaultProperty = Optional.empty();
+        private boolean updatable;
+        private boolean secret;
+        private Map<String, String> unsupported = Map.of();
+
+        /** Creates a builder that adds its key to {@code declared}. The default is given as in a file. */
+        Builder(
+                List<ConfigKey<?>> declared,
+                ConfigSection section,
+                String name,
+                ValueType<T> type,
+                Object defaultValue) {
+            this.declared = declared;
+            this.section = section;
+            this.name = name;
+            this.type = type;
+            this.defaultText = defaultValue.toString();
+        }
+
+        /** Allows changes at run time. Components must read the setting from {@link DynamicConfig} for each use. */
+        Builder<T> updatable() {
+            updatable = true;
+            return this;
+        }
+
+        /** Declares that the value is never shown. */
+        Builder<T> secret() {
+            secret = true;
+            return this;
+        }
+
+        /** Sets the system property that overrides the default, as with Apache's NameServer. */
+        Builder<T> defaultFrom(String systemProperty) {
+            defaultProperty = Optional.of(systemProperty);
+            return this;
+        }
+
+        /** Declares a value that the server does not support. The error message contains {@code reason}. */
+        Builder<T> rejects(Object value, String reason) {
+            unsupported = Map.of(value.toString(), reason);
+            return this;
+        }
+
+        /** Builds the key with this description. */
+        ConfigKey<T> doc(String doc) {
+            int index = NEXT_INDEX.getAndIncrement();
+            ConfigKey<T> key = new ConfigKey<>(
+                    index, section, name, type, defaultText, defaultProperty, updatable, secret, unsupported, doc);
+            declared.add(key);
+            return key;
+        }
     }
 }

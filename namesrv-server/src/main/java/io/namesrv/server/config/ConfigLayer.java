@@ -29,11 +29,11 @@ record ConfigLayer(Map<String, RawValue> values) {
     static ConfigLayer ofFile(List<PropertiesEditor.Entry> entries, ConfigSource file) {
         Map<String, RawValue> values = new HashMap<>();
         for (PropertiesEditor.Entry entry : entries) {
-            if (ConfigSections.find(entry.key()).isPresent()) {
+            if (ConfigKeys.find(entry.key()).isPresent()) {
                 values.put(entry.key(), new RawValue(entry.value(), file.atLine(entry.lineNumber())));
             }
         }
-        for (ConfigKey<?> key : ConfigSections.keys()) {
+        for (ConfigKey<?> key : ConfigKeys.ALL) {
             RawValue value = values.get(key.name());
             if (value != null && key.isUnset(value.text())) {
                 values.remove(key.name());
@@ -44,7 +44,7 @@ record ConfigLayer(Map<String, RawValue> values) {
 
     static ConfigLayer ofSystemProperties(Map<String, String> properties) {
         Map<String, RawValue> values = new HashMap<>();
-        for (ConfigKey<?> key : ConfigSections.keys()) {
+        for (ConfigKey<?> key : ConfigKeys.ALL) {
             find(properties, ConfigSource.PROPERTY_PREFIX + key.name(), key, ConfigSource.Kind.SYSTEM_PROPERTY)
                     .ifPresent(found -> values.put(key.name(), found));
         }
@@ -53,7 +53,7 @@ record ConfigLayer(Map<String, RawValue> values) {
 
     static ConfigLayer ofEnvironment(Map<String, String> environment) {
         Map<String, RawValue> values = new HashMap<>();
-        for (ConfigKey<?> key : ConfigSections.keys()) {
+        for (ConfigKey<?> key : ConfigKeys.ALL) {
             find(environment, key.environmentName(), key, ConfigSource.Kind.ENVIRONMENT)
                     .ifPresent(found -> values.put(key.name(), found));
         }
@@ -66,7 +66,7 @@ record ConfigLayer(Map<String, RawValue> values) {
      */
     static ConfigLayer defaults(Map<String, String> properties, Map<String, String> environment) {
         Map<String, RawValue> values = new HashMap<>();
-        for (ConfigKey<?> key : ConfigSections.keys()) {
+        for (ConfigKey<?> key : ConfigKeys.ALL) {
             String variable = key.equals(ConfigKeys.ROCKETMQ_HOME) ? HOME_VARIABLE : key.defaultVariable();
             values.put(
                     key.name(),

@@ -1,6 +1,5 @@
 package io.namesrv.server.config;
 
-import io.namesrv.server.config.ConfigValues.ConfigValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -121,7 +120,8 @@ public final class ConfigLoader {
                         new ConfigSource(ConfigSource.Kind.COMMAND_LINE, "-c")))
                 .orElse(ConfigLayer.EMPTY);
         ConfigLayer configured = ConfigLayer.merge(process, commandLine, fileLayer, defaults);
-        pathVariables.setRocketmqHome(value(ConfigKeys.ROCKETMQ_HOME, configured, problems));
+        pathVariables.setRocketmqHome(
+                setting(ConfigKeys.ROCKETMQ_HOME, configured, problems).text());
         ConfigLayer saved = savedChanges(configured, file, problems);
         ConfigLayer effective =
                 ConfigLayer.merge(process, saved, derivedValues(process, fileLayer, problems), configured);
@@ -129,14 +129,14 @@ public final class ConfigLoader {
         new EntryChecker(source, problems).check(content.entries());
         ConfigWarnings.reportOverridden(process, ConfigLayer.merge(saved, fileLayer), problems);
         ConfigWarnings.reportUnknown(systemProperties, environment, problems);
-        ConfigValues configValues = new ConfigValues(parse(effective, problems), unknownValues(content.values()));
-        checkCombinations(configValues, problems);
-        ConfigWarnings.report(configValues, problems);
-        return new LoadedConfig(NamesrvConfig.of(configValues), configValues, file, problems.warnings());
+        NamesrvConfig config = new NamesrvConfig(parse(effective, problems), unknownValues(content.values()));
+        checkCombinations(config, problems);
+        ConfigWarnings.report(config, problems);
+        return new LoadedConfig(config, file, problems.warnings());
     }
 
     private Optional<Path> defaultFile(ConfigLayer layer, ConfigProblems problems) throws ConfigException {
-        String home = value(ConfigKeys.ROCKETMQ_HOME, layer, problems);
+        String home = setting(ConfigKeys.ROCKETMQ_HOME, layer, problems).text();
         if (home.isBlank()) {
             return Optional.empty();
         }
@@ -146,12 +146,12 @@ public final class ConfigLoader {
     /** Returns the saved run-time changes, or an empty layer if they are saved in the properties file itself. */
     private ConfigLayer savedChanges(ConfigLayer configured, Optional<Path> file, ConfigProblems problems)
             throws ConfigException {
-        Path savedFile = Path.of(value(ConfigKeys.CONFIG_STORE_PATH, configured, problems));
+        Path savedFile = value(ConfigKeys.CONFIG_STORE_PATH, configured, problems);
         if (file.isPresent() && isSame(savedFile, file.get())) {
             return ConfigLayer.EMPTY;
         }
         Set<String> updatableKeys = new TreeSet<>();
-        for (ConfigKey<?> key : ConfigSections.keys()) {
+        for (ConfigKey<?> key : ConfigKeys.ALL) {
             if (key.updatable()) {
                 updatableKeys.add(key.name());
             }
@@ -159,7 +159,7 @@ public final class ConfigLoader {
         updatableKeys.removeAll(DynamicConfig.blackList(value(ConfigKeys.CONFIG_BLACK_LIST, configured, problems)));
         PropertiesFile.Content saved = new PropertiesFile(savedFile).readSaved(!readOnly, problems::warning);
         for (PropertiesEditor.Entry entry : saved.entries()) {
-            ConfigSections.find(entry.key())
+            ConfigKeys.find(entry.key())
                     .filter(key -> !key.updatable()
                             && UnknownKeys.isRestriction(key.name())
                             && !entry.value().equals(key.defaultText()))
@@ -203,7 +203,7 @@ public final class ConfigLoader {
 
     private Map<String, ConfigValue<?>> parse(ConfigLayer layer, ConfigProblems problems) throws ConfigException {
         SortedMap<String, ConfigValue<?>> settings = new TreeMap<>();
-        for (ConfigKey<?> key : ConfigSections.keys()) {
+        for (ConfigKey<?> key : ConfigKeys.ALL) {
             settings.put(key.name(), setting(key, layer, problems));
         }
         return settings;
@@ -219,15 +219,15 @@ public final class ConfigLoader {
         ConfigLayer.RawValue rawValue =
                 layer.find(key).orElseThrow(() -> new IllegalStateException("setting has no default: " + key.name()));
         if (rawValue.source().kind() == ConfigSource.Kind.COMMAND_LINE) {
-            T given = key.type().parser().apply(rawValue.text()).orElseThrow();
-            return new ConfigValue<>(key, given, rawValue.source());
+            return new ConfigValue<>(key, rawValue.text(), rawValue.source());
         }
         try {
-            T value = key.parse(rawValue.text(), path -> resolvePath(key, rawValue, path, problems));
-            return new ConfigValue<>(key, value, rawValue.source());
+            String text = key.normalize(rawValue.text(), path -> resolvePath(key, rawValue, path, problems));
+            return new ConfigValue<>(key, text, rawValue.source());
         } catch (ConfigException e) {
             problems.error(e.getMessage() + ", from " + rawValue.source().location());
-            return new ConfigValue<>(key, key.parse(key.defaultText(), pathVariables::resolve), ConfigSource.DEFAULT);
+            return new ConfigValue<>(
+                    key, key.normalize(key.defaultText(), pathVariables::resolve), ConfigSource.DEFAULT);
         }
     }
 
@@ -259,22 +259,20 @@ public final class ConfigLoader {
 
     private static Map<String, String> unknownValues(Map<String, String> values) {
         Map<String, String> unknown = new TreeMap<>(values);
-        ConfigSections.keys().forEach(key -> unknown.remove(key.name()));
+        ConfigKeys.ALL.forEach(key -> unknown.remove(key.name()));
         return unknown;
     }
 
-    private static void checkCombinations(ConfigValues configValues, ConfigProblems problems) {
-        if (configValues.value(ConfigKeys.ROCKETMQ_HOME).isBlank()) {
+    private static void checkCombinations(NamesrvConfig config, ConfigProblems problems) {
+        if (config.text(ConfigKeys.ROCKETMQ_HOME).isBlank()) {
             problems.error(MissingHomeException.REASON);
         }
-        int high = configValues.value(ConfigKeys.WRITE_BUFFER_HIGH_WATER_MARK);
-        int low = configValues.value(ConfigKeys.WRITE_BUFFER_LOW_WATER_MARK);
+        int high = config.get(ConfigKeys.WRITE_BUFFER_HIGH_WATER_MARK);
+        int low = config.get(ConfigKeys.WRITE_BUFFER_LOW_WATER_MARK);
         if (high > 0 && low > high) {
             problems.error(ConfigKeys.WRITE_BUFFER_LOW_WATER_MARK.name() + ": " + low + " (expected: at most "
                     + ConfigKeys.WRITE_BUFFER_HIGH_WATER_MARK.name() + ", which is " + high + "), from "
-                    + configValues
-                            .source(ConfigKeys.WRITE_BUFFER_LOW_WATER_MARK)
-                            .location());
+                    + config.source(ConfigKeys.WRITE_BUFFER_LOW_WATER_MARK).location());
         }
     }
 }

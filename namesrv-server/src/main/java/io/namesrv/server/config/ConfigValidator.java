@@ -75,7 +75,7 @@ public final class ConfigValidator {
     }
 
     private void validate(LoadedConfig loaded) {
-        for (String name : loaded.configValues().unknown().keySet()) {
+        for (String name : loaded.config().unknown().keySet()) {
             if (UnknownKeys.isForeignKey(name)) {
                 findings.add(new Finding(
                         Level.NOTE,
@@ -83,16 +83,16 @@ public final class ConfigValidator {
                                 + ": not used here, it belongs to a client, the controller or JRaft"));
             }
         }
-        ConfigSections.keys().forEach(key -> reportSavedChange(loaded.configValues(), key));
+        ConfigKeys.ALL.forEach(key -> reportSavedChange(loaded.config(), key));
     }
 
     /**
      * Adds a note if the value of this setting is a saved run-time change. Operators may not expect this value, because
      * Apache's NameServer ignores saved changes when it is restarted without {@code -c}.
      */
-    private void reportSavedChange(ConfigValues configValues, ConfigKey<?> key) {
-        ConfigSource source = configValues.source(key);
-        String value = configValues.value(key).toString();
+    private void reportSavedChange(NamesrvConfig config, ConfigKey<?> key) {
+        ConfigSource source = config.source(key);
+        String value = config.text(key);
         if (source.kind() == ConfigSource.Kind.SAVED && !value.equals(key.defaultText())) {
             findings.add(new Finding(
                     Level.NOTE, key.name() + ": " + UntrustedText.sanitizeForLog(value) + ", from " + source));

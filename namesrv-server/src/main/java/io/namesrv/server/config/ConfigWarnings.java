@@ -21,8 +21,8 @@ final class ConfigWarnings {
     private ConfigWarnings() {}
 
     /** Reports settings that are probably mistakes. */
-    static void report(ConfigValues configValues, ConfigProblems problems) {
-        int idle = configValues.value(ConfigKeys.SERVER_CHANNEL_MAX_IDLE_TIME_SECONDS);
+    static void report(NamesrvConfig config, ConfigProblems problems) {
+        long idle = config.get(ConfigKeys.SERVER_CHANNEL_MAX_IDLE_TIME_SECONDS).toSeconds();
         String idleName = ConfigKeys.SERVER_CHANNEL_MAX_IDLE_TIME_SECONDS.name();
         if (idle == 0) {
             problems.warning(idleName + ": 0 disables this limit");
@@ -31,15 +31,15 @@ final class ConfigWarnings {
                     + " disconnects healthy brokers, because they send only every 30 seconds (expected: "
                     + MIN_IDLE_SECONDS + " or more)");
         }
-        for (String name : DynamicConfig.blackList(configValues.value(ConfigKeys.CONFIG_BLACK_LIST))) {
-            if (ConfigSections.find(name).isEmpty()) {
+        for (String name : DynamicConfig.blackList(config.get(ConfigKeys.CONFIG_BLACK_LIST))) {
+            if (ConfigKeys.find(name).isEmpty()) {
                 UnknownKeys.suggest(name)
                         .ifPresent(known -> problems.warning(ConfigKeys.CONFIG_BLACK_LIST.name() + ": unknown setting "
                                 + UntrustedText.sanitizeForLog(name) + " (did you mean " + known + "?)"));
             }
         }
-        for (ConfigKey<? extends Number> limit : LimitKeys.ALL) {
-            if (configValues.value(limit).longValue() == 0) {
+        for (ConfigKey<?> limit : LimitKeys.ALL) {
+            if (config.text(limit).equals("0")) {
                 problems.warning(limit.name() + ": 0 disables this limit");
             }
         }
@@ -50,7 +50,7 @@ final class ConfigWarnings {
      * time.
      */
     static void reportOverridden(ConfigLayer variables, ConfigLayer files, ConfigProblems problems) {
-        for (ConfigKey<?> key : ConfigSections.keys()) {
+        for (ConfigKey<?> key : ConfigKeys.ALL) {
             Optional<ConfigLayer.RawValue> variable = variables.find(key);
             Optional<ConfigLayer.RawValue> saved = files.find(key);
             if (key.updatable()
@@ -71,7 +71,7 @@ final class ConfigWarnings {
     static void reportUnknown(
             Map<String, String> systemProperties, Map<String, String> environment, ConfigProblems problems) {
         Set<String> known = new HashSet<>(Set.of(COMPATIBILITY_PROPERTY));
-        for (ConfigKey<?> key : ConfigSections.keys()) {
+        for (ConfigKey<?> key : ConfigKeys.ALL) {
             known.add(ConfigSource.PROPERTY_PREFIX + key.name());
             known.add(key.environmentName());
             known.add(key.defaultVariable());

@@ -2,7 +2,6 @@ package io.namesrv.server.config;
 
 import io.namesrv.core.Listeners;
 import io.namesrv.remoting.protocol.UntrustedText;
-import io.namesrv.server.config.ConfigValues.ConfigValue;
 import io.namesrv.server.file.DataFileLock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -46,22 +45,20 @@ public final class DynamicConfig implements AutoCloseable {
         void changed(NamesrvConfig before, NamesrvConfig after);
     }
 
-    private record Current(NamesrvConfig config, ConfigValues configValues) {}
-
     private final DataFileLock lock;
     private final PropertiesFile file;
     private final Set<String> blackList;
-    private final ConfigValues startupValues;
+    private final NamesrvConfig startupValues;
     private final Listeners<Listener> listeners = new Listeners<>();
-    private volatile Current current;
+    private volatile NamesrvConfig current;
 
     public DynamicConfig(LoadedConfig loaded) {
-        this.current = new Current(loaded.config(), loaded.configValues());
-        this.startupValues = loaded.configValues();
-        Path path = loaded.config().paths().configStorePath();
+        this.current = loaded.config();
+        this.startupValues = loaded.config();
+        Path path = loaded.config().get(ConfigKeys.CONFIG_STORE_PATH);
         this.lock = DataFileLock.ofUnlocked(path, "configStorePath", "settings cannot be changed");
         this.file = new PropertiesFile(path, lock);
-        this.blackList = blackList(loaded.configValues().value(ConfigKeys.CONFIG_BLACK_LIST));
+        this.blackList = blackList(loaded.config().get(ConfigKeys.CONFIG_BLACK_LIST));
     }
 
     public void addListener(Listener listener) {
@@ -73,12 +70,17 @@ public final class DynamicConfig implements AutoCloseable {
      * setting.
      */
     public NamesrvConfig current() {
-        return current.config();
+        return current;
+    }
+
+    /** Returns the current value of a setting. Use {@link #current} to read several settings consistently. */
+    public <T> T get(ConfigKey<T> key) {
+        return current.get(key);
     }
 
     /** Returns the current settings with their sources, for display. */
     public ConfigValues configValues() {
-        return current.configValues();
+        return new ConfigValues(current);
     }
 
     /**
@@ -119,7 +121,7 @@ public final class DynamicConfig implements AutoCloseable {
             return Optional.of(new ConfigUpdateResult.Forbidden(IN_BLACK_LIST));
         }
         for (String name : requested.keySet()) {
-            Optional<ConfigKey<?>> key = ConfigSections.find(name);
+            Optional<ConfigKey<?>> key = ConfigKeys.find(name);
             if (key.isEmpty()) {
                 return Optional.of(
                         new ConfigUpdateResult.Forbidden(UntrustedText.sanitizeForLog(name) + ": no such setting"));
@@ -141,7 +143,7 @@ public final class DynamicConfig implements AutoCloseable {
         }
         Map<String, ConfigValue<?>> changes = new HashMap<>();
         for (Map.Entry<String, String> entry : requested.entrySet()) {
-            ConfigKey<?> key = ConfigSections.find(entry.getKey()).orElseThrow();
+            ConfigKey<?> key = ConfigKeys.find(entry.getKey()).orElseThrow();
             changes.put(key.name(), ConfigValue.parse(key, entry.getValue(), ConfigSource.RUN_TIME));
         }
         return changes;
@@ -152,7 +154,7 @@ public final class DynamicConfig implements AutoCloseable {
         for (ConfigValue<?> change : new TreeMap<>(changes).values()) {
             ConfigKey<?> key = change.key();
             ConfigSource source = startupValues.source(key);
-            if (source.overridesSavedChanges() && !startupValues.value(key).equals(change.value())) {
+            if (source.overridesSavedChanges() && !startupValues.text(key).equals(change.text())) {
                 throw new ConfigException(key.name() + ": the change would be lost at the next start, because " + source
                         + " has priority; change or remove it, and restart the name server");
             }
@@ -169,10 +171,9 @@ public final class DynamicConfig implements AutoCloseable {
         if (changes.isEmpty()) {
             return new ConfigUpdateResult.Applied(new TreeMap<>());
         }
-        ConfigValues changed = current.configValues().with(changes);
+        NamesrvConfig next = current.with(changes);
         SortedMap<String, String> texts = new TreeMap<>();
         changes.forEach((name, setting) -> texts.put(name, setting.text()));
-        Current next = new Current(NamesrvConfig.of(changed), changed);
         try {
             file.save(texts);
         } catch (IOException e) {
@@ -181,7 +182,7 @@ public final class DynamicConfig implements AutoCloseable {
         }
         NamesrvConfig previous = current();
         current = next;
-        listeners.forEach(listener -> listener.changed(previous, next.config()));
+        listeners.forEach(listener -> listener.changed(previous, next));
         return new ConfigUpdateResult.Applied(texts);
     }
 
@@ -195,8 +196,8 @@ public final class DynamicConfig implements AutoCloseable {
      * Returns the names in {@code configBlackList} and the names of the settings that are always protected. The names
      * are case-sensitive, as in RocketMQ 5.x.
      */
-    static Set<String> blackList(String setting) {
-        Set<String> names = new HashSet<>(List.of(setting.strip().split("\\s*;\\s*", -1)));
+    static Set<String> blackList(Set<String> configured) {
+        Set<String> names = new HashSet<>(configured);
         ALWAYS_PROTECTED.forEach(key -> names.add(key.name()));
         return Set.copyOf(names);
     }

@@ -26,7 +26,7 @@ final class EntryChecker {
         boolean inXmlComment = false;
         for (Entry entry : entries) {
             inXmlComment |= entry.key().startsWith(XML_COMMENT);
-            Optional<ConfigKey<?>> key = ConfigSections.find(entry.key());
+            Optional<ConfigKey<?>> key = ConfigKeys.find(entry.key());
             if (key.isPresent()) {
                 check(key.get(), entry);
             } else if (isText(entry, inXmlComment)) {
@@ -66,7 +66,7 @@ final class EntryChecker {
         List<String> lines = entry.naturalLines();
         for (String continuation : lines.subList(1, lines.size())) {
             String name = continuation.strip().split("[\\s=:]", 2)[0];
-            if (ConfigSections.find(name).isPresent()) {
+            if (ConfigKeys.find(name).isPresent()) {
                 problems.error(key.name() + ": the backslash at the end of the line makes " + name
                         + " a part of this value; remove it, or " + PropertiesEditor.WRITE_BACKSLASH_TWICE + from);
                 return;

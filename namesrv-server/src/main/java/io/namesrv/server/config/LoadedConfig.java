@@ -7,14 +7,16 @@ import java.util.Optional;
 /**
  * The result of {@link ConfigLoader}.
  *
- * @param config the settings as typed records, for the components of the server
- * @param configValues the same settings with their sources, for display
  * @param file the properties file that was read, if there was one
  * @param warnings one line for each possible mistake; the caller must log these lines as WARN
  */
-public record LoadedConfig(
-        NamesrvConfig config, ConfigValues configValues, Optional<Path> file, List<String> warnings) {
+public record LoadedConfig(NamesrvConfig config, Optional<Path> file, List<String> warnings) {
     public LoadedConfig {
         warnings = List.copyOf(warnings);
+    }
+
+    /** Returns the settings for display. */
+    public ConfigValues configValues() {
+        return new ConfigValues(config);
     }
 }

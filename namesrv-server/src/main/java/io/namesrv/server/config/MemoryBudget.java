@@ -1,6 +1,5 @@
 package io.namesrv.server.config;
 
-import io.namesrv.server.config.ConfigValues.ConfigValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -133,14 +132,13 @@ public final class MemoryBudget {
             }
             reduceDefault(cost.key(), maximum, changes);
         }
-        long inFlight = loaded.configValues().with(changes).value(LimitKeys.REGISTRATION_IN_FLIGHT_MAX);
-        if (inFlight > 0) {
+        long inFlight = loaded.config().with(changes).get(LimitKeys.REGISTRATION_IN_FLIGHT_MAX);
+        if (inFlight < Long.MAX_VALUE) {
             reduceDefault(LimitKeys.BODY_MAX_DECOMPRESSED, Math.max(1, (long) (MAX_BODY_SHARE * inFlight)), changes);
         }
-        ConfigValues configValues = loaded.configValues().with(changes);
+        NamesrvConfig config = loaded.config().with(changes);
         return new FittedConfig(
-                new LoadedConfig(NamesrvConfig.of(configValues), configValues, loaded.file(), loaded.warnings()),
-                List.of(describeTotal(configValues)));
+                new LoadedConfig(config, loaded.file(), loaded.warnings()), List.of(describeTotal(config)));
     }
 
     private void checkExplicitLimits(MemoryPool pool) throws ConfigException {
@@ -149,10 +147,9 @@ public final class MemoryBudget {
         Cost largest = COSTS.get(0);
         for (Cost cost : COSTS) {
             if (isSet(cost.key())) {
-                required += bytes(loaded.configValues(), pool, cost);
+                required += bytes(loaded.config(), pool, cost);
                 largest = isSet(largest.key())
-                                && bytes(loaded.configValues(), pool, largest)
-                                        >= bytes(loaded.configValues(), pool, cost)
+                                && bytes(loaded.config(), pool, largest) >= bytes(loaded.config(), pool, cost)
                         ? largest
                         : cost;
             } else {
@@ -161,12 +158,12 @@ public final class MemoryBudget {
         }
         if (required > 0 && required > pool.availableBytes() - reserved) {
             throw new ConfigException(largest.key().name() + ": "
-                    + loaded.configValues().value(largest.key())
-                    + " may need " + mib(bytes(loaded.configValues(), pool, largest)) + " MiB of " + pool.name()
+                    + loaded.config().get(largest.key())
+                    + " may need " + mib(bytes(loaded.config(), pool, largest)) + " MiB of " + pool.name()
                     + ", but all limits that you have set can use only " + mib(pool.availableBytes() - reserved)
                     + " of its " + mib(pool.max())
                     + " MiB; lower the limit or give the name server more memory (JAVA_HEAP_SIZE), from "
-                    + loaded.configValues().source(largest.key()).location());
+                    + loaded.config().source(largest.key()).location());
         }
     }
 
@@ -183,7 +180,7 @@ public final class MemoryBudget {
         double shares = 0;
         for (Cost other : COSTS) {
             if (isSet(other.key())) {
-                available -= bytes(loaded.configValues(), pool, other);
+                available -= bytes(loaded.config(), pool, other);
             } else {
                 shares += pool.share().applyAsDouble(other);
             }
@@ -193,7 +190,7 @@ public final class MemoryBudget {
 
     private <T extends Number> void reduceDefault(ConfigKey<T> key, long maximum, Map<String, ConfigValue<?>> changes)
             throws ConfigException {
-        T defaultValue = loaded.configValues().value(key);
+        T defaultValue = loaded.config().get(key);
         if (isSet(key) || defaultValue.longValue() <= maximum) {
             return;
         }
@@ -201,23 +198,23 @@ public final class MemoryBudget {
     }
 
     private boolean isSet(ConfigKey<?> key) {
-        return loaded.configValues().source(key).kind() != ConfigSource.Kind.DEFAULT;
+        return loaded.config().isSet(key);
     }
 
-    private static double bytes(ConfigValues configValues, MemoryPool pool, Cost cost) {
-        return pool.cost().applyAsDouble(cost) * configValues.value(cost.key()).doubleValue();
+    private static double bytes(NamesrvConfig config, MemoryPool pool, Cost cost) {
+        return pool.cost().applyAsDouble(cost) * Long.parseLong(config.text(cost.key()));
     }
 
-    private String describeTotal(ConfigValues configValues) {
+    private String describeTotal(NamesrvConfig config) {
         List<String> totals = new ArrayList<>();
         for (MemoryPool pool : pools) {
             double total = pool.base();
             List<String> parts = new ArrayList<>(List.of("base " + mib(pool.base())));
             for (Cost cost : COSTS) {
-                double bytes = bytes(configValues, pool, cost);
+                double bytes = bytes(config, pool, cost);
                 total += bytes;
                 if (pool.cost().applyAsDouble(cost) > 0) {
-                    boolean disabled = configValues.value(cost.key()).longValue() == 0;
+                    boolean disabled = config.text(cost.key()).equals("0");
                     parts.add(cost.key().name() + " " + (disabled ? "unlimited" : mib(bytes)));
                 }
             }

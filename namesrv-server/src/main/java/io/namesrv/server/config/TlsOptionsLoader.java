@@ -11,13 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,7 +68,7 @@ public final class TlsOptionsLoader {
     private TlsOptions load(Map<String, String> systemProperties) throws ConfigException {
         new TreeMap<>(systemProperties)
                 .forEach((name, value) -> add(name, value, new ConfigSource(ConfigSource.Kind.SYSTEM_PROPERTY, name)));
-        readFile(Path.of(value(TlsKeys.CONFIG_FILE)));
+        readFile(value(TlsKeys.CONFIG_FILE));
         TlsOptions options = options();
         reportIneffective(options);
         if (!problems.errors().isEmpty()) {
@@ -125,24 +123,24 @@ public final class TlsOptionsLoader {
 
     private TlsOptions options() throws ConfigException {
         return new TlsOptions(
-                TlsMode.valueOf(value(TlsKeys.MODE).toUpperCase(Locale.ROOT)),
+                value(TlsKeys.MODE),
                 value(TlsKeys.TEST_MODE),
-                ClientAuth.valueOf(value(TlsKeys.CLIENT_AUTH).toUpperCase(Locale.ROOT)),
+                value(TlsKeys.CLIENT_AUTH),
                 new Identity(
-                        path(TlsKeys.SERVER_KEY),
+                        value(TlsKeys.SERVER_KEY),
                         value(TlsKeys.SERVER_PASSWORD),
-                        path(TlsKeys.SERVER_CERTIFICATE),
+                        value(TlsKeys.SERVER_CERTIFICATE),
                         value(TlsKeys.VERIFY_CLIENT),
-                        path(TlsKeys.SERVER_TRUST)),
+                        value(TlsKeys.SERVER_TRUST)),
                 value(TlsKeys.ENABLE),
                 new Identity(
-                        path(TlsKeys.CLIENT_KEY),
+                        value(TlsKeys.CLIENT_KEY),
                         value(TlsKeys.CLIENT_PASSWORD),
-                        path(TlsKeys.CLIENT_CERTIFICATE),
+                        value(TlsKeys.CLIENT_CERTIFICATE),
                         value(TlsKeys.VERIFY_SERVER),
-                        path(TlsKeys.CLIENT_TRUST)),
-                list(TlsKeys.PROTOCOLS),
-                list(TlsKeys.CIPHERS));
+                        value(TlsKeys.CLIENT_TRUST)),
+                value(TlsKeys.PROTOCOLS),
+                value(TlsKeys.CIPHERS));
     }
 
     /** Returns the value of a setting. Reports an invalid value, and returns the default instead. */
@@ -150,22 +148,12 @@ public final class TlsOptionsLoader {
         RawValue rawValue = values.get(key.name());
         if (rawValue != null) {
             try {
-                return key.parse(rawValue.text(), pathVariables::resolve);
+                return key.type().converter().apply(key.normalize(rawValue.text(), pathVariables::resolve));
             } catch (ConfigException e) {
                 problems.error(e.getMessage() + ", from " + rawValue.source().location());
             }
         }
-        return key.parse(key.defaultText());
-    }
-
-    private Optional<Path> path(ConfigKey<String> key) throws ConfigException {
-        return Optional.of(value(key)).filter(text -> !text.isEmpty()).map(Path::of);
-    }
-
-    private List<String> list(ConfigKey<String> key) throws ConfigException {
-        return Stream.of(value(key).split(",", -1))
-                .filter(name -> !name.isEmpty())
-                .toList();
+        return key.type().converter().apply(key.defaultText());
     }
 
     /** Warns about restrictions that other settings make ineffective. */

@@ -113,7 +113,7 @@ final class UnknownKeys {
     /** Reports an unknown environment variable or system property that begins with the prefix of the settings. */
     static void report(String name, String value, ConfigSource source, ConfigProblems problems) {
         String hint = suggest(name)
-                .flatMap(ConfigSections::find)
+                .flatMap(ConfigKeys::find)
                 .map(known -> " (did you mean "
                         + (source.kind() == ConfigSource.Kind.ENVIRONMENT
                                 ? known.environmentName()
@@ -159,6 +159,6 @@ final class UnknownKeys {
     }
 
     private static List<String> names() {
-        return ConfigSections.keys().stream().map(ConfigKey::name).toList();
+        return ConfigKeys.ALL.stream().map(ConfigKey::name).toList();
     }
 }

@@ -2,23 +2,27 @@ package io.namesrv.server.config;
 
 import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.netty.HostPort;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The type of a setting: it parses and validates the text of a value.
+ * The type of a setting: it validates the text of a value, and converts it to the object that components read.
  *
  * @param name the name in the documentation
  * @param range the allowed values, for the documentation and error messages; empty if there is no restriction
- * @param parser parses the text of a value; returns an empty result if the text is invalid
+ * @param normalizer returns the form in which a text is shown and saved; empty if the text is invalid
+ * @param converter converts a normalized text
  */
-record ValueType<T>(String name, String range, Class<T> javaType, Function<String, Optional<T>> parser) {
+record ValueType<T>(
+        String name, String range, Function<String, Optional<String>> normalizer, Function<String, T> converter) {
     /**
      * The separators of a list, also from a Chinese keyboard. Users confuse them, because some settings of
      * RocketMQ use commas and others semicolons.
@@ -30,117 +34,104 @@ record ValueType<T>(String name, String range, Class<T> javaType, Function<Strin
 
     private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,19}");
 
-    static final ValueType<Boolean> BOOL = new ValueType<>(
-            "bool", "true or false", Boolean.class, text -> switch (text.strip().toLowerCase(Locale.ROOT)) {
-                case "true" -> Optional.of(true);
-                case "false" -> Optional.of(false);
-                default -> Optional.empty();
-            });
+    private static final int TEXT_MAX = 1024;
 
-    /** A path. {@code ${user.home}} must be replaced before parsing. */
-    static final ValueType<String> PATH = path(text -> text.isBlank() ? Optional.empty() : pathText(text));
+    static final ValueType<Boolean> BOOL =
+            new ValueType<>("bool", "true or false", oneOf("true", "false").normalizer, Boolean::valueOf);
+    static final ValueType<Integer> NON_NEGATIVE = intIn(0, Integer.MAX_VALUE);
+    static final ValueType<Integer> POSITIVE = intIn(1, Integer.MAX_VALUE);
+    static final ValueType<Integer> PORT = intIn(0, 65535);
+    static final ValueType<Integer> LIMIT = limitUpTo(Integer.MAX_VALUE);
 
-    /** A path or an empty text. */
-    static final ValueType<String> OPTIONAL_PATH = path(ValueType::pathText);
+    /** A limit that 0 disables. A disabled limit is read as {@link Long#MAX_VALUE}. */
+    static final ValueType<Long> LONG_LIMIT =
+            longIn(0, Long.MAX_VALUE).map(limit -> limit == 0 ? Long.MAX_VALUE : limit);
+
+    static final ValueType<String> TEXT = new ValueType<>(
+            "string",
+            "up to " + TEXT_MAX + " characters",
+            text -> text.length() <= TEXT_MAX ? Optional.of(text) : Optional.empty(),
+            text -> text);
+    static final ValueType<Path> PATH = new ValueType<>(
+            "path", "", text -> text.isBlank() ? Optional.empty() : ifAccepted(text, Path::of), Path::of);
+    static final ValueType<Path> PATH_OR_EMPTY =
+            new ValueType<>("path", "", text -> ifAccepted(text, Path::of), Path::of);
+    static final ValueType<Optional<Path>> OPTIONAL_PATH =
+            PATH_OR_EMPTY.map(path -> path.toString().isBlank() ? Optional.empty() : Optional.of(path));
 
     /** A list of networks; may be empty. */
-    static final ValueType<String> NETS =
-            new ValueType<>("nets", "addresses with or without a prefix, as 10.0.0.0/8", String.class, text -> {
-                try {
-                    String list = SEPARATOR_OR_BLANKS.matcher(text.strip()).replaceAll(",");
-                    CidrSet.parse(list);
-                    return Optional.of(list);
-                } catch (IllegalArgumentException ignored) {
-                    return Optional.empty();
-                }
-            });
-
-    /** Returns the type of a list of names. The parsed list has the given separator. */
-    static ValueType<String> names(String separator) {
-        ValueType<String> text = textUpTo(1024);
-        return new ValueType<>(
-                text.name(),
-                text.range(),
-                String.class,
-                list -> text.parser()
-                        .apply(list)
-                        .map(names -> SEPARATOR.matcher(names).replaceAll(separator)));
-    }
-
-    /**
-     * Returns the type of a list of known names. The parsed list has the separator {@code ,}.
-     *
-     * @param find returns the usual form of a name, or an empty result if the name is unknown
-     */
-    static ValueType<String> knownNames(String range, Function<String, Optional<String>> find) {
-        return new ValueType<>("string", range, String.class, text -> {
-            List<Optional<String>> names = SEPARATOR
-                    .splitAsStream(text)
-                    .map(String::strip)
-                    .filter(name -> !name.isEmpty())
-                    .map(find)
-                    .toList();
-            return names.contains(Optional.<String>empty())
-                    ? Optional.empty()
-                    : Optional.of(names.stream().flatMap(Optional::stream).collect(Collectors.joining(",")));
-        });
-    }
-
-    /** Returns the type of a list of name servers. The parsed list has the separator {@code ;}. It may be empty. */
-    static ValueType<String> serversUpTo(int maximum) {
-        return new ValueType<>(
-                "servers",
-                "host:port;host:port, up to " + maximum,
-                String.class,
-                text -> servers(text).filter(list -> list.size() <= maximum).map(list -> String.join(";", list)));
-    }
-
-    /** Splits a list of name servers, without duplicates. Returns an empty result if an address is invalid. */
-    static Optional<List<String>> servers(String text) {
-        List<String> list = SEPARATOR_OR_BLANKS
-                .splitAsStream(text)
-                .map(String::strip)
-                .filter(address -> !address.isEmpty())
-                .distinct()
-                .toList();
-        return list.stream().allMatch(address -> HostPort.parse(address).isPresent())
-                ? Optional.of(list)
-                : Optional.empty();
-    }
-
-    private static ValueType<String> path(Function<String, Optional<String>> parser) {
-        return new ValueType<>("path", "", String.class, parser);
-    }
+    static final ValueType<CidrSet> NETS = new ValueType<>(
+            "nets",
+            "addresses with or without a prefix, as 10.0.0.0/8",
+            text -> ifAccepted(SEPARATOR_OR_BLANKS.matcher(text).replaceAll(","), CidrSet::parse),
+            CidrSet::parse);
 
     static ValueType<Integer> intIn(int min, int max) {
-        return new ValueType<>(
-                "int",
-                min + ".." + max,
-                Integer.class,
-                text -> decimal(text, min, max).map(Long::intValue));
+        return new ValueType<>("int", min + ".." + max, text -> decimal(text, min, max), Integer::valueOf);
     }
 
     static ValueType<Long> longIn(long min, long max) {
-        return new ValueType<>("long", min + ".." + max, Long.class, text -> decimal(text, min, max));
+        return new ValueType<>("long", min + ".." + max, text -> decimal(text, min, max), Long::valueOf);
     }
 
-    /** Returns the type of a text with up to {@code maximum} characters. */
-    static ValueType<String> textUpTo(int maximum) {
-        return new ValueType<>(
-                "string",
-                "up to " + maximum + " characters",
-                String.class,
-                text -> text.length() <= maximum ? Optional.of(text) : Optional.empty());
+    /** Returns the type of a limit that 0 disables. A disabled limit is read as {@link Integer#MAX_VALUE}. */
+    static ValueType<Integer> limitUpTo(int max) {
+        return intIn(0, max).map(limit -> limit == 0 ? Integer.MAX_VALUE : limit);
     }
 
-    static ValueType<String> oneOf(List<String> choices) {
+    static ValueType<Duration> millis(ValueType<? extends Number> number) {
+        return number.map(amount -> Duration.ofMillis(amount.longValue()));
+    }
+
+    static ValueType<Duration> seconds(ValueType<? extends Number> number) {
+        return number.map(amount -> Duration.ofSeconds(amount.longValue()));
+    }
+
+    static ValueType<Duration> minutes(ValueType<? extends Number> number) {
+        return number.map(amount -> Duration.ofMinutes(amount.longValue()));
+    }
+
+    /** Returns a type that accepts one of the given words, in upper or lower case. */
+    static ValueType<String> oneOf(String... words) {
         return new ValueType<>(
                 "string",
-                String.join(" or ", choices),
-                String.class,
-                text -> choices.stream()
-                        .filter(choice -> choice.equalsIgnoreCase(text.strip()))
-                        .findFirst());
+                String.join(" or ", words),
+                text -> Stream.of(words).filter(text::equalsIgnoreCase).findFirst(),
+                text -> text);
+    }
+
+    /** Like {@link #oneOf(String...)}, but a word is read as the enum constant with its name. */
+    static <E extends Enum<E>> ValueType<E> oneOf(Class<E> type, String... words) {
+        return oneOf(words).map(word -> Enum.valueOf(type, word.toUpperCase(Locale.ROOT)));
+    }
+
+    /** Returns the type of a list of names. The normalized text has the given separator. */
+    static ValueType<Set<String>> names(String separator) {
+        return new ValueType<>(
+                TEXT.name,
+                TEXT.range,
+                text -> TEXT.normalizer.apply(SEPARATOR.matcher(text).replaceAll(separator)),
+                text -> Set.copyOf(split(text)));
+    }
+
+    /**
+     * Returns the type of a list of known names.
+     *
+     * @param find returns the usual form of a name, or an empty result if the name is unknown
+     */
+    static ValueType<List<String>> knownNames(String range, Function<String, Optional<String>> find) {
+        return new ValueType<>("string", range, text -> findAll(split(text), find), ValueType::split);
+    }
+
+    /** Returns the type of a list of name servers. The list has no duplicates and may be empty. */
+    static ValueType<List<String>> serversUpTo(int maximum) {
+        return new ValueType<>(
+                "servers", "host:port;host:port, up to " + maximum, text -> servers(text, maximum), ValueType::split);
+    }
+
+    /** Returns a type that accepts the same texts, and converts their values further. */
+    <R> ValueType<R> map(Function<T, R> mapper) {
+        return new ValueType<>(name, range, normalizer, converter.andThen(mapper));
     }
 
     boolean isPath() {
@@ -152,23 +143,53 @@ record ValueType<T>(String name, String range, Class<T> javaType, Function<Strin
         return range.isEmpty() ? "a " + name : range;
     }
 
-    private static Optional<Long> decimal(String text, long min, long max) {
-        String digits = text.strip();
-        if (!DECIMAL.matcher(digits).matches()) {
-            return Optional.empty();
-        }
-        try {
-            long number = Long.parseLong(digits);
-            return number >= min && number <= max ? Optional.of(number) : Optional.empty();
-        } catch (NumberFormatException ignored) {
-            return Optional.empty();
-        }
+    /** Converts a normalized text to a number, a boolean or a string. */
+    Object toJsonValue(String text) {
+        return switch (name) {
+            case "bool" -> Boolean.valueOf(text);
+            case "int" -> Integer.valueOf(text);
+            case "long" -> Long.valueOf(text);
+            default -> text;
+        };
     }
 
-    private static Optional<String> pathText(String text) {
+    private static Optional<String> decimal(String text, long min, long max) {
+        if (!DECIMAL.matcher(text).matches()) {
+            return Optional.empty();
+        }
+        return ifAccepted(text, Long::valueOf)
+                .map(Long::valueOf)
+                .filter(number -> number >= min && number <= max)
+                .map(String::valueOf);
+    }
+
+    private static Optional<String> findAll(List<String> names, Function<String, Optional<String>> find) {
+        List<String> known = names.stream().map(find).flatMap(Optional::stream).toList();
+        return known.size() == names.size() ? Optional.of(String.join(",", known)) : Optional.empty();
+    }
+
+    private static Optional<String> servers(String text, int maximum) {
+        Set<String> addresses =
+                new LinkedHashSet<>(split(SEPARATOR_OR_BLANKS.matcher(text).replaceAll(";")));
+        boolean valid = addresses.size() <= maximum
+                && addresses.stream().map(HostPort::parse).allMatch(Optional::isPresent);
+        return valid ? Optional.of(String.join(";", addresses)) : Optional.empty();
+    }
+
+    private static List<String> split(String list) {
+        return SEPARATOR
+                .splitAsStream(list)
+                .map(String::strip)
+                .filter(element -> !element.isEmpty())
+                .toList();
+    }
+
+    /** Returns the text, unless the parser rejects it with an {@link IllegalArgumentException}. */
+    private static Optional<String> ifAccepted(String text, Function<String, ?> parser) {
         try {
-            return Optional.of(Path.of(text)).map(path -> text);
-        } catch (InvalidPathException ignored) {
+            Object ignored = parser.apply(text);
+            return Optional.of(text);
+        } catch (IllegalArgumentException ignored) {
             return Optional.empty();
         }
     }

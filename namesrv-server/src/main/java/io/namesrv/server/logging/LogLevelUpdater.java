@@ -2,7 +2,9 @@ package io.namesrv.server.logging;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.config.NamesrvConfig;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
@@ -16,12 +18,17 @@ public final class LogLevelUpdater {
     private LogLevelUpdater() {}
 
     public static void subscribe(DynamicConfig config) {
-        apply(config.current().reports().logLevel());
+        apply(level(config.current()));
         config.addListener((before, after) -> {
-            if (!before.reports().logLevel().equals(after.reports().logLevel())) {
-                apply(after.reports().logLevel());
+            if (!level(before).equals(level(after))) {
+                apply(level(after));
             }
         });
+    }
+
+    /** Returns the configured level; empty if the Logback file determines it. */
+    private static Optional<String> level(NamesrvConfig config) {
+        return config.isSet(ConfigKeys.LOG_LEVEL) ? Optional.of(config.get(ConfigKeys.LOG_LEVEL)) : Optional.empty();
     }
 
     static void apply(Optional<String> level) {

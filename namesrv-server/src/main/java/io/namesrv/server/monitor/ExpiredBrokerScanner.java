@@ -6,6 +6,7 @@ import io.namesrv.core.data.ExpiredBrokerCount;
 import io.namesrv.core.data.ScanResult;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.route.SelfPreservation;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
@@ -28,7 +29,7 @@ public final class ExpiredBrokerScanner implements Runnable {
     private final EventLog eventLog;
     private final Consumer<ConnectionId> close;
     private final MonotonicClock monotonicClock;
-    private final Supplier<NamesrvConfig.Liveness> settings;
+    private final Supplier<NamesrvConfig> settings;
     private final SelfPreservation selfPreservation = new SelfPreservation();
     private volatile boolean suppressed;
     private volatile Runnable beforeScan = () -> {};
@@ -45,7 +46,7 @@ public final class ExpiredBrokerScanner implements Runnable {
             EventLog eventLog,
             Consumer<ConnectionId> close,
             MonotonicClock monotonicClock,
-            Supplier<NamesrvConfig.Liveness> settings) {
+            Supplier<NamesrvConfig> settings) {
         this.routes = routes;
         this.routeChangePublisher = routeChangePublisher;
         this.eventLog = eventLog;
@@ -63,13 +64,13 @@ public final class ExpiredBrokerScanner implements Runnable {
     @Override
     public void run() {
         beforeScan.run();
-        NamesrvConfig.Liveness liveness = settings.get();
-        if (liveness.evictionBrake() && checkSelfPreservation()) {
+        NamesrvConfig liveness = settings.get();
+        if (liveness.get(ConfigKeys.EVICTION_BRAKE) && checkSelfPreservation()) {
             return;
         }
         suppressed = false;
-        ScanResult result = routes.scanNotActiveBroker(liveness.evictionMisses());
-        routeChangePublisher.scanCompleted(result, monotonicClock.millis(), liveness.evictionMisses());
+        ScanResult result = routes.scanNotActiveBroker(liveness.get(ConfigKeys.EVICTION_MISSES));
+        routeChangePublisher.scanCompleted(result, monotonicClock.millis(), liveness.get(ConfigKeys.EVICTION_MISSES));
         result.removal().orphanedConnections().forEach(close);
     }
 

@@ -14,6 +14,7 @@ import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.access.NamesrvAccessControl;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.RequestHeaders.DeleteTopic;
@@ -59,29 +60,29 @@ public final class TopicProcessor {
 
     public RemotingCommand getAllTopicList(RequestContext context, RemotingCommand request)
             throws RemotingCommandException {
-        requireEnabled(config.current().routes().enableAllTopicList());
+        requireEnabled(config.get(ConfigKeys.ENABLE_ALL_TOPIC_LIST));
         return RemotingCommand.success(allTopics.get());
     }
 
     public RemotingCommand getTopicsByCluster(RequestContext context, RemotingCommand request)
             throws RemotingCommandException {
         String cluster = request.fields().required("cluster");
-        return listTopics(config.current().routes().enableTopicList(), () -> routes.topicsByCluster(cluster));
+        return listTopics(config.get(ConfigKeys.ENABLE_TOPIC_LIST), () -> routes.topicsByCluster(cluster));
     }
 
     public RemotingCommand getUnitTopicList(RequestContext context, RemotingCommand request)
             throws RemotingCommandException {
-        return listTopics(config.current().routes().enableTopicList(), routes::unitTopics);
+        return listTopics(config.get(ConfigKeys.ENABLE_TOPIC_LIST), routes::unitTopics);
     }
 
     public RemotingCommand getHasUnitSubTopicList(RequestContext context, RemotingCommand request)
             throws RemotingCommandException {
-        return listTopics(config.current().routes().enableTopicList(), routes::hasUnitSubTopicList);
+        return listTopics(config.get(ConfigKeys.ENABLE_TOPIC_LIST), routes::hasUnitSubTopicList);
     }
 
     public RemotingCommand getHasUnitSubUnUnitTopicList(RequestContext context, RemotingCommand request)
             throws RemotingCommandException {
-        return listTopics(config.current().routes().enableTopicList(), routes::hasUnitSubUnUnitTopicList);
+        return listTopics(config.get(ConfigKeys.ENABLE_TOPIC_LIST), routes::hasUnitSubUnUnitTopicList);
     }
 
     private static RemotingCommand listTopics(boolean enabled, Supplier<List<String>> topics)

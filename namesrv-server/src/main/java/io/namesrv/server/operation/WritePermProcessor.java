@@ -13,6 +13,7 @@ import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.access.NamesrvAccessControl;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
@@ -94,7 +95,7 @@ public final class WritePermProcessor {
 
     CompletionStage<RemotingCommand> wipe(String brokerName, ConnectionId connection, String peer)
             throws RemotingCommandException {
-        if (!config.current().operators().permWipeSticky()) {
+        if (!config.get(ConfigKeys.PERM_WIPE_STICKY)) {
             WritePermResult result = routes.wipeWritePermOfBroker(brokerName, connection);
             return respondApplied(WIPE_COUNT_FIELD, brokerName, result, peer);
         }

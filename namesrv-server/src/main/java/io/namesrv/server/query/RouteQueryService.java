@@ -5,6 +5,7 @@ import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
@@ -69,11 +70,11 @@ public final class RouteQueryService {
 
     RouteView currentView(String topic) {
         String currentEpoch = epoch.current();
-        NamesrvConfig.Routes settings = config.current().routes();
-        VersionedRoute route = routes.versionedRoute(topic, settings.supportActingMaster());
+        NamesrvConfig settings = config.current();
+        VersionedRoute route = routes.versionedRoute(topic, settings.get(ConfigKeys.SUPPORT_ACTING_MASTER));
         return new RouteView(
                 topic,
-                settings.routeDiffEnable(),
+                settings.get(ConfigKeys.ROUTE_DIFF_ENABLE),
                 new RouteVersion(currentEpoch, route.version().topic()),
                 route.version().tables(),
                 route.route(),
@@ -92,18 +93,19 @@ public final class RouteQueryService {
     /**
      * Starts a new epoch if a change of the settings affects route responses. Returns whether a new epoch was started.
      */
-    boolean onSettingsChanged(NamesrvConfig.Routes previous, NamesrvConfig.Routes current) {
-        boolean affectsResponses = previous.supportActingMaster() != current.supportActingMaster()
-                || previous.orderMessageEnable() != current.orderMessageEnable()
-                || previous.routeDiffEnable() != current.routeDiffEnable();
+    boolean onSettingsChanged(NamesrvConfig previous, NamesrvConfig current) {
+        boolean affectsResponses = !previous.get(ConfigKeys.SUPPORT_ACTING_MASTER)
+                        .equals(current.get(ConfigKeys.SUPPORT_ACTING_MASTER))
+                || !previous.get(ConfigKeys.ORDER_MESSAGE_ENABLE).equals(current.get(ConfigKeys.ORDER_MESSAGE_ENABLE))
+                || !previous.get(ConfigKeys.ROUTE_DIFF_ENABLE).equals(current.get(ConfigKeys.ROUTE_DIFF_ENABLE));
         if (affectsResponses) {
             epoch.next();
         }
         return affectsResponses;
     }
 
-    private String orderTopicConf(NamesrvConfig.Routes settings, String topic) {
-        if (!settings.orderMessageEnable()) {
+    private String orderTopicConf(NamesrvConfig settings, String topic) {
+        if (!settings.get(ConfigKeys.ORDER_MESSAGE_ENABLE)) {
             return "";
         }
         return kvConfig.getKVConfig(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, topic)

@@ -137,7 +137,7 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
 
     /** Responds to all watchers if a change of the settings affects route responses. */
     public void onSettingsChanged(NamesrvConfig before, NamesrvConfig after) {
-        if (queryService.onSettingsChanged(before.routes(), after.routes())) {
+        if (queryService.onSettingsChanged(before, after)) {
             requestExecutor.execute(() -> notifier.submit(index.read(RouteWatcherIndex::all)));
         }
     }

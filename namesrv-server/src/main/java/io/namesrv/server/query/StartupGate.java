@@ -1,6 +1,7 @@
 package io.namesrv.server.query;
 
 import io.namesrv.core.MonotonicClock;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
 
@@ -19,10 +20,12 @@ public final class StartupGate {
 
     /** Returns the time in milliseconds until route queries are accepted, or 0 if they are accepted now. */
     public long remainingMillis() {
-        NamesrvConfig.Routes settings = config.current().routes();
-        if (!settings.needWaitForService()) {
+        NamesrvConfig settings = config.current();
+        if (!settings.get(ConfigKeys.NEED_WAIT_FOR_SERVICE)) {
             return 0;
         }
-        return Math.max(0, settings.waitForService().toMillis() - (monotonicClock.millis() - startedAt));
+        return Math.max(
+                0,
+                settings.get(ConfigKeys.WAIT_SECONDS_FOR_SERVICE).toMillis() - (monotonicClock.millis() - startedAt));
     }
 }

@@ -4,6 +4,7 @@ import io.namesrv.core.data.MinBrokerIdChange;
 import io.namesrv.remoting.netty.OnewaySender;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class MinBrokerIdNotifier {
     }
 
     void notifyMinBrokerIdChanged(List<MinBrokerIdChange> changes) {
-        if (!config.current().routes().notifyMinBrokerIdChanged()) {
+        if (!config.get(ConfigKeys.NOTIFY_MIN_BROKER_ID_CHANGED)) {
             return;
         }
         for (MinBrokerIdChange change : changes) {

@@ -5,6 +5,7 @@ import io.namesrv.remoting.RequestObserver;
 import io.namesrv.remoting.RequestOutcome;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import java.time.Duration;
 import java.util.SortedMap;
@@ -48,7 +49,7 @@ public final class RequestStats implements RequestObserver {
             countUnsupported(outcome);
         }
         long durationMillis = TimeUnit.NANOSECONDS.toMillis(outcome.queuedNanos() + outcome.runNanos());
-        long slowMillis = config.current().requests().slowRequest().toMillis();
+        long slowMillis = config.get(ConfigKeys.SLOW_REQUEST_MILLIS).toMillis();
         if (slowMillis > 0 && durationMillis >= slowMillis) {
             logSlow(outcome);
         }

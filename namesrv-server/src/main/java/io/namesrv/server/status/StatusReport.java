@@ -4,6 +4,7 @@ import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.RouteTableStats;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.netty.RemotingServer;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.Timestamps;
@@ -91,11 +92,11 @@ public final class StatusReport {
                         .findFirst()
                         .map(Version::artifactVersion)
                         .orElse("unknown"));
-        fields.put("protocolVersion", config.requests().protocolVersion());
+        fields.put("protocolVersion", config.get(ConfigKeys.PROTOCOL_VERSION));
         fields.put("startedAt", Timestamps.format(startedAt));
         fields.put("uptimeMs", uptimeMillis());
         fields.put("pid", ProcessHandle.current().pid());
-        fields.put("listen", config.network().bindAddress() + ":" + port.getAsInt());
+        fields.put("listen", config.get(ConfigKeys.BIND_ADDRESS) + ":" + port.getAsInt());
         fields.put("logs", logs().map(Path::toString).orElse(null));
         return fields;
     }
@@ -152,7 +153,7 @@ public final class StatusReport {
         fields.put("history", throughputSampler.history());
         fields.put("latencyMs", latencyPercentiles.toMap());
         fields.put("queues", queues());
-        fields.put("comparePeers", config.peers().addresses().size());
+        fields.put("comparePeers", config.get(ConfigKeys.COMPARE_PEERS).size());
         fields.put("events", eventLog.count());
         fields.put("memory", memory(stats));
         fields.put("snapshot", snapshot());
@@ -203,7 +204,7 @@ public final class StatusReport {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         long lastSuccessMillis = snapshots.lastSuccess();
         fields.put("enabled", snapshots.isActive());
-        fields.put("dir", config.snapshots().directory().toString());
+        fields.put("dir", config.get(ConfigKeys.ROUTE_SNAPSHOT_DIR).toString());
         fields.put("fails", snapshots.isFailing());
         fields.put("errors", snapshots.errors());
         fields.put(

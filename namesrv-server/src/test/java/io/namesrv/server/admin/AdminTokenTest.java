@@ -22,12 +22,12 @@ final class AdminTokenTest {
     @TempDir
     private Path home;
 
-    private NamesrvConfig.Admin settings(Path tokenFile) throws Exception {
+    private NamesrvConfig settings(Path tokenFile) throws Exception {
         Map<String, String> properties = Map.of(
                 "user.home", home.toString(),
                 "rocketmq.home.dir", home.toString(),
                 "namesrv.adminTokenFile", tokenFile.toString());
-        return new ConfigLoader(properties, Map.of()).load().config().admin();
+        return new ConfigLoader(properties, Map.of()).load().config();
     }
 
     @ParameterizedTest
@@ -41,7 +41,7 @@ final class AdminTokenTest {
     @Test
     void unusable_token_file_is_reported_with_the_setting_and_the_cause() throws Exception {
         Path file = home.resolve("token");
-        NamesrvConfig.Admin settings = settings(file);
+        NamesrvConfig settings = settings(file);
 
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> AdminService.token(settings))

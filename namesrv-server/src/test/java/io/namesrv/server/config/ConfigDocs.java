@@ -1,11 +1,14 @@
 package io.namesrv.server.config;
 
-import io.namesrv.server.config.ConfigSections.Section;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,7 +23,16 @@ import java.util.stream.Stream;
 final class ConfigDocs {
     private static final int COLUMNS = 110;
 
+    private static final Set<ConfigSection> SECTIONS = EnumSet.complementOf(EnumSet.of(ConfigSection.TLS));
+
     private ConfigDocs() {}
+
+    private static List<ConfigKey<?>> keys(ConfigSection section) {
+        return ConfigKeys.ALL.stream()
+                .filter(key -> key.section() == section)
+                .sorted(Comparator.comparingInt(ConfigKey::index))
+                .toList();
+    }
 
     /** Returns the generated texts by path, relative to the root of the repository. */
     static Map<String, String> files() {
@@ -47,9 +59,9 @@ final class ConfigDocs {
                 # Java properties; write a backslash as \\\\. In the section Limits, 0 disables a limit.
                 # docs/configuration.md has examples and explanations.
                 """);
-        for (Section section : ConfigSections.SECTIONS) {
+        for (ConfigSection section : SECTIONS) {
             out.append("\n\n### ").append(section.title()).append('\n');
-            for (ConfigKey<?> key : section.keys()) {
+            for (ConfigKey<?> key : keys(section)) {
                 out.append('\n');
                 appendComment(key.doc() + constraints(key), out);
                 out.append('#')
@@ -93,11 +105,11 @@ final class ConfigDocs {
 
     private static String markdown() {
         StringBuilder out = new StringBuilder(INTRODUCTION);
-        for (Section section : ConfigSections.SECTIONS) {
+        for (ConfigSection section : SECTIONS) {
             out.append("\n### ").append(section.title()).append("\n\n");
             out.append("| key | type | default | range | at run time | meaning |\n");
             out.append("| --- | --- | --- | --- | --- | --- |\n");
-            section.keys().forEach(key -> appendRow(key, out));
+            keys(section).forEach(key -> appendRow(key, out));
         }
         out.append(TLS);
         TlsKeys.ALL.stream().filter(key -> !key.doc().isEmpty()).forEach(key -> appendTlsRow(key, out));

@@ -34,7 +34,7 @@ class ConfigDocsTest {
     void uncommented_properties_file_contains_all_defaults() throws Exception {
         String file = ConfigDocs.files().getOrDefault("conf/namesrv.properties", "");
         Map<String, String> expected = new HashMap<>();
-        ConfigSections.keys().forEach(key -> expected.put(key.name(), key.defaultText()));
+        ConfigKeys.ALL.forEach(key -> expected.put(key.name(), key.defaultText()));
 
         Map<String, String> values = PropertiesEditor.parse(file.replaceAll("(?m)^#(?=[a-z])", ""));
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ConfigKeysTest {
     @Test
-    void every_declared_key_is_in_exactly_one_section() throws IllegalAccessException {
+    void every_declared_key_is_listed_once() throws IllegalAccessException {
         Set<Object> declared = new HashSet<>();
         for (Class<?> declaring : List.of(ConfigKeys.class, LimitKeys.class)) {
             for (Field field : declaring.getDeclaredFields()) {
@@ -24,16 +24,15 @@ class ConfigKeysTest {
                 }
             }
         }
-        List<Object> sorted = new ArrayList<>();
-        ConfigSections.SECTIONS.forEach(section -> sorted.addAll(section.keys()));
+        List<Object> listed = new ArrayList<>(ConfigKeys.ALL);
 
-        assertThat(sorted).doesNotHaveDuplicates().containsExactlyInAnyOrderElementsOf(declared);
+        assertThat(listed).doesNotHaveDuplicates().containsExactlyInAnyOrderElementsOf(declared);
     }
 
     @Test
     void every_key_has_a_valid_default_and_a_description() throws ConfigException {
-        for (ConfigKey<?> key : ConfigSections.keys()) {
-            assertThat(key.parse(key.defaultText()).toString()).isEqualTo(key.defaultText());
+        for (ConfigKey<?> key : ConfigKeys.ALL) {
+            assertThat(key.normalize(key.defaultText())).isEqualTo(key.defaultText());
             assertThat(key.doc()).as(key.name()).endsWith(".").doesNotContain("\n");
         }
     }
@@ -82,14 +81,14 @@ class ConfigKeysTest {
                 "useEpollNativeSelector=false");
 
         List<String> declared = new ArrayList<>();
-        ConfigSections.keys().forEach(key -> declared.add(key.name() + "=" + key.defaultText()));
+        ConfigKeys.ALL.forEach(key -> declared.add(key.name() + "=" + key.defaultText()));
 
         assertThat(declared).containsAll(defaults).contains("rocketmqHome=");
     }
 
     @Test
     void only_keys_that_take_effect_immediately_are_updatable() {
-        List<String> updatable = ConfigSections.keys().stream()
+        List<String> updatable = ConfigKeys.ALL.stream()
                 .filter(ConfigKey::updatable)
                 .map(ConfigKey::name)
                 .toList();
@@ -124,79 +123,80 @@ class ConfigKeysTest {
 
     @Test
     void numbers_must_be_decimal_and_within_their_range() throws ConfigException {
-        assertThat(ConfigKeys.LISTEN_PORT.parse("0")).isZero();
-        assertThat(ConfigKeys.LISTEN_PORT.parse(" 65535 ")).isEqualTo(65535);
+        assertThat(parse(ConfigKeys.LISTEN_PORT, "0")).isZero();
+        assertThat(parse(ConfigKeys.LISTEN_PORT, " 65535 ")).isEqualTo(65535);
         for (String bad :
                 List.of("", "65536", "-1", "99999", "0x10", "1e3", "9_876", "+1", "1.0", "٣", "abc", "9".repeat(30))) {
             assertThatExceptionOfType(ConfigException.class)
-                    .isThrownBy(() -> ConfigKeys.LISTEN_PORT.parse(bad))
+                    .isThrownBy(() -> parse(ConfigKeys.LISTEN_PORT, bad))
                     .withMessage("listenPort: " + bad + " (expected: 0..65535)");
         }
     }
 
     @Test
     void long_values_are_accepted_up_to_their_maximum() throws ConfigException {
-        ConfigKey<Long> key = ConfigKeyBuilder.longKey("far", 0).doc("Far.");
+        ConfigKey<Long> key = LimitKeys.KV_TOTAL_MAX;
 
-        assertThat(key.parse("9223372036854775807")).isEqualTo(Long.MAX_VALUE);
+        assertThat(parse(key, "9223372036854775807")).isEqualTo(Long.MAX_VALUE);
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> key.parse("9223372036854775808"))
-                .withMessage("far: 9223372036854775808 (expected: 0..9223372036854775807)");
+                .isThrownBy(() -> parse(key, "9223372036854775808"))
+                .withMessage("kvTotalMax: 9223372036854775808 (expected: 0..9223372036854775807)");
     }
 
     @Test
     void booleans_are_case_insensitive() throws ConfigException {
-        assertThat(ConfigKeys.ENABLE_TOPIC_LIST.parse("TRUE")).isTrue();
-        assertThat(ConfigKeys.ENABLE_TOPIC_LIST.parse("False ")).isFalse();
+        assertThat(parse(ConfigKeys.ENABLE_TOPIC_LIST, "TRUE")).isTrue();
+        assertThat(parse(ConfigKeys.ENABLE_TOPIC_LIST, "False ")).isFalse();
         for (String bad : List.of("", "yes", "1", "truE!")) {
             assertThatExceptionOfType(ConfigException.class)
-                    .isThrownBy(() -> ConfigKeys.ENABLE_TOPIC_LIST.parse(bad))
+                    .isThrownBy(() -> parse(ConfigKeys.ENABLE_TOPIC_LIST, bad))
                     .withMessage("enableTopicList: " + bad + " (expected: true or false)");
         }
     }
 
     @Test
     void choices_are_case_insensitive() throws ConfigException {
-        assertThat(ConfigKeys.NAME_CHECK.parse("STRICT")).isEqualTo("strict");
+        assertThat(parse(ConfigKeys.NAME_CHECK, "STRICT")).isEqualTo(Strictness.STRICT);
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> ConfigKeys.NAME_CHECK.parse("lax"))
+                .isThrownBy(() -> parse(ConfigKeys.NAME_CHECK, "lax"))
                 .withMessage("nameCheck: lax (expected: warn or strict)");
     }
 
     @Test
     void only_optional_paths_can_be_empty() throws ConfigException {
-        assertThat(ConfigKeys.PID_FILE.parse("")).isEmpty();
+        assertThat(parse(ConfigKeys.PID_FILE, "")).isEmpty();
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> ConfigKeys.KV_CONFIG_PATH.parse(" "))
+                .isThrownBy(() -> parse(ConfigKeys.KV_CONFIG_PATH, " "))
                 .withMessage("kvConfigPath:   (expected: a path)");
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> ConfigKeys.PID_FILE.parse("a\0b"))
+                .isThrownBy(() -> parse(ConfigKeys.PID_FILE, "a\0b"))
                 .withMessage("pidFile: a\\u0000b (expected: a path)");
     }
 
     @Test
     void unsupported_features_are_rejected_with_a_reason() throws ConfigException {
-        assertThat(ConfigKeys.ENABLE_CONTROLLER_IN_NAMESRV.parse("false")).isFalse();
+        assertThat(parse(ConfigKeys.ENABLE_CONTROLLER_IN_NAMESRV, "false")).isFalse();
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> ConfigKeys.ENABLE_CONTROLLER_IN_NAMESRV.parse("true"))
+                .isThrownBy(() -> parse(ConfigKeys.ENABLE_CONTROLLER_IN_NAMESRV, "true"))
                 .withMessageContaining("bin/mqcontroller");
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> ConfigKeys.CLUSTER_TEST.parse("true"))
+                .isThrownBy(() -> parse(ConfigKeys.CLUSTER_TEST, "true"))
                 .withMessageContaining("not supported");
     }
 
     @Test
     void error_message_hides_a_secret_value() {
-        ConfigKey<Integer> pin = ConfigKeyBuilder.intKey("pin", 0).secret().doc("A secret.");
+        ConfigKey<Integer> pin = new ConfigKey.Builder<>(
+                        new ArrayList<>(), ConfigSection.ACCESS, "pin", ValueType.NON_NEGATIVE, 0)
+                .secret()
+                .doc("A secret.");
 
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> pin.parse("hunter2"))
+                .isThrownBy(() -> parse(pin, "hunter2"))
                 .withMessage("pin: *** (expected: 0..2147483647)");
     }
 
-    @Test
-    void range_is_rejected_for_types_without_one() {
-        assertThatExceptionOfType(IllegalArgumentException.class)
-                .isThrownBy(() -> ConfigKeyBuilder.boolKey("flag", true).in(0, 1));
+    private static <T> T parse(ConfigKey<T> key, String text) throws ConfigException {
+        return ConfigValue.parse(key, text, ConfigSource.DEFAULT).value();
     }
 }

@@ -27,8 +27,9 @@ class ConfigLoaderFilesTest {
         LoadedConfig loaded = loader(home).load();
 
         assertThat(loaded.file()).contains(file);
-        assertThat(loaded.config().network().listenPort()).isEqualTo(7);
-        assertThat(loaded.config().paths().configStorePath()).isEqualTo(home.resolve("namesrv/namesrv.properties"));
+        assertThat(loaded.config().get(ConfigKeys.LISTEN_PORT)).isEqualTo(7);
+        assertThat(loaded.config().get(ConfigKeys.CONFIG_STORE_PATH))
+                .isEqualTo(home.resolve("namesrv/namesrv.properties"));
     }
 
     @Test
@@ -37,9 +38,9 @@ class ConfigLoaderFilesTest {
 
         LoadedConfig loaded = loader(home).load(file);
 
-        assertThat(loaded.config().paths().configStorePath()).isEqualTo(file);
-        assertThat(loaded.config().paths().kvConfigPath()).isEqualTo(home.resolve("kv.json"));
-        assertThat(loaded.configValues().source(ConfigKeys.CONFIG_STORE_PATH)).hasToString("command line -c");
+        assertThat(loaded.config().get(ConfigKeys.CONFIG_STORE_PATH)).isEqualTo(file);
+        assertThat(loaded.config().get(ConfigKeys.KV_CONFIG_PATH)).isEqualTo(home.resolve("kv.json"));
+        assertThat(loaded.config().source(ConfigKeys.CONFIG_STORE_PATH)).hasToString("command line -c");
     }
 
     @Test
@@ -50,8 +51,8 @@ class ConfigLoaderFilesTest {
         LoadedConfig loaded =
                 loader(home, "namesrv.configStorePath", store.toString()).load(file);
 
-        assertThat(loaded.config().paths().configStorePath()).isEqualTo(store);
-        assertThat(loaded.config().routes().orderMessageEnable()).isTrue();
+        assertThat(loaded.config().get(ConfigKeys.CONFIG_STORE_PATH)).isEqualTo(store);
+        assertThat(loaded.config().get(ConfigKeys.ORDER_MESSAGE_ENABLE)).isTrue();
     }
 
     @Test
@@ -67,12 +68,11 @@ class ConfigLoaderFilesTest {
 
         LoadedConfig loaded = loader(home).load();
 
-        assertThat(loaded.config().routes().orderMessageEnable()).isTrue();
-        assertThat(loaded.configValues().source(ConfigKeys.ORDER_MESSAGE_ENABLE))
-                .hasToString("saved change in " + store);
-        assertThat(loaded.configValues().value(ConfigKeys.PRODUCT_ENV_NAME)).isEqualTo("file");
-        assertThat(loaded.config().network().listenPort()).isEqualTo(1);
-        assertThat(loaded.config().paths().kvConfigPath()).isEqualTo(home.resolve("namesrv/kvConfig.json"));
+        assertThat(loaded.config().get(ConfigKeys.ORDER_MESSAGE_ENABLE)).isTrue();
+        assertThat(loaded.config().source(ConfigKeys.ORDER_MESSAGE_ENABLE)).hasToString("saved change in " + store);
+        assertThat(loaded.config().get(ConfigKeys.PRODUCT_ENV_NAME)).isEqualTo("file");
+        assertThat(loaded.config().get(ConfigKeys.LISTEN_PORT)).isEqualTo(1);
+        assertThat(loaded.config().get(ConfigKeys.KV_CONFIG_PATH)).isEqualTo(home.resolve("namesrv/kvConfig.json"));
         assertThat(loaded.configValues().text()).doesNotContain("unknownKey");
     }
 
@@ -83,8 +83,8 @@ class ConfigLoaderFilesTest {
         LoadedConfig loaded =
                 new ConfigLoader(properties(home), Map.of("NAMESRV_CONF_ENABLE_TOPIC_LIST", "true")).load();
 
-        assertThat(loaded.config().routes().orderMessageEnable()).isTrue();
-        assertThat(loaded.config().routes().enableTopicList()).isTrue();
+        assertThat(loaded.config().get(ConfigKeys.ORDER_MESSAGE_ENABLE)).isTrue();
+        assertThat(loaded.config().get(ConfigKeys.ENABLE_TOPIC_LIST)).isTrue();
         assertThat(loaded.warnings())
                 .containsExactly("enableTopicList: the value from saved change in "
                         + home.resolve("namesrv/namesrv.properties") + ":2 has no effect, because environment"
@@ -96,7 +96,8 @@ class ConfigLoaderFilesTest {
         file(home, "conf/namesrv.properties", "configBlackList=other; orderMessageEnable");
         file(home, "namesrv/namesrv.properties", "orderMessageEnable=true");
 
-        assertThat(loader(home).load().config().routes().orderMessageEnable()).isFalse();
+        assertThat(loader(home).load().config().get(ConfigKeys.ORDER_MESSAGE_ENABLE))
+                .isFalse();
     }
 
     @Test
@@ -106,7 +107,7 @@ class ConfigLoaderFilesTest {
 
         LoadedConfig loaded = loader(home).load();
 
-        assertThat(loaded.config().routes().orderMessageEnable()).isTrue();
+        assertThat(loaded.config().get(ConfigKeys.ORDER_MESSAGE_ENABLE)).isTrue();
         assertThat(store).hasContent("orderMessageEnable=true");
         try (var files = Files.list(store.getParent())) {
             assertThat(files.map(path -> path.getFileName().toString()))

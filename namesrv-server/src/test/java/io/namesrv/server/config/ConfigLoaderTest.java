@@ -33,57 +33,80 @@ class ConfigLoaderTest {
 
         assertThat(loaded.file()).isEmpty();
         assertThat(loaded.warnings()).isEmpty();
-        assertThat(loaded.config().paths())
-                .isEqualTo(new NamesrvConfig.Paths(
-                        home,
-                        home.resolve("namesrv/kvConfig.json"),
-                        home.resolve("namesrv/namesrv.properties"),
-                        Optional.of(home.resolve("namesrv/namesrv.pid"))));
-        assertThat(loaded.config().routes())
-                .isEqualTo(new NamesrvConfig.Routes(
-                        false, true, false, false, false, true, true, true, false, Duration.ofSeconds(45)));
-        assertThat(loaded.config().operators()).isEqualTo(new NamesrvConfig.Operators(false, false));
-        assertThat(loaded.config().liveness())
-                .isEqualTo(new NamesrvConfig.Liveness(Duration.ofSeconds(5), Duration.ofMinutes(2), 1, false));
-        assertThat(loaded.config().requests())
-                .isEqualTo(new NamesrvConfig.Requests(8, 50_000, 16, 10_000, 3000, 479, Duration.ofMillis(100)));
-        assertThat(loaded.config().network())
-                .isEqualTo(new NamesrvConfig.Network(
-                        "0.0.0.0",
-                        9876,
-                        3,
-                        Duration.ofMinutes(2),
-                        1024,
-                        0,
-                        0,
-                        1 << 20,
-                        256 << 10,
-                        true,
-                        256,
-                        CidrSet.NONE,
-                        Duration.ZERO));
-        assertThat(loaded.config().limits())
-                .isEqualTo(new NamesrvConfig.Limits(
-                        1 << 24,
-                        1 << 20,
-                        256,
-                        256,
-                        64 << 10,
-                        1 << 20,
-                        32,
-                        64,
-                        64 << 20,
-                        Duration.ofSeconds(30),
-                        Duration.ofSeconds(10),
-                        1024,
-                        8 << 20));
-        assertThat(loaded.config().shared())
-                .isEqualTo(new NamesrvConfig.Shared(20_000, 10_000, 256 << 20, 128 << 20, 10_000));
-        assertThat(loaded.config().stored())
-                .isEqualTo(new NamesrvConfig.Stored(
-                        new RouteTableLimits(500_000, 100_000, 10_000, 1000, 64, 1000, 512 << 20),
-                        new KVConfigManager.Limits(1000, 100_000, 4 << 20, 64 << 20),
-                        new NamesrvConfig.Names(false, 512, 255, 255, 255)));
+        assertThat(loaded.config().get(ConfigKeys.ROCKETMQ_HOME)).isEqualTo(home);
+        assertThat(loaded.config().get(ConfigKeys.KV_CONFIG_PATH)).isEqualTo(home.resolve("namesrv/kvConfig.json"));
+        assertThat(loaded.config().get(ConfigKeys.CONFIG_STORE_PATH))
+                .isEqualTo(home.resolve("namesrv/namesrv.properties"));
+        assertThat(loaded.config().get(ConfigKeys.PID_FILE))
+                .isEqualTo(Optional.of(home.resolve("namesrv/namesrv.pid")));
+        assertThat(loaded.config().get(ConfigKeys.ORDER_MESSAGE_ENABLE)).isFalse();
+        assertThat(loaded.config().get(ConfigKeys.RETURN_ORDER_TOPIC_CONFIG_TO_BROKER))
+                .isTrue();
+        assertThat(loaded.config().get(ConfigKeys.SUPPORT_ACTING_MASTER)).isFalse();
+        assertThat(loaded.config().get(ConfigKeys.NOTIFY_MIN_BROKER_ID_CHANGED)).isFalse();
+        assertThat(loaded.config().get(ConfigKeys.DELETE_TOPIC_WITH_BROKER_REGISTRATION))
+                .isFalse();
+        assertThat(loaded.config().get(ConfigKeys.ENABLE_ALL_TOPIC_LIST)).isTrue();
+        assertThat(loaded.config().get(ConfigKeys.ENABLE_TOPIC_LIST)).isTrue();
+        assertThat(loaded.config().get(ConfigKeys.ROUTE_DIFF_ENABLE)).isTrue();
+        assertThat(loaded.config().get(ConfigKeys.NEED_WAIT_FOR_SERVICE)).isFalse();
+        assertThat(loaded.config().get(ConfigKeys.WAIT_SECONDS_FOR_SERVICE)).isEqualTo(Duration.ofSeconds(45));
+        assertThat(loaded.config().get(ConfigKeys.ORDER_CONF_CHECK)).isEqualTo(Strictness.WARN);
+        assertThat(loaded.config().get(ConfigKeys.PERM_WIPE_STICKY)).isFalse();
+        assertThat(loaded.config().get(ConfigKeys.SCAN_NOT_ACTIVE_BROKER_INTERVAL))
+                .isEqualTo(Duration.ofSeconds(5));
+        assertThat(loaded.config().get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS)).isEqualTo(Duration.ofMinutes(2));
+        assertThat(loaded.config().get(ConfigKeys.EVICTION_MISSES)).isEqualTo(1);
+        assertThat(loaded.config().get(ConfigKeys.EVICTION_BRAKE)).isFalse();
+        assertThat(loaded.config().get(ConfigKeys.CLIENT_REQUEST_THREAD_POOL_NUMS))
+                .isEqualTo(8);
+        assertThat(loaded.config().get(ConfigKeys.CLIENT_REQUEST_THREAD_POOL_QUEUE_CAPACITY))
+                .isEqualTo(50_000);
+        assertThat(loaded.config().get(ConfigKeys.DEFAULT_THREAD_POOL_NUMS)).isEqualTo(16);
+        assertThat(loaded.config().get(ConfigKeys.DEFAULT_THREAD_POOL_QUEUE_CAPACITY))
+                .isEqualTo(10_000);
+        assertThat(loaded.config().get(ConfigKeys.UN_REGISTER_BROKER_QUEUE_CAPACITY))
+                .isEqualTo(3000);
+        assertThat(loaded.config().get(ConfigKeys.PROTOCOL_VERSION)).isEqualTo(479);
+        assertThat(loaded.config().get(ConfigKeys.SLOW_REQUEST_MILLIS)).isEqualTo(Duration.ofMillis(100));
+        assertThat(loaded.config().get(ConfigKeys.BIND_ADDRESS)).isEqualTo("0.0.0.0");
+        assertThat(loaded.config().get(ConfigKeys.LISTEN_PORT)).isEqualTo(9876);
+        assertThat(loaded.config().get(ConfigKeys.SERVER_SELECTOR_THREADS)).isEqualTo(3);
+        assertThat(loaded.config().get(ConfigKeys.SERVER_CHANNEL_MAX_IDLE_TIME_SECONDS))
+                .isEqualTo(Duration.ofMinutes(2));
+        assertThat(loaded.config().get(ConfigKeys.SERVER_SOCKET_BACKLOG)).isEqualTo(1024);
+        assertThat(loaded.config().get(ConfigKeys.SERVER_SOCKET_SND_BUF_SIZE)).isEqualTo(0);
+        assertThat(loaded.config().get(ConfigKeys.SERVER_SOCKET_RCV_BUF_SIZE)).isEqualTo(0);
+        assertThat(loaded.config().writeBufferWaterMark().high()).isEqualTo(1 << 20);
+        assertThat(loaded.config().writeBufferWaterMark().low()).isEqualTo(256 << 10);
+        assertThat(loaded.config().get(ConfigKeys.SERVER_POOLED_BYTE_BUF_ALLOCATOR_ENABLE))
+                .isTrue();
+        assertThat(loaded.config().get(ConfigKeys.SERVER_ONEWAY_SEMAPHORE_VALUE))
+                .isEqualTo(256);
+        assertThat(loaded.config().get(ConfigKeys.PROXY_PROTOCOL_FROM)).isEqualTo(CidrSet.NONE);
+        assertThat(loaded.config().shutdownWait()).isEqualTo(Duration.ZERO);
+        assertThat(loaded.config().get(LimitKeys.FRAME_MAX_LENGTH)).isEqualTo(1 << 24);
+        assertThat(loaded.config().get(LimitKeys.HEADER_MAX_LENGTH)).isEqualTo(1 << 20);
+        assertThat(loaded.config().get(LimitKeys.EXT_FIELDS_MAX)).isEqualTo(256);
+        assertThat(loaded.config().get(LimitKeys.EXT_FIELD_NAME_MAX)).isEqualTo(256);
+        assertThat(loaded.config().get(LimitKeys.EXT_FIELD_VALUE_MAX)).isEqualTo(64 << 10);
+        assertThat(loaded.config().get(LimitKeys.KV_VALUE_MAX)).isEqualTo(1 << 20);
+        assertThat(loaded.config().get(LimitKeys.JSON_MAX_DEPTH)).isEqualTo(32);
+        assertThat(loaded.config().get(LimitKeys.JSON_MAX_NUMBER_LENGTH)).isEqualTo(64);
+        assertThat(loaded.config().get(LimitKeys.BODY_MAX_DECOMPRESSED)).isEqualTo(64 << 20);
+        assertThat(loaded.config().get(LimitKeys.FRAME_DEADLINE_MILLIS)).isEqualTo(Duration.ofSeconds(30));
+        assertThat(loaded.config().get(LimitKeys.HANDSHAKE_DEADLINE_MILLIS)).isEqualTo(Duration.ofSeconds(10));
+        assertThat(loaded.config().get(LimitKeys.CHANNEL_PENDING_MAX)).isEqualTo(1024);
+        assertThat(loaded.config().get(LimitKeys.CHANNEL_OUTBOUND_MAX)).isEqualTo(8 << 20);
+        assertThat(loaded.config().get(LimitKeys.CONNECTIONS_MAX)).isEqualTo(20_000);
+        assertThat(loaded.config().get(LimitKeys.CONNECTIONS_PER_IP_MAX)).isEqualTo(10_000);
+        assertThat(loaded.config().get(LimitKeys.REGISTRATION_IN_FLIGHT_MAX)).isEqualTo(256 << 20);
+        assertThat(loaded.config().get(LimitKeys.OUTBOUND_TOTAL_MAX)).isEqualTo(128 << 20);
+        assertThat(loaded.config().get(LimitKeys.ROUTE_WAITERS_MAX)).isEqualTo(10_000);
+        assertThat(loaded.config().routeTableLimits())
+                .isEqualTo(new RouteTableLimits(500_000, 100_000, 10_000, 1000, 64, 1000, 512 << 20));
+        assertThat(loaded.config().kvLimits()).isEqualTo(new KVConfigManager.Limits(1000, 100_000, 4 << 20, 64 << 20));
+        assertThat(loaded.config().names()).isEqualTo(new NamesrvConfig.Names(false, 512, 255, 255, 255));
     }
 
     @Test
@@ -95,15 +118,14 @@ class ConfigLoaderTest {
 
         LoadedConfig loaded = loader.load(file);
 
-        assertThat(loaded.config().network().listenPort()).isEqualTo(3);
-        assertThat(loaded.config().network().selectorThreads()).isEqualTo(2);
-        assertThat(loaded.config().requests().protocolVersion()).isEqualTo(1);
-        assertThat(loaded.configValues().source(ConfigKeys.LISTEN_PORT))
-                .hasToString("system property namesrv.listenPort");
-        assertThat(loaded.configValues().source(ConfigKeys.SERVER_SELECTOR_THREADS))
+        assertThat(loaded.config().get(ConfigKeys.LISTEN_PORT)).isEqualTo(3);
+        assertThat(loaded.config().get(ConfigKeys.SERVER_SELECTOR_THREADS)).isEqualTo(2);
+        assertThat(loaded.config().get(ConfigKeys.PROTOCOL_VERSION)).isEqualTo(1);
+        assertThat(loaded.config().source(ConfigKeys.LISTEN_PORT)).hasToString("system property namesrv.listenPort");
+        assertThat(loaded.config().source(ConfigKeys.SERVER_SELECTOR_THREADS))
                 .hasToString("environment NAMESRV_CONF_SERVER_SELECTOR_THREADS");
-        assertThat(loaded.configValues().source(ConfigKeys.PROTOCOL_VERSION)).hasToString("file " + file);
-        assertThat(loaded.configValues().source(ConfigKeys.BIND_ADDRESS)).hasToString("default");
+        assertThat(loaded.config().source(ConfigKeys.PROTOCOL_VERSION)).hasToString("file " + file);
+        assertThat(loaded.config().source(ConfigKeys.BIND_ADDRESS)).hasToString("default");
         assertThat(loaded.configValues().changed())
                 .contains(
                         "listenPort=3 source=\"system property namesrv.listenPort\"",
@@ -152,9 +174,9 @@ class ConfigLoaderTest {
                 "   0.1",
                 "listenPort = 1234  ");
 
-        assertThat(loaded.configValues().value(ConfigKeys.PRODUCT_ENV_NAME)).isEqualTo("名A");
-        assertThat(loaded.config().network().bindAddress()).isEqualTo("127.0.0.1");
-        assertThat(loaded.config().network().listenPort()).isEqualTo(1234);
+        assertThat(loaded.config().get(ConfigKeys.PRODUCT_ENV_NAME)).isEqualTo("名A");
+        assertThat(loaded.config().get(ConfigKeys.BIND_ADDRESS)).isEqualTo("127.0.0.1");
+        assertThat(loaded.config().get(ConfigKeys.LISTEN_PORT)).isEqualTo(1234);
     }
 
     @Test
@@ -164,13 +186,13 @@ class ConfigLoaderTest {
 
         LoadedConfig loaded = loader(home).load(file);
 
-        assertThat(loaded.configValues().value(ConfigKeys.PRODUCT_ENV_NAME)).isEqualTo("\u00E9");
-        assertThat(loaded.config().network().listenPort()).isEqualTo(7);
+        assertThat(loaded.config().get(ConfigKeys.PRODUCT_ENV_NAME)).isEqualTo("\u00E9");
+        assertThat(loaded.config().get(ConfigKeys.LISTEN_PORT)).isEqualTo(7);
     }
 
     @Test
     void first_key_after_a_byte_order_mark_is_read() throws Exception {
-        assertThat(loaded(home, "\uFEFFlistenPort=7").config().network().listenPort())
+        assertThat(loaded(home, "\uFEFFlistenPort=7").config().get(ConfigKeys.LISTEN_PORT))
                 .isEqualTo(7);
     }
 
@@ -198,19 +220,17 @@ class ConfigLoaderTest {
         Map<String, String> userHome = Map.of("user.home", home.toString());
         Map<String, String> variables = Map.of("ROCKETMQ_HOME", "/from/variable");
 
-        assertThat(new ConfigLoader(userHome, variables).load().config().paths().rocketmqHome())
+        assertThat(new ConfigLoader(userHome, variables).load().config().get(ConfigKeys.ROCKETMQ_HOME))
                 .isEqualTo(Path.of("/from/variable"));
         assertThat(new ConfigLoader(with(userHome, "rocketmq.home.dir", " "), variables)
                         .load()
                         .config()
-                        .paths()
-                        .rocketmqHome())
+                        .get(ConfigKeys.ROCKETMQ_HOME))
                 .isEqualTo(Path.of("/from/variable"));
         assertThat(new ConfigLoader(with(userHome, "rocketmq.home.dir", "/from/property"), variables)
                         .load()
                         .config()
-                        .paths()
-                        .rocketmqHome())
+                        .get(ConfigKeys.ROCKETMQ_HOME))
                 .isEqualTo(Path.of("/from/property"));
         assertThatExceptionOfType(MissingHomeException.class)
                 .isThrownBy(() -> new ConfigLoader(userHome, Map.of()).load())
@@ -219,22 +239,20 @@ class ConfigLoaderTest {
 
     @Test
     void server_worker_threads_of_a_4_9_file_set_the_request_threads() throws Exception {
-        assertThat(loaded(home, "serverWorkerThreads=64").config().requests().defaultThreads())
+        assertThat(loaded(home, "serverWorkerThreads=64").config().get(ConfigKeys.DEFAULT_THREAD_POOL_NUMS))
                 .isEqualTo(64);
-        assertThat(loaded(home, "serverWorkerThreads=4").config().requests().defaultThreads())
+        assertThat(loaded(home, "serverWorkerThreads=4").config().get(ConfigKeys.DEFAULT_THREAD_POOL_NUMS))
                 .isEqualTo(16);
         assertThat(loaded(home, "serverWorkerThreads=64", "defaultThreadPoolNums=5")
                         .config()
-                        .requests()
-                        .defaultThreads())
+                        .get(ConfigKeys.DEFAULT_THREAD_POOL_NUMS))
                 .isEqualTo(5);
         assertThat(loader(home, "namesrv.serverWorkerThreads", "64")
                         .load()
                         .config()
-                        .requests()
-                        .defaultThreads())
+                        .get(ConfigKeys.DEFAULT_THREAD_POOL_NUMS))
                 .isEqualTo(16);
-        assertThat(loaded(home, "serverWorkerThreads=64").configValues().source(ConfigKeys.DEFAULT_THREAD_POOL_NUMS))
+        assertThat(loaded(home, "serverWorkerThreads=64").config().source(ConfigKeys.DEFAULT_THREAD_POOL_NUMS))
                 .hasToString("derived from serverWorkerThreads");
     }
 
@@ -252,23 +270,21 @@ class ConfigLoaderTest {
                         Map.of())
                 .load(file(home, "given.properties", "serverSocketRcvBufSize=4000"));
 
-        assertThat(loaded.config().limits().frameMaxLength()).isEqualTo(1000);
-        assertThat(loaded.config().network().sendBuffer()).isEqualTo(2000);
-        assertThat(loaded.config().network().receiveBuffer()).isEqualTo(4000);
+        assertThat(loaded.config().get(LimitKeys.FRAME_MAX_LENGTH)).isEqualTo(1000);
+        assertThat(loaded.config().get(ConfigKeys.SERVER_SOCKET_SND_BUF_SIZE)).isEqualTo(2000);
+        assertThat(loaded.config().get(ConfigKeys.SERVER_SOCKET_RCV_BUF_SIZE)).isEqualTo(4000);
     }
 
     @Test
     void water_marks_need_both_values_and_the_right_order() throws Exception {
-        NamesrvConfig.Network both = loaded(home, "writeBufferHighWaterMark=10", "writeBufferLowWaterMark=5")
-                .config()
-                .network();
-        NamesrvConfig.Network one =
-                loaded(home, "writeBufferLowWaterMark=5").config().network();
+        NamesrvConfig both = loaded(home, "writeBufferHighWaterMark=10", "writeBufferLowWaterMark=5")
+                .config();
+        NamesrvConfig one = loaded(home, "writeBufferLowWaterMark=5").config();
 
-        assertThat(both.writeHighWaterMark()).isEqualTo(10);
-        assertThat(both.writeLowWaterMark()).isEqualTo(5);
-        assertThat(one.writeHighWaterMark()).isEqualTo(1 << 20);
-        assertThat(one.writeLowWaterMark()).isEqualTo(256 << 10);
+        assertThat(both.writeBufferWaterMark().high()).isEqualTo(10);
+        assertThat(both.writeBufferWaterMark().low()).isEqualTo(5);
+        assertThat(one.writeBufferWaterMark().high()).isEqualTo(1 << 20);
+        assertThat(one.writeBufferWaterMark().low()).isEqualTo(256 << 10);
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> loaded(home, "writeBufferHighWaterMark=5", "writeBufferLowWaterMark=10"))
                 .withMessageContaining("writeBufferLowWaterMark: 10 (expected: at most writeBufferHighWaterMark");
@@ -276,17 +292,16 @@ class ConfigLoaderTest {
 
     @Test
     void shutdown_wait_applies_only_if_graceful_shutdown_is_enabled() throws Exception {
-        assertThat(loaded(home, "shutdownWaitTimeSeconds=7").config().network().shutdownWait())
+        assertThat(loaded(home, "shutdownWaitTimeSeconds=7").config().shutdownWait())
                 .isZero();
         assertThat(loaded(home, "shutdownWaitTimeSeconds=7", "enableShutdownGracefully=true")
                         .config()
-                        .network()
                         .shutdownWait())
                 .isEqualTo(Duration.ofSeconds(7));
     }
 
     @Test
     void empty_pid_file_setting_disables_the_file() throws Exception {
-        assertThat(loaded(home, "pidFile=").config().paths().pidFile()).isEmpty();
+        assertThat(loaded(home, "pidFile=").config().get(ConfigKeys.PID_FILE)).isEmpty();
     }
 }

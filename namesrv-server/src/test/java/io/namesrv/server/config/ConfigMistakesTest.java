@@ -35,7 +35,7 @@ final class ConfigMistakesTest {
     private String value(String line, ConfigKey<?> key) throws Exception {
         LoadedConfig loaded = loaded(home, line);
         assertThat(loaded.warnings()).isEmpty();
-        return loaded.configValues().value(key).toString();
+        return loaded.config().text(key);
     }
 
     private String error(String line) {
@@ -72,10 +72,11 @@ final class ConfigMistakesTest {
                 .load()
                 .config();
 
-        assertThat(config.admin().token()).contains("word");
-        assertThat(config.paths().pidFile()).contains(Path.of("/run/pid"));
-        assertThat(config.network().bindAddress()).isEqualTo("127.0.0.1");
-        assertThat(config.reports().logLevel()).contains("WARN");
+        assertThat(Optional.of(config.get(ConfigKeys.ADMIN_TOKEN)).filter(token -> !token.isEmpty()))
+                .contains("word");
+        assertThat(config.get(ConfigKeys.PID_FILE)).contains(Path.of("/run/pid"));
+        assertThat(config.get(ConfigKeys.BIND_ADDRESS)).isEqualTo("127.0.0.1");
+        assertThat(config.get(ConfigKeys.LOG_LEVEL)).isEqualTo("WARN");
     }
 
     @Test
@@ -92,7 +93,8 @@ final class ConfigMistakesTest {
                 "nameCheck=");
 
         assertThat(loaded.warnings()).isEmpty();
-        assertThat(loaded.config()).isEqualTo(loaded(home, "").config());
+        assertThat(loaded.configValues().text())
+                .isEqualTo(loaded(home, "").configValues().text());
     }
 
     @Test
@@ -100,11 +102,11 @@ final class ConfigMistakesTest {
         Path file = file(home, "given.properties", "listenPort=7", "adminAllowCidrs=10.0.0.0/8");
         Map<String, String> environment = Map.of("NAMESRV_CONF_LISTEN_PORT", "", "NAMESRV_CONF_ADMIN_ALLOW_CIDRS", "");
 
-        ConfigValues values =
-                new ConfigLoader(properties(home), environment).load(file).configValues();
+        NamesrvConfig values =
+                new ConfigLoader(properties(home), environment).load(file).config();
 
-        assertThat(values.value(ConfigKeys.LISTEN_PORT)).isEqualTo(7);
-        assertThat(values.value(ConfigKeys.ADMIN_ALLOW_CIDRS)).isEmpty();
+        assertThat(values.get(ConfigKeys.LISTEN_PORT)).isEqualTo(7);
+        assertThat(values.text(ConfigKeys.ADMIN_ALLOW_CIDRS)).isEmpty();
     }
 
     @Test
@@ -135,11 +137,11 @@ final class ConfigMistakesTest {
                         "configBlackList=orderMessageEnable,logLevel")
                 .config();
 
-        assertThat(config.admin().hosts()).isEqualTo(Set.of("ns1", "localhost"));
-        assertThat(config.peers().addresses()).isEqualTo(List.of("a:1", "b:2", "c:3"));
+        assertThat(config.get(ConfigKeys.ADMIN_HOSTS)).isEqualTo(Set.of("ns1", "localhost"));
+        assertThat(config.get(ConfigKeys.COMPARE_PEERS)).isEqualTo(List.of("a:1", "b:2", "c:3"));
         assertThat(value("adminAllowCidrs=10.0.0.0/8; ::1", ConfigKeys.ADMIN_ALLOW_CIDRS))
                 .isEqualTo("10.0.0.0/8,::1");
-        assertThat(DynamicConfig.blackList(value("configBlackList=a,b", ConfigKeys.CONFIG_BLACK_LIST)))
+        assertThat(loaded(home, "configBlackList=a,b").config().get(ConfigKeys.CONFIG_BLACK_LIST))
                 .contains("a", "b");
     }
 
@@ -164,13 +166,12 @@ final class ConfigMistakesTest {
         Path file =
                 file(home, "given.properties", "rocketmqHome=${ROCKETMQ_HOME}/5", "kvConfigPath=${rocketmqHome}/kv");
 
-        NamesrvConfig.Paths paths = new ConfigLoader(properties(home), Map.of("ROCKETMQ_HOME", "/opt/mq\r"))
+        NamesrvConfig paths = new ConfigLoader(properties(home), Map.of("ROCKETMQ_HOME", "/opt/mq\r"))
                 .load(file)
-                .config()
-                .paths();
+                .config();
 
-        assertThat(paths.rocketmqHome()).isEqualTo(Path.of("/opt/mq/5"));
-        assertThat(paths.kvConfigPath()).isEqualTo(Path.of("/opt/mq/5/kv"));
+        assertThat(paths.get(ConfigKeys.ROCKETMQ_HOME)).isEqualTo(Path.of("/opt/mq/5"));
+        assertThat(paths.get(ConfigKeys.KV_CONFIG_PATH)).isEqualTo(Path.of("/opt/mq/5/kv"));
     }
 
     @Test
@@ -189,10 +190,10 @@ final class ConfigMistakesTest {
 
         LoadedConfig loaded = loaded(home, line);
 
-        assertThat(loaded.config().paths().kvConfigPath()).isEqualTo(unusual);
+        assertThat(loaded.config().get(ConfigKeys.KV_CONFIG_PATH)).isEqualTo(unusual);
         assertThat(loaded.warnings()).singleElement().asString().contains("rename it to " + home + "/kv.json");
         Files.createFile(home.resolve("kv.json"));
-        assertThat(loaded(home, line).config().paths().kvConfigPath()).isEqualTo(home.resolve("kv.json"));
+        assertThat(loaded(home, line).config().get(ConfigKeys.KV_CONFIG_PATH)).isEqualTo(home.resolve("kv.json"));
     }
 
     @Test
@@ -310,7 +311,7 @@ final class ConfigMistakesTest {
         assertThat(loaded.warnings())
                 .containsExactly(
                         "text that is no setting, in 5 lines (expected: KEY=VALUE, or # before a comment)" + from(1));
-        assertThat(loaded.config().network().listenPort()).isEqualTo(7);
+        assertThat(loaded.config().get(ConfigKeys.LISTEN_PORT)).isEqualTo(7);
     }
 
     @ParameterizedTest
@@ -321,8 +322,8 @@ final class ConfigMistakesTest {
 
         NamesrvConfig config = loader(home).load(file).config();
 
-        assertThat(config.network().listenPort()).isEqualTo(7);
-        assertThat(config.paths().kvConfigPath()).isEqualTo(Path.of("/\u6570\u636E/kv.json"));
+        assertThat(config.get(ConfigKeys.LISTEN_PORT)).isEqualTo(7);
+        assertThat(config.get(ConfigKeys.KV_CONFIG_PATH)).isEqualTo(Path.of("/\u6570\u636E/kv.json"));
     }
 
     @Test
@@ -362,14 +363,12 @@ final class ConfigMistakesTest {
         assertThat(new ConfigLoader(properties(home), environment)
                         .load()
                         .config()
-                        .admin()
-                        .metricsPort())
+                        .get(ConfigKeys.METRICS_PORT))
                 .isEqualTo(9557);
         assertThat(new ConfigLoader(properties(home), environment)
                         .load(file)
                         .config()
-                        .admin()
-                        .metricsPort())
+                        .get(ConfigKeys.METRICS_PORT))
                 .isZero();
     }
 
@@ -380,7 +379,7 @@ final class ConfigMistakesTest {
 
         LoadedConfig loaded = loader(home).readOnly().load();
 
-        assertThat(loaded.config().routes().orderMessageEnable()).isTrue();
+        assertThat(loaded.config().get(ConfigKeys.ORDER_MESSAGE_ENABLE)).isTrue();
         assertThat(Files.readString(saved, StandardCharsets.UTF_8)).isEqualTo("orderMessageEnable=\\u12\n");
     }
 }

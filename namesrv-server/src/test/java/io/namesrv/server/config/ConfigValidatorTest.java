@@ -39,7 +39,7 @@ final class ConfigValidatorTest {
         Result checked = check("listenPort=9999", "scanNotActiveBrokerInterval=4000");
 
         assertThat(checked.findings()).isEmpty();
-        assertThat(checked.loaded().orElseThrow().config().network().listenPort())
+        assertThat(checked.loaded().orElseThrow().config().get(ConfigKeys.LISTEN_PORT))
                 .isEqualTo(9999);
     }
 
@@ -58,8 +58,8 @@ final class ConfigValidatorTest {
                                 "kvConfigPath: $none (the variable $none is not set; write the full path)"
                                         + fromFile(3)));
         NamesrvConfig config = checked.loaded().orElseThrow().config();
-        assertThat(config.network().listenPort()).isEqualTo(9876);
-        assertThat(config.paths().kvConfigPath()).isEqualTo(home.resolve("namesrv/kvConfig.json"));
+        assertThat(config.get(ConfigKeys.LISTEN_PORT)).isEqualTo(9876);
+        assertThat(config.get(ConfigKeys.KV_CONFIG_PATH)).isEqualTo(home.resolve("namesrv/kvConfig.json"));
     }
 
     @Test

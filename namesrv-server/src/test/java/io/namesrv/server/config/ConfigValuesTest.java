@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
@@ -27,7 +26,7 @@ class ConfigValuesTest {
         assertThat(names)
                 .isSorted()
                 .containsExactlyElementsOf(
-                        ConfigSections.keys().stream().map(ConfigKey::name).toList());
+                        ConfigKeys.ALL.stream().map(ConfigKey::name).toList());
         assertThat(text)
                 .endsWith("\n")
                 .contains("listenPort=9876\n", "kvConfigPath=" + home + "/namesrv/kvConfig.json\n");
@@ -69,12 +68,10 @@ class ConfigValuesTest {
 
     @Test
     void secret_settings_are_hidden() throws Exception {
-        ConfigKey<String> key = ConfigKeyBuilder.stringKey("word", "").secret().doc("A secret.");
-        ConfigValues configValues = new ConfigValues(
-                Map.of("word", ConfigValues.ConfigValue.parse(key, "hunter2", ConfigSource.DEFAULT)), new TreeMap<>());
+        LoadedConfig loaded = loaded(home, "adminToken=hunter2");
 
-        assertThat(configValues.text()).isEqualTo("word=***\n");
-        assertThat(configValues.value(key)).isEqualTo("hunter2");
+        assertThat(loaded.configValues().text()).contains("\nadminToken=***\n").doesNotContain("hunter2");
+        assertThat(loaded.config().get(ConfigKeys.ADMIN_TOKEN)).isEqualTo("hunter2");
     }
 
     @Test

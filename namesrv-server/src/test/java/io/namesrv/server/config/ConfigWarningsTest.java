@@ -89,7 +89,7 @@ class ConfigWarningsTest {
                 .containsExactly(
                         "serverChannelMaxIdleTimeSeconds: 0 disables this limit",
                         "frameMaxLength: 0 disables this limit");
-        assertThat(loaded.config().limits().frameMaxLength()).isEqualTo(Integer.MAX_VALUE);
+        assertThat(loaded.config().get(LimitKeys.FRAME_MAX_LENGTH)).isEqualTo(Integer.MAX_VALUE);
     }
 
     @Test
@@ -102,10 +102,12 @@ class ConfigWarningsTest {
                 .containsExactlyElementsOf(LimitKeys.ALL.stream()
                         .map(key -> key.name() + ": 0 disables this limit")
                         .toList());
-        assertThat(loaded.config().shared())
-                .isEqualTo(new NamesrvConfig.Shared(
-                        Integer.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE));
-        assertThat(loaded.config().stored().tables()).isEqualTo(RouteTableLimits.NONE);
-        assertThat(loaded.config().stored().kv()).isEqualTo(KVConfigManager.Limits.NONE);
+        assertThat(loaded.config().get(LimitKeys.CONNECTIONS_MAX)).isEqualTo(Integer.MAX_VALUE);
+        assertThat(loaded.config().get(LimitKeys.CONNECTIONS_PER_IP_MAX)).isEqualTo(Integer.MAX_VALUE);
+        assertThat(loaded.config().get(LimitKeys.REGISTRATION_IN_FLIGHT_MAX)).isEqualTo(Long.MAX_VALUE);
+        assertThat(loaded.config().get(LimitKeys.OUTBOUND_TOTAL_MAX)).isEqualTo(Long.MAX_VALUE);
+        assertThat(loaded.config().get(LimitKeys.ROUTE_WAITERS_MAX)).isEqualTo(Integer.MAX_VALUE);
+        assertThat(loaded.config().routeTableLimits()).isEqualTo(RouteTableLimits.NONE);
+        assertThat(loaded.config().kvLimits()).isEqualTo(KVConfigManager.Limits.NONE);
     }
 }

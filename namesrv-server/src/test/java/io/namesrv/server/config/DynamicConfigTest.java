@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -53,10 +54,9 @@ class DynamicConfigTest {
         assertThat(update)
                 .isEqualTo(new Applied(new TreeMap<>(Map.of(
                         "productEnvName", "after", "waitSecondsForService", "7", "orderMessageEnable", "true"))));
-        assertThat(dynamicConfig.current().routes().waitForService()).isEqualTo(Duration.ofSeconds(7));
+        assertThat(dynamicConfig.get(ConfigKeys.WAIT_SECONDS_FOR_SERVICE)).isEqualTo(Duration.ofSeconds(7));
         assertThat(dynamicConfig.configValues().text()).contains("productEnvName=after\n", "foreign=1\n");
-        assertThat(dynamicConfig.configValues().source(ConfigKeys.PRODUCT_ENV_NAME))
-                .hasToString("changed at run time");
+        assertThat(dynamicConfig.current().source(ConfigKeys.PRODUCT_ENV_NAME)).hasToString("changed at run time");
         assertThat(Files.readString(file)).isEqualTo("""
                         # ours
                         productEnvName=after
@@ -65,7 +65,8 @@ class DynamicConfigTest {
                         orderMessageEnable=true
                         waitSecondsForService=7
                         """);
-        assertThat(new DynamicConfig(loader(home).load(file)).current()).isEqualTo(dynamicConfig.current());
+        assertThat(new DynamicConfig(loader(home).load(file)).configValues().text())
+                .isEqualTo(dynamicConfig.configValues().text());
     }
 
     @Test
@@ -79,8 +80,9 @@ class DynamicConfigTest {
         assertThat(Files.readString(home.resolve("namesrv/namesrv.properties")))
                 .isEqualTo("needWaitForService=true\nproductEnvName=\\u540D C:\\\\x\n");
         LoadedConfig next = loader(home).load();
-        assertThat(next.config()).isEqualTo(withoutFile.current());
-        assertThat(next.configValues().value(ConfigKeys.PRODUCT_ENV_NAME)).isEqualTo("名 C:\\x");
+        assertThat(next.configValues().text())
+                .isEqualTo(withoutFile.configValues().text());
+        assertThat(next.config().get(ConfigKeys.PRODUCT_ENV_NAME)).isEqualTo("名 C:\\x");
     }
 
     @Test
@@ -119,8 +121,8 @@ class DynamicConfigTest {
 
     @Test
     void key_that_is_only_read_at_startup_is_rejected() {
-        for (ConfigKey<?> key : ConfigSections.keys()) {
-            if (!key.updatable() && !DynamicConfig.blackList("").contains(key.name())) {
+        for (ConfigKey<?> key : ConfigKeys.ALL) {
+            if (!key.updatable() && !DynamicConfig.blackList(Set.of()).contains(key.name())) {
                 assertRejected(
                         new Forbidden(
                                 key.name()
@@ -207,7 +209,7 @@ class DynamicConfigTest {
         ConfigUpdateResult update = update("orderMessageEnable=true");
 
         assertThat(update).isInstanceOf(Failed.class);
-        assertThat(dynamicConfig.current().routes().orderMessageEnable()).isFalse();
+        assertThat(dynamicConfig.get(ConfigKeys.ORDER_MESSAGE_ENABLE)).isFalse();
         assertThat(Files.readString(file)).isEqualTo("broken=\\u12");
     }
 
@@ -249,7 +251,7 @@ class DynamicConfigTest {
 
         assertThat(Files.readString(file, StandardCharsets.UTF_16LE))
                 .isEqualTo("\uFEFF# 设置\nproductEnvName=生产\norderMessageEnable=true\n");
-        assertThat(loader(home).load(file).configValues().value(ConfigKeys.PRODUCT_ENV_NAME))
+        assertThat(loader(home).load(file).config().get(ConfigKeys.PRODUCT_ENV_NAME))
                 .isEqualTo("生产");
     }
 
@@ -268,7 +270,7 @@ class DynamicConfigTest {
                         Failed.class,
                         failed -> assertThat(failed.remark())
                                 .contains("system property namesrv.slowRequestMillis has priority"));
-        assertThat(overridden.current().routes().needWaitForService()).isFalse();
+        assertThat(overridden.get(ConfigKeys.NEED_WAIT_FOR_SERVICE)).isFalse();
 
         assertThat(overridden.update(bytes("orderMessageEnable=false", "needWaitForService=true")))
                 .isInstanceOf(Applied.class);
@@ -295,7 +297,7 @@ class DynamicConfigTest {
         dynamicConfig.addListener((before, after) -> {
             throw new IllegalStateException("listener failed");
         });
-        dynamicConfig.addListener((before, after) -> notified.add(after.routes().orderMessageEnable()));
+        dynamicConfig.addListener((before, after) -> notified.add(after.get(ConfigKeys.ORDER_MESSAGE_ENABLE)));
 
         assertThat(update("orderMessageEnable=true")).isInstanceOf(Applied.class);
         assertThat(notified).containsExactly(true);
@@ -307,8 +309,7 @@ class DynamicConfigTest {
         assertThat(update(lines)).isEqualTo(expected);
 
         assertThat(dynamicConfig.current()).isSameAs(before);
-        assertThat(dynamicConfig.configValues().value(ConfigKeys.PRODUCT_ENV_NAME))
-                .isEqualTo("before");
+        assertThat(dynamicConfig.get(ConfigKeys.PRODUCT_ENV_NAME)).isEqualTo("before");
         assertThat(file.resolveSibling("given.properties.prev")).doesNotExist();
     }
 

@@ -28,7 +28,8 @@ class MemoryBudgetTest {
 
         MemoryBudget.FittedConfig fitted = MemoryBudget.fit(loaded, 4096 * MIB, 1024 * MIB);
 
-        assertThat(fitted.loaded().config()).isEqualTo(loaded.config());
+        assertThat(fitted.loaded().config().settings())
+                .isEqualTo(loaded.config().settings());
         assertThat(fitted.messages())
                 .singleElement()
                 .asString()
@@ -47,10 +48,11 @@ class MemoryBudgetTest {
         assertThat(heap.find()).as(total).isTrue();
         assertThat(Integer.parseInt(heap.group(1))).isLessThanOrEqualTo(Integer.parseInt(heap.group(2)));
         NamesrvConfig config = fitted.loaded().config();
-        assertThat(config.shared().connectionsMax()).isBetween(100, 20_000);
-        assertThat(config.stored().tables().bytes()).isBetween(4 * MIB, 512 * MIB);
-        assertThat(config.limits().bodyMaxDecompressed()).isPositive().isLessThan((int)
-                config.shared().registrationInFlightMax());
+        assertThat(config.get(LimitKeys.CONNECTIONS_MAX)).isBetween(100, 20_000);
+        assertThat(config.routeTableLimits().bytes()).isBetween(4 * MIB, 512 * MIB);
+        assertThat(config.get(LimitKeys.BODY_MAX_DECOMPRESSED))
+                .isPositive()
+                .isLessThan(config.get(LimitKeys.REGISTRATION_IN_FLIGHT_MAX).intValue());
     }
 
     @Test
@@ -77,9 +79,9 @@ class MemoryBudgetTest {
         NamesrvConfig config =
                 MemoryBudget.fit(loaded, 512 * MIB, 512 * MIB).loaded().config();
 
-        assertThat(config.stored().tables().bytes()).isEqualTo(150_000_000);
-        assertThat(config.shared().connectionsMax()).isEqualTo(10_000);
-        assertThat(config.stored().kv().bytes()).isLessThan(64 * MIB);
+        assertThat(config.routeTableLimits().bytes()).isEqualTo(150_000_000);
+        assertThat(config.get(LimitKeys.CONNECTIONS_MAX)).isEqualTo(10_000);
+        assertThat(config.kvLimits().bytes()).isLessThan(64 * MIB);
     }
 
     @Test
@@ -100,7 +102,7 @@ class MemoryBudgetTest {
     void disabled_limit_is_reported_as_unlimited() throws Exception {
         MemoryBudget.FittedConfig fitted = MemoryBudget.fit(loaded(home, "routeTablesMax=0"), 512 * MIB, 512 * MIB);
 
-        assertThat(fitted.loaded().config().stored().tables().bytes()).isEqualTo(Long.MAX_VALUE);
+        assertThat(fitted.loaded().config().routeTableLimits().bytes()).isEqualTo(Long.MAX_VALUE);
         assertThat(fitted.messages().get(fitted.messages().size() - 1)).contains("routeTablesMax unlimited");
     }
 }
