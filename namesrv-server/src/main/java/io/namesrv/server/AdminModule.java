@@ -90,6 +90,7 @@ record AdminModule(
                         routeModule.changePublisher(),
                         serverContext.eventLog(),
                         routeModule.queryService(),
+                        routeModule.watchers().monitor(),
                         remotingModule.startupGate(),
                         NamesrvProcessors.operations(remotingModule.processorParts()),
                         serverContext.metrics(),

@@ -43,13 +43,14 @@ record RouteModule(
         RouteEpoch epoch = new RouteEpoch(Clock.systemUTC());
         RouteQueryService queryService = new RouteQueryService(routes, kvConfig, serverContext.dynamicConfig(), epoch);
         RouteWatchers watchers = new RouteWatchers(
+                routes,
                 queryService,
                 serverContext.executors().routes(),
                 serverContext.config().get(LimitKeys.ROUTE_WAITERS_MAX));
         RouteChangePublisher changePublisher = new RouteChangePublisher(
                 new MinBrokerIdNotifier(sender, serverContext.dynamicConfig()),
                 List.of(
-                        (change, peer) -> watchers.onRouteChange(change),
+                        (change, peer) -> watchers.monitor().onRouteChange(change),
                         serverContext.metrics().routeChanges(),
                         new RouteEventRecorder(serverContext.eventLog())));
         StickyWritePermListener.subscribe(kvConfig, routes, changePublisher);

@@ -121,17 +121,14 @@ final class EmbeddedServerLauncher implements AutoCloseable {
     /**
      * Starts a name server. Later calls use the same port as the first call. The name server accepts connections when
      * this method returns.
-     *
-     * @param routesChanged called after each change of the route tables
      */
-    NamesrvController start(Runnable routesChanged) throws IOException {
+    NamesrvController start() throws IOException {
         NamesrvController controller = new NamesrvController(
                 load(),
                 new ReloadingSslContexts(NO_TLS),
                 MonotonicClock.system(),
                 SerializeType.JSON,
                 component -> log.error("critical component of the name server terminated component={}", component));
-        controller.onRouteChange(routesChanged);
         controller.start();
         properties.put("namesrv.listenPort", Integer.toString(controller.port()));
         return controller;

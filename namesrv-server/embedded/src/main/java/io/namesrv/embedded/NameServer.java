@@ -9,6 +9,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,13 +35,12 @@ public final class NameServer implements AutoCloseable {
 
     private final EmbeddedServerLauncher launcher;
     private final int port;
-    private final RouteChangeMonitor changes = new RouteChangeMonitor();
     private volatile @Nullable NamesrvController running;
     private boolean closed;
 
     private NameServer(EmbeddedServerLauncher launcher) throws IOException {
         this.launcher = launcher;
-        NamesrvController controller = launcher.start(changes::onChange);
+        NamesrvController controller = launcher.start();
         this.port = controller.port();
         this.running = controller;
     }
@@ -112,7 +114,6 @@ public final class NameServer implements AutoCloseable {
         running = null;
         if (controller != null) {
             controller.close();
-            changes.onChange();
         }
     }
 
@@ -129,7 +130,8 @@ public final class NameServer implements AutoCloseable {
         }
         stop();
         try {
-            running = launcher.start(changes::onChange);
+            running = launcher.start();
+            notifyAll();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -170,8 +172,10 @@ public final class NameServer implements AutoCloseable {
      * @throws IllegalStateException if the timeout expires; the message lists the registered brokers
      */
     public void awaitBroker(String brokerName, Duration atMost) {
-        changes.await(
-                () -> brokers().contains(brokerName), atMost, () -> "no broker " + brokerName + ", only " + brokers());
+        await(
+                () -> Optional.of(brokers()).filter(names -> names.contains(brokerName)),
+                atMost,
+                () -> "no broker " + brokerName + ", only " + brokers());
     }
 
     /**
@@ -180,7 +184,10 @@ public final class NameServer implements AutoCloseable {
      * @throws IllegalStateException if the timeout expires
      */
     public void awaitNoBroker(String brokerName, Duration atMost) {
-        changes.await(() -> !brokers().contains(brokerName), atMost, () -> "still broker " + brokerName);
+        await(
+                () -> Optional.of(brokers()).filter(names -> !names.contains(brokerName)),
+                atMost,
+                () -> "still broker " + brokerName);
     }
 
     /** Waits up to {@link #DEFAULT_WAIT} until a topic has a route, and returns the route. */
@@ -195,8 +202,45 @@ public final class NameServer implements AutoCloseable {
      * @throws IllegalStateException if the timeout expires; the message lists the registered brokers
      */
     public TopicRouteData awaitTopic(String topic, Duration atMost) {
-        return changes.awaitValue(
-                () -> route(topic), atMost, () -> "no topic " + topic + " on the brokers " + brokers());
+        return await(() -> route(topic), atMost, () -> "no topic " + topic + " on the brokers " + brokers());
+    }
+
+    /** Waits until {@code query} returns a value. The wait continues while the server is stopped or restarted. */
+    private <T> T await(Supplier<Optional<T>> query, Duration atMost, Supplier<String> description) {
+        long deadline = System.nanoTime() + atMost.toNanos();
+        while (true) {
+            NamesrvController controller = running;
+            Optional<T> value = query.get();
+            if (value.isPresent()) {
+                return value.get();
+            }
+            long remainingNanos = deadline - System.nanoTime();
+            if (remainingNanos <= 0) {
+                throw new IllegalStateException("after " + atMost + " there is " + description.get());
+            }
+            try {
+                if (controller == null) {
+                    awaitRestart(remainingNanos);
+                } else {
+                    controller
+                            .routeWatchers()
+                            .monitor()
+                            .await(() -> query.get().isPresent(), Duration.ofNanos(remainingNanos))
+                            .get();
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted while waiting for a name server", e);
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("cannot read the routes", e);
+            }
+        }
+    }
+
+    private synchronized void awaitRestart(long timeoutNanos) throws InterruptedException {
+        if (running == null) {
+            TimeUnit.NANOSECONDS.timedWait(this, timeoutNanos);
+        }
     }
 
     /**

@@ -216,7 +216,7 @@ class NameServerTest {
         Properties properties = (Properties) System.getProperties().clone();
         EmbeddedServerLauncher launcher = EmbeddedServerLauncher.create(Map.of());
 
-        launcher.start(() -> {}).close();
+        launcher.start().close();
         launcher.close();
         NameServer closed = NameServer.start();
         closed.close();

@@ -12,6 +12,7 @@ import io.namesrv.server.file.TextFile;
 import io.namesrv.server.metrics.NamesrvMetrics;
 import io.namesrv.server.monitor.JobScheduler;
 import io.namesrv.server.operation.AdminOperations;
+import io.namesrv.server.query.RouteChangeMonitor;
 import io.namesrv.server.query.RouteQueryService;
 import io.namesrv.server.query.StartupGate;
 import io.namesrv.server.route.RouteChangePublisher;
@@ -64,6 +65,7 @@ public final class AdminService implements AutoCloseable {
             RouteChangePublisher routeChanges,
             EventLog eventLog,
             RouteQueryService routeQueries,
+            RouteChangeMonitor routeMonitor,
             StartupGate startupGate,
             AdminOperations adminOperations,
             NamesrvMetrics metrics,
@@ -83,7 +85,6 @@ public final class AdminService implements AutoCloseable {
 
     private final NamesrvConfig settings;
     private final Dependencies dependencies;
-    private final TopicLongPoll topicLongPoll = new TopicLongPoll();
     private final VersionTimestamps versionTimestamps = new VersionTimestamps(Clock.systemUTC());
     private @Nullable AdminHttpServer admin;
     private @Nullable AdminHttpServer metrics;
@@ -94,9 +95,7 @@ public final class AdminService implements AutoCloseable {
         this.settings = settings;
         this.dependencies = dependencies;
         if (settings.get(ConfigKeys.ADMIN_PORT) > 0) {
-            dependencies.routeChanges().addListener(topicLongPoll);
             dependencies.routeChanges().addListener(versionTimestamps);
-            dependencies.config().addListener((before, after) -> topicLongPoll.scheduleCheck());
         }
     }
 
@@ -219,7 +218,7 @@ public final class AdminService implements AutoCloseable {
                 dependencies.kvConfig(),
                 dependencies.routeQueries(),
                 versionTimestamps,
-                topicLongPoll);
+                dependencies.routeMonitor());
         topics.addTo(router);
         new ExplainEndpoint(
                         dependencies.routes(),
@@ -270,7 +269,6 @@ public final class AdminService implements AutoCloseable {
 
     @Override
     public void close() {
-        topicLongPoll.close();
         if (admin != null) {
             admin.close();
         }

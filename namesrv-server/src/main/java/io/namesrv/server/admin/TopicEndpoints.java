@@ -8,7 +8,9 @@ import io.namesrv.core.data.TopicState;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.event.Timestamps;
+import io.namesrv.server.query.RouteChangeMonitor;
 import io.namesrv.server.query.RouteQueryService;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -36,7 +38,7 @@ final class TopicEndpoints {
     private final KVConfigManager kvConfig;
     private final RouteQueryService routeQueryService;
     private final VersionTimestamps versionTimestamps;
-    private final TopicLongPoll topicLongPoll;
+    private final RouteChangeMonitor routeMonitor;
 
     TopicEndpoints(
             RouteInfoManager routes,
@@ -44,13 +46,13 @@ final class TopicEndpoints {
             KVConfigManager kvConfig,
             RouteQueryService routeQueryService,
             VersionTimestamps versionTimestamps,
-            TopicLongPoll topicLongPoll) {
+            RouteChangeMonitor routeMonitor) {
         this.routes = routes;
         this.tables = tables;
         this.kvConfig = kvConfig;
         this.routeQueryService = routeQueryService;
         this.versionTimestamps = versionTimestamps;
-        this.topicLongPoll = topicLongPoll;
+        this.routeMonitor = routeMonitor;
     }
 
     void addTo(Router router) {
@@ -154,14 +156,17 @@ final class TopicEndpoints {
         String name = request.path().get(3);
         int seconds = request.number("timeout", WAIT_SECONDS, 1, WAIT_SECONDS_MAX);
         Optional<String> knownVersion = request.parameter("version");
-        return topicLongPoll.await(
+        CompletableFuture<Void> wait = routeMonitor.await(
+                List.of(name),
                 () -> findRoute(name)
                         .filter(topic -> !Optional.of(topic.version()).equals(knownVersion))
-                        .map(TopicEndpoints::toResponse),
-                seconds,
-                () -> findRoute(name)
-                        .map(TopicEndpoints::toResponse)
-                        .orElseGet(() -> AdminResponse.error(notFound(name))));
+                        .isPresent(),
+                Duration.ofSeconds(seconds));
+        CompletableFuture<AdminResponse> response = wait.thenApply(ended ->
+                findRoute(name).map(TopicEndpoints::toResponse).orElseGet(() -> AdminResponse.error(notFound(name))));
+        // The response is cancelled when the caller disconnects.
+        var ignored = response.whenComplete((result, failure) -> wait.cancel(false));
+        return response;
     }
 
     private AdminResponse topic(AdminRequest request) throws AdminException {

@@ -50,17 +50,23 @@ public final class RouteProcessor {
         if (view.isVersionedFor(query)) {
             Duration maxWait = RouteWait.from(request.fields()).timeout();
             if (!maxWait.isZero() && view.isUnchangedFor(query) && !request.isOneway()) {
-                Optional<DeferredResponse> deferred =
-                        watchers.tryWatch(query, view.version(), context.connection(), maxWait);
+                Optional<DeferredResponse> deferred = watchers.tryWatch(
+                        query,
+                        view.version(),
+                        context.connection(),
+                        maxWait,
+                        () -> respond(query, queryService.currentView(query.topic())));
                 if (deferred.isPresent()) {
                     return deferred.get();
                 }
                 view = queryService.currentView(query.topic()); // the route may have changed in the meantime
             }
         }
-        RouteView currentView = view;
-        return CompletableFuture.completedFuture(
-                currentView.toResponse(query, variant -> cache.body(currentView, variant)));
+        return CompletableFuture.completedFuture(respond(query, view));
+    }
+
+    private RemotingCommand respond(RouteQuery query, RouteView view) {
+        return view.toResponse(query, variant -> cache.body(view, variant));
     }
 
     /**

@@ -10,7 +10,6 @@ import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -83,11 +82,6 @@ public final class RouteQueryService {
 
     RouteVersion version(String topic) {
         return new RouteVersion(epoch.current(), routes.topicVersion(topic));
-    }
-
-    /** Returns the broker groups whose changes can affect the version of a topic. */
-    List<String> brokersOf(String topic) {
-        return routes.brokersOfTopic(topic);
     }
 
     /**

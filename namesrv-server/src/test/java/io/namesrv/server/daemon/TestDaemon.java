@@ -78,7 +78,6 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     public void afterEach(ExtensionContext context) throws Exception {
         try {
             assertThat(RouteInvariants.violations(routes())).isEmpty();
-            assertThat(controller.routeWatchers().invariantViolations()).isEmpty();
         } finally {
             stop();
             deleteHome();

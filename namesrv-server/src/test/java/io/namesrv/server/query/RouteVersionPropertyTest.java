@@ -106,9 +106,10 @@ class RouteVersionPropertyTest {
             RouteEpoch epoch = new RouteEpoch(Clock.fixed(Instant.ofEpochMilli(1), ZoneOffset.UTC));
             queryService = new RouteQueryService(routes, kvConfig, config, epoch);
             cache = new RouteResponseCache(routes, epoch, 10_000);
-            watchers = new RouteWatchers(queryService, RequestExecutor.inline("inline"), 100);
+            watchers = new RouteWatchers(routes, queryService, RequestExecutor.inline("inline"), 100);
             publisher = new RouteChangePublisher(
-                    Mockito.mock(MinBrokerIdNotifier.class), List.of((change, peer) -> watchers.onRouteChange(change)));
+                    Mockito.mock(MinBrokerIdNotifier.class),
+                    List.of((change, peer) -> watchers.monitor().onRouteChange(change)));
             kvConfig.addListener(new OrderTopicConfListener(routes, publisher));
             config.addListener(watchers::onSettingsChanged);
             Mockito.when(connection.isOpen()).thenReturn(true);
@@ -122,7 +123,12 @@ class RouteVersionPropertyTest {
             knownVersions.put(topic, version);
             deferredResponses.put(
                     topic,
-                    watchers.tryWatch(query, version, connection, Duration.ofMinutes(1))
+                    watchers.tryWatch(
+                                    query,
+                                    version,
+                                    connection,
+                                    Duration.ofMinutes(1),
+                                    () -> queryService.currentView(topic).toResponse(query))
                             .orElseThrow());
         }
 
@@ -149,7 +155,9 @@ class RouteVersionPropertyTest {
                     watch(topic);
                 }
             }
-            assertThat(watchers.invariantViolations()).as(description).isEmpty();
+            assertThat(List.of(watchers.watcherCount(), watchers.monitor().topicCount()))
+                    .as(description)
+                    .containsOnly(TOPICS.size());
         }
 
         /** Checks that a cached response is equal to the current one, and that the current one is cached. */

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -48,6 +49,7 @@ class RouteWatchersTest {
     private final List<Runnable> writableCallbacks = new ArrayList<>();
     private RouteQueryService queryService;
     private RouteWatchers watchers;
+    private RouteResponseCache cache;
 
     @BeforeEach
     void setUp(@TempDir Path home) throws Exception {
@@ -56,8 +58,10 @@ class RouteWatchersTest {
                         .load());
         KVConfigManager kvConfig =
                 new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE);
-        queryService = new RouteQueryService(routes, kvConfig, config, new RouteEpoch(Clock.systemUTC()));
-        watchers = new RouteWatchers(queryService, RequestExecutor.inline("inline"), LIMIT);
+        RouteEpoch epoch = new RouteEpoch(Clock.systemUTC());
+        queryService = new RouteQueryService(routes, kvConfig, config, epoch);
+        cache = new RouteResponseCache(routes, epoch, 10_000);
+        watchers = new RouteWatchers(routes, queryService, RequestExecutor.inline("inline"), LIMIT);
         setWritable(true);
         Mockito.when(connection.isOpen()).thenReturn(true);
         Mockito.doAnswer(call -> writableCallbacks.add(call.getArgument(0)))
@@ -66,8 +70,10 @@ class RouteWatchersTest {
     }
 
     @AfterEach
-    void assertIndexIsConsistent() {
-        assertThat(watchers.invariantViolations()).isEmpty();
+    void assertNothingLeaks() {
+        watchers.respondToAll();
+        assertThat(List.of(watchers.watcherCount(), watchers.monitor().topicCount()))
+                .containsOnly(0);
         watchers.close();
     }
 
@@ -77,7 +83,10 @@ class RouteWatchersTest {
 
     private Optional<DeferredResponse> tryWatch(String topic, RouteVersion knownVersion) {
         RouteQuery query = new RouteQuery(topic, STANDARD, Optional.of(knownVersion.toString()));
-        return watchers.tryWatch(query, knownVersion, connection, Duration.ofMinutes(1));
+        return watchers.tryWatch(query, knownVersion, connection, Duration.ofMinutes(1), () -> {
+            RouteView view = queryService.currentView(topic);
+            return view.toResponse(query, variant -> cache.body(view, variant));
+        });
     }
 
     private DeferredResponse watch(String topic) {
@@ -136,7 +145,7 @@ class RouteWatchersTest {
         DeferredResponse deferred = watch("t9");
         RouteVersion previous = queryService.version("t9");
 
-        watchers.onRouteChange(register(1));
+        watchers.monitor().onRouteChange(register(1));
 
         assertThat(queryService.version("t9")).isNotEqualTo(previous);
         assertThat(deferred).isNotDone();
@@ -149,7 +158,7 @@ class RouteWatchersTest {
         DeferredResponse second = watch("t1");
         DeferredResponse other = watch("t9");
 
-        watchers.onRouteChange(register(2));
+        watchers.monitor().onRouteChange(register(2));
 
         assertThat(first.join().bodyBytes()).isNotEmpty().isSameAs(second.join().bodyBytes());
         assertThat(other).isNotDone();
@@ -161,8 +170,8 @@ class RouteWatchersTest {
         DeferredResponse deferred = watch("t1");
         setWritable(false);
 
-        watchers.onRouteChange(register(2));
-        watchers.onRouteChange(register(3));
+        watchers.monitor().onRouteChange(register(2));
+        watchers.monitor().onRouteChange(register(3));
         assertThat(deferred).isNotDone();
         assertThat(watchers.watcherCount()).isEqualTo(1);
         writableCallbacks.remove(0).run();
@@ -176,11 +185,50 @@ class RouteWatchersTest {
     }
 
     @Test
+    void change_checks_only_the_conditions_of_its_topics_and_brokers() {
+        register(1);
+        List<String> checked = new ArrayList<>();
+        for (String topic : List.of("t1", "t2", "t9")) {
+            var ignored = watchers.monitor().await(List.of(topic), () -> !checked.add(topic), Duration.ofMinutes(1));
+        }
+        checked.clear();
+
+        watchers.monitor().onRouteChange(routes.deleteTopic("t1", new ConnectionId(1)));
+        watchers.monitor().onRouteChange(routes.withholdWritePerm(Set.of("b")));
+
+        assertThat(checked).containsExactly("t1", "t2");
+        watchers.close();
+    }
+
+    @Test
+    void failing_condition_ends_only_its_own_wait() {
+        register(1);
+        CompletableFuture<Void> failing = watchers.monitor()
+                .await(() -> routes.topic("t1").orElseThrow().queues().isEmpty(), Duration.ofMinutes(1));
+        DeferredResponse deferred = watch("t1");
+
+        watchers.monitor().onRouteChange(routes.deleteTopic("t1", new ConnectionId(1)));
+
+        assertThat(failing).isCompletedExceptionally();
+        assertThat(deferred).isCompleted();
+    }
+
+    @Test
+    void closed_monitor_ends_current_and_later_waits() {
+        CompletableFuture<Void> wait = watchers.monitor().await(() -> false, Duration.ofMinutes(1));
+
+        watchers.close();
+
+        assertThat(wait).isCompleted();
+        assertThat(watchers.monitor().await(() -> false, Duration.ofMinutes(1))).isCompleted();
+    }
+
+    @Test
     void closed_connection_cancels_its_watchers() {
         register(1);
         DeferredResponse deferred = watch("t1");
         setWritable(false);
-        watchers.onRouteChange(register(2));
+        watchers.monitor().onRouteChange(register(2));
 
         watchers.closed(connection, CloseReason.PEER);
         setWritable(true);
