@@ -1,19 +1,41 @@
 package io.namesrv.server;
 
+import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.access.ToolsCredentialsFile;
+import io.namesrv.server.admin.ActionEndpoints;
 import io.namesrv.server.admin.AdminService;
+import io.namesrv.server.admin.BrokerEndpoints;
+import io.namesrv.server.admin.ComparisonEndpoint;
+import io.namesrv.server.admin.ConfigEndpoints;
+import io.namesrv.server.admin.ConnectionEndpoints;
+import io.namesrv.server.admin.ConsoleFiles;
+import io.namesrv.server.admin.EventEndpoint;
+import io.namesrv.server.admin.EventStreamEndpoint;
+import io.namesrv.server.admin.ExplainEndpoint;
+import io.namesrv.server.admin.HealthEndpoints;
+import io.namesrv.server.admin.NameServerAddressEndpoint;
+import io.namesrv.server.admin.RouteTableCache;
+import io.namesrv.server.admin.Router;
+import io.namesrv.server.admin.SnapshotEndpoints;
+import io.namesrv.server.admin.StatusEndpoints;
+import io.namesrv.server.admin.TopicEndpoints;
+import io.namesrv.server.admin.VersionTimestamps;
 import io.namesrv.server.compare.PeerComparisonJob;
 import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
-import io.namesrv.server.logging.DroppedLogEvents;
+import io.namesrv.server.event.EventLog;
+import io.namesrv.server.metrics.ConnectionMetrics;
 import io.namesrv.server.metrics.NamesrvMetrics;
-import io.namesrv.server.metrics.SnapshotMetrics;
-import io.namesrv.server.process.BuildInfo;
-import io.namesrv.server.snapshot.RouteSnapshotManager;
-import io.namesrv.server.status.BuiltInHealthChecks;
+import io.namesrv.server.metrics.RequestMetrics;
+import io.namesrv.server.metrics.RouteTableMetrics;
+import io.namesrv.server.metrics.ServerMetrics;
+import io.namesrv.server.query.RouteQueryService;
 import io.namesrv.server.status.ConnectionStatsCache;
+import io.namesrv.server.status.HealthChecks;
 import io.namesrv.server.status.RequestStats;
 import io.namesrv.server.status.RouteTableStatsCache;
 import io.namesrv.server.status.ServerPhase;
@@ -21,175 +43,138 @@ import io.namesrv.server.status.StatusReport;
 import io.namesrv.server.status.ThroughputSampler;
 import java.io.IOException;
 import java.time.Clock;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 
-/**
- * The components that serve operators: status, metrics, and the admin server.
- *
- * @param throughputSampler calculates the requests and bytes per second; must run every second
- * @param peerComparison the job that regularly compares the data of this server with other name servers
- */
-record AdminModule(
-        StatusReport statusReport,
-        ThroughputSampler throughputSampler,
-        PeerComparisonJob peerComparison,
-        AdminService adminService) {
-    private static final String REJECTED_CONNECTIONS = "rejectedConnections";
+/** Creates the components that serve operators: status, metrics, and the admin server with its endpoints. */
+final class AdminModule {
+    private final ServerContext context;
+    private final PersistentState state;
+    private final RouteModule routeModule;
+    private final RemotingModule remoting;
+    private final ConnectionStatsCache connections;
+    private final ThroughputSampler sampler;
+    private final StatusReport status;
+    private final HealthChecks health;
+    private final PeerComparisonJob peerComparison;
+    private final AdminService adminService;
 
     /**
      * Creates the components without starting them.
      *
      * @throws IOException if the credentials for other name servers exist but cannot be read
      */
-    static AdminModule create(
-            PersistentState persistentState,
+    AdminModule(
+            PersistentState state,
             RouteModule routeModule,
-            RemotingModule remotingModule,
-            BackgroundMonitors backgroundMonitors,
-            ServerContext serverContext,
+            RemotingModule remoting,
+            BackgroundMonitors monitors,
+            ServerContext context,
             ReloadingSslContexts tls)
             throws IOException {
-        RemotingServer server = remotingModule.server();
-        RouteTableStatsCache tableStats = new RouteTableStatsCache(persistentState.routes());
-        ConnectionStatsCache connectionStats = new ConnectionStatsCache(server::connectionStats);
-        ThroughputSampler throughputSampler = throughputSampler(remotingModule, serverContext);
-        ServerPhase phase = new ServerPhase(
-                serverContext.readinessState(), persistentState.snapshots(), remotingModule.startupGate());
-        StatusReport statusReport = new StatusReport(
-                serverContext.config(),
-                server,
-                serverContext.requestStats(),
-                tableStats,
-                persistentState.snapshots(),
-                throughputSampler,
-                serverContext.allExecutors(),
-                serverContext.eventLog(),
-                serverContext.metrics().requests().latencies(),
-                backgroundMonitors.memoryMonitor(),
-                phase,
-                serverContext.readinessState()::port,
-                Clock.systemUTC());
-        serverContext
-                .metrics()
-                .registerCallbacks(sources(
-                        persistentState,
-                        routeModule,
-                        remotingModule,
-                        backgroundMonitors,
-                        serverContext,
-                        tableStats,
-                        connectionStats));
-        PeerComparisonJob peerComparison = peerComparison(serverContext, tls);
-        AdminService adminService = new AdminService(
-                serverContext.config(),
-                new AdminService.Dependencies(
-                        persistentState.routes(),
-                        persistentState.kvConfig(),
-                        serverContext.dynamicConfig(),
-                        routeModule.changePublisher(),
-                        serverContext.eventLog(),
-                        routeModule.queryService(),
-                        routeModule.watchers().monitor(),
-                        remotingModule.startupGate(),
-                        NamesrvProcessors.operations(remotingModule.processorParts()),
-                        serverContext.metrics(),
-                        BuiltInHealthChecks.create(
-                                phase,
-                                backgroundMonitors.watchdog()::ageMillis,
-                                backgroundMonitors.scanner()::isSuppressed,
-                                persistentState.snapshots()::isFailing,
-                                persistentState.damagedFiles(),
-                                () -> throughputSampler.increaseInLastMinute(REJECTED_CONNECTIONS),
-                                serverContext.allExecutors()),
-                        serverContext.clock(),
-                        connectionStats,
-                        statusReport::version,
-                        statusReport::status,
-                        persistentState.snapshots(),
-                        serverContext.schedulers().snapshots(),
-                        statusReport::snapshot,
-                        peerComparison,
-                        serverContext.metrics().adminResponses()));
-        return new AdminModule(statusReport, throughputSampler, peerComparison, adminService);
+        this.context = context;
+        this.state = state;
+        this.routeModule = routeModule;
+        this.remoting = remoting;
+        NamesrvConfig config = context.config();
+        RemotingServer server = remoting.server();
+        RequestStats requests = context.requestStats();
+        RouteTableStatsCache tableStats = new RouteTableStatsCache(state.routes());
+        ServerPhase phase = new ServerPhase(context.readinessState(), state.snapshots(), remoting.startupGate());
+        connections = new ConnectionStatsCache(server::connectionStats);
+        sampler = ThroughputSampler.of(requests, server, remoting.inboundQuota(), context.eventLog());
+        status = new StatusReport(config, server, requests, tableStats, sampler, monitors.memoryMonitor(), phase);
+        health = new HealthChecks(
+                phase, monitors.watchdog(), monitors.scanner(), sampler, context.allExecutors(), state.damagedFiles());
+        peerComparison = createPeerComparison(config, tls);
+        adminService = new AdminService(config, context.eventLog(), context.metrics());
+        registerMetrics(tableStats, monitors);
+        adminService.metricsRouter().ifPresent(this::addCommonEndpoints);
+        adminService.adminRouter().ifPresent(this::addAllEndpoints);
     }
 
-    private static ThroughputSampler throughputSampler(RemotingModule remotingModule, ServerContext serverContext) {
-        RequestStats requestStats = serverContext.requestStats();
-        return new ThroughputSampler(
-                Map.of(
-                        "requests",
-                        requestStats::requests,
-                        "routes",
-                        requestStats::routes,
-                        "registrations",
-                        requestStats::registrations,
-                        "refused",
-                        requestStats::rejected,
-                        "bytesIn",
-                        remotingModule.inboundQuota()::totalBytesReceived,
-                        "bytesOut",
-                        remotingModule.server()::totalBytesSent,
-                        REJECTED_CONNECTIONS,
-                        remotingModule.server()::rejectedConnections,
-                        "events",
-                        serverContext.eventLog()::count),
-                System::nanoTime);
+    private void registerMetrics(RouteTableStatsCache tableStats, BackgroundMonitors monitors) {
+        NamesrvMetrics metrics = context.metrics();
+        ServerMetrics.registerProcess(metrics, context.readinessState(), monitors.watchdog());
+        ServerMetrics.registerSnapshots(metrics, state.snapshots());
+        RequestMetrics.register(metrics, context.requestStats());
+        ConnectionMetrics.register(metrics, remoting.server(), connections, remoting.inboundQuota());
+        RouteTableMetrics.register(metrics, tableStats, context.clock());
+        if (context.config().get(ConfigKeys.METRICS_PER_BROKER)) {
+            RouteTableMetrics.registerBrokerAges(metrics, state.routes()::brokers, context.clock());
+        }
+        if (peerComparison.isEnabled()) {
+            ServerMetrics.registerComparison(metrics, peerComparison);
+        }
+        metrics.gauge(
+                "route_waiters", "Route queries that wait for a route change", routeModule.watchers()::watcherCount);
+        metrics.counter("job_failures_total", "Failed runs of background jobs", "job", context.schedulers()::failures);
     }
 
-    private static NamesrvMetrics.Sources sources(
-            PersistentState persistentState,
-            RouteModule routeModule,
-            RemotingModule remotingModule,
-            BackgroundMonitors backgroundMonitors,
-            ServerContext serverContext,
-            RouteTableStatsCache tableStats,
-            ConnectionStatsCache connectionStats) {
-        RemotingServer server = remotingModule.server();
-        RouteSnapshotManager snapshots = persistentState.snapshots();
-        return new NamesrvMetrics.Sources(
-                BuildInfo.properties(),
-                tableStats::stats,
-                serverContext.clock(),
-                serverContext.config().get(ConfigKeys.METRICS_PER_BROKER),
-                persistentState.routes()::brokers,
-                serverContext.allExecutors(),
-                routeModule.watchers()::watcherCount,
-                () -> server.connections().size(),
-                connectionStats::countsByPeerType,
-                server::pendingOutboundBytes,
-                remotingModule.inboundQuota()::totalBytesReceived,
-                server::totalBytesSent,
-                backgroundMonitors.watchdog()::ageMillis,
-                serverContext.readinessState()::isReady,
-                new SnapshotMetrics(
-                        snapshots::isEnabled,
-                        snapshots::lastSuccess,
-                        snapshots::errors,
-                        snapshots::writeNanos,
-                        snapshots::loadNanos,
-                        snapshots::bytes),
-                serverContext.schedulers()::failures,
-                DroppedLogEvents::count);
+    /** Adds the endpoints that both ports have. They expose no sensitive data. */
+    private void addCommonEndpoints(Router router) {
+        new HealthEndpoints(health, context.metrics()).addTo(router);
+        new NameServerAddressEndpoint(String.join(";", context.config().get(ConfigKeys.NSADDR_LIST))).addTo(router);
     }
 
-    /** Creates the comparison job. The job does nothing if {@code comparePeers} is empty. */
-    private static PeerComparisonJob peerComparison(ServerContext serverContext, ReloadingSslContexts tls)
-            throws IOException {
-        NamesrvConfig config = serverContext.config();
-        PeerComparisonJob peerComparison = new PeerComparisonJob(
-                config.get(ConfigKeys.COMPARE_PEERS),
+    private void addAllEndpoints(Router router) {
+        RouteInfoManager routes = state.routes();
+        KVConfigManager kvConfig = state.kvConfig();
+        RouteQueryService queries = routeModule.queryService();
+        DynamicConfig config = context.dynamicConfig();
+        EventLog eventLog = context.eventLog();
+        RouteTableCache tables = new RouteTableCache(routes, kvConfig);
+        VersionTimestamps timestamps = new VersionTimestamps(Clock.systemUTC());
+        routeModule.changePublisher().addListener(timestamps);
+        TopicEndpoints topics = new TopicEndpoints(
+                routes,
+                tables,
+                kvConfig,
+                queries,
+                timestamps,
+                routeModule.watchers().monitor());
+
+        addCommonEndpoints(router);
+        topics.addTo(router);
+        new ExplainEndpoint(routes, tables, topics, kvConfig, config, queries, remoting.startupGate()).addTo(router);
+        new BrokerEndpoints(routes, tables, eventLog, context.clock(), Clock.systemUTC()).addTo(router);
+        new ConnectionEndpoints(connections, tables).addTo(router);
+        new EventEndpoint(eventLog).addTo(router);
+        new EventStreamEndpoint(eventLog, status, tables, context.clock(), config.get(ConfigKeys.ADMIN_STREAMS_MAX))
+                .addTo(router);
+        new ActionEndpoints(NamesrvProcessors.operations(remoting.processorParts())).addTo(router);
+        new SnapshotEndpoints(state.snapshots(), context.schedulers().snapshots(), status).addTo(router);
+        new ConfigEndpoints(config, kvConfig).addTo(router);
+        new ComparisonEndpoint(peerComparison, Clock.systemUTC()).addTo(router);
+        new StatusEndpoints(status).addTo(router);
+        new ConsoleFiles().addTo(router);
+    }
+
+    private PeerComparisonJob createPeerComparison(NamesrvConfig config, ReloadingSslContexts tls) throws IOException {
+        List<String> peers = config.get(ConfigKeys.COMPARE_PEERS);
+        return new PeerComparisonJob(
+                peers,
                 config.get(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS),
                 config.get(ConfigKeys.BIND_ADDRESS),
-                serverContext.readinessState()::port,
+                context.readinessState()::port,
                 tls::client,
-                config.get(ConfigKeys.COMPARE_PEERS).isEmpty()
-                        ? Optional.empty()
-                        : ToolsCredentialsFile.ofHome(config.get(ConfigKeys.ROCKETMQ_HOME)),
+                peers.isEmpty() ? Optional.empty() : ToolsCredentialsFile.ofHome(config.get(ConfigKeys.ROCKETMQ_HOME)),
                 Clock.systemUTC());
-        if (peerComparison.isEnabled()) {
-            serverContext.metrics().registerComparison(peerComparison);
-        }
+    }
+
+    StatusReport statusReport() {
+        return status;
+    }
+
+    ThroughputSampler throughputSampler() {
+        return sampler;
+    }
+
+    PeerComparisonJob peerComparison() {
         return peerComparison;
+    }
+
+    AdminService adminService() {
+        return adminService;
     }
 }

@@ -102,7 +102,7 @@ public final class NamesrvController implements AutoCloseable {
             remotingModule.server().onFatalError(onFatalError);
             backgroundMonitors = BackgroundMonitors.create(
                     persistentState, routeModule, remotingModule.server(), serverContext, onFatalError);
-            adminModule = AdminModule.create(
+            adminModule = new AdminModule(
                     persistentState, routeModule, remotingModule, backgroundMonitors, serverContext, tls);
         } catch (IOException | RuntimeException e) {
             lifecycle.close();
@@ -171,10 +171,6 @@ public final class NamesrvController implements AutoCloseable {
         tick();
         ticks.scheduleWithFixedDelay(TICK_INTERVAL, "pause monitor", backgroundMonitors.pauseMonitor());
         ticks.scheduleWithFixedDelay(RATES_INTERVAL, "throughput sampler", adminModule.throughputSampler());
-        ticks.scheduleWithFixedDelay(
-                RATES_INTERVAL,
-                "latency statistics",
-                serverContext.metrics().requests().latencies());
         lifecycle.started("expired broker scanner", backgroundMonitors.watchdog());
         backgroundMonitors.watchdog().start();
         ticks.scheduleWithFixedDelay(TICK_INTERVAL, "scanner watchdog", backgroundMonitors.watchdog());

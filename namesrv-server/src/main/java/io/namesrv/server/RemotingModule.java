@@ -11,6 +11,8 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.ConnectionLimitEventListener;
+import io.namesrv.server.metrics.ConnectionMetrics;
+import io.namesrv.server.metrics.RequestMetrics;
 import io.namesrv.server.query.StartupGate;
 import java.io.IOException;
 import java.time.Clock;
@@ -64,7 +66,7 @@ record RemotingModule(
                 routeModule.changePublisher(),
                 access,
                 serverContext.eventLog(),
-                serverContext.metrics().rejections(),
+                RequestMetrics.registerRejections(serverContext.metrics()),
                 routeModule.queryService(),
                 routeModule.responseCache(),
                 routeModule.watchers(),
@@ -76,7 +78,7 @@ record RemotingModule(
         RequestDispatcher dispatcher = new RequestDispatcher(
                 NamesrvProcessors.table(processorParts, serverContext.executors()),
                 access,
-                serverContext.requestStats().andThen(serverContext.metrics().requests()),
+                serverContext.requestStats(),
                 config.get(ConfigKeys.PROTOCOL_VERSION));
         BrokerDisconnectListener disconnectListener =
                 new BrokerDisconnectListener(persistentState.routes(), routeModule.changePublisher());
@@ -90,7 +92,7 @@ record RemotingModule(
                 dispatcher,
                 disconnectListener
                         .andThen(routeModule.watchers())
-                        .andThen(serverContext.metrics().connections())
+                        .andThen(new ConnectionMetrics(serverContext.metrics()))
                         .andThen(new ConnectionLimitEventListener(serverContext.eventLog())),
                 inboundQuota,
                 Clock.systemUTC());

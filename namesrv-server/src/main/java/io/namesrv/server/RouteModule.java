@@ -7,6 +7,7 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.MemoryBudget;
 import io.namesrv.server.config.Strictness;
+import io.namesrv.server.metrics.RouteChangeMetrics;
 import io.namesrv.server.operation.OrderTopicConfPolicy;
 import io.namesrv.server.query.RouteEpoch;
 import io.namesrv.server.query.RouteQueryService;
@@ -51,7 +52,7 @@ record RouteModule(
                 new MinBrokerIdNotifier(sender, serverContext.dynamicConfig()),
                 List.of(
                         (change, peer) -> watchers.monitor().onRouteChange(change),
-                        serverContext.metrics().routeChanges(),
+                        new RouteChangeMetrics(serverContext.metrics()),
                         new RouteEventRecorder(serverContext.eventLog())));
         StickyWritePermListener.subscribe(kvConfig, routes, changePublisher);
         kvConfig.addListener(new OrderTopicConfListener(routes, changePublisher));

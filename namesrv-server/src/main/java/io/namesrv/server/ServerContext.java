@@ -43,9 +43,8 @@ record ServerContext(
                 new PauseAwareClock(monotonicClock),
                 new ReadinessState(config.get(ConfigKeys.LISTEN_PORT)),
                 new EventLog(config.get(ConfigKeys.EVENTS_CAPACITY), Clock.systemUTC()),
-                new RequestStats(dynamicConfig),
-                new NamesrvMetrics(
-                        all(executors).stream().map(RequestExecutor::name).toList(), Clock.systemUTC()),
+                new RequestStats(dynamicConfig, all(executors)),
+                new NamesrvMetrics(),
                 executors,
                 new Schedulers());
     }

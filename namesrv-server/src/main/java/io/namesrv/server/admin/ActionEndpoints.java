@@ -17,17 +17,17 @@ import java.util.concurrent.CompletableFuture;
  * The endpoints that change settings, and remove or restore the write permission of brokers. Each change is logged and
  * recorded as an event, with the address of the caller.
  */
-final class ActionEndpoints {
+public final class ActionEndpoints {
     /** The maximum nesting depth of the JSON in a request body. */
     private static final int DEPTH_MAX = 32;
 
     private final AdminOperations adminOperations;
 
-    ActionEndpoints(AdminOperations adminOperations) {
+    public ActionEndpoints(AdminOperations adminOperations) {
         this.adminOperations = adminOperations;
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         router.add(HttpMethod.POST, "/api/v1/actions/brokers/*/wipe-write-perm", this::wipeWritePerm)
                 .add(HttpMethod.POST, "/api/v1/actions/brokers/*/add-write-perm", this::addWritePerm)
                 .add(HttpMethod.PUT, "/api/v1/config/*", this::changeSetting);

@@ -1,7 +1,5 @@
 package io.namesrv.server.admin;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONWriter.Feature;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +10,7 @@ import java.util.function.Consumer;
 
 /** An immutable HTTP response. */
 final class AdminResponse {
-    private static final String JSON_TYPE = "application/json; charset=utf-8";
+    static final String JSON_TYPE = "application/json; charset=utf-8";
 
     private final HttpResponseStatus status;
     private final String contentType;
@@ -59,7 +57,7 @@ final class AdminResponse {
     }
 
     static AdminResponse json(HttpResponseStatus status, Object value) {
-        return of(status, JSON_TYPE, JSON.toJSONBytes(value, Feature.WriteNulls));
+        return of(status, JSON_TYPE, JsonBodies.encode(value));
     }
 
     /**

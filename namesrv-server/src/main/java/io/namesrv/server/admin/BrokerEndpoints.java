@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoints for clusters, broker groups and brokers. */
-final class BrokerEndpoints {
+public final class BrokerEndpoints {
     private static final int EVENTS_MAX = 20;
 
     private static final Map<String, Comparator<BrokerLiveInfo>> ORDERS = Map.of(
@@ -38,7 +38,7 @@ final class BrokerEndpoints {
      *
      * @param monotonicClock the clock that timestamps the heartbeats
      */
-    BrokerEndpoints(
+    public BrokerEndpoints(
             RouteInfoManager routes,
             RouteTableCache tables,
             EventLog eventLog,
@@ -52,7 +52,7 @@ final class BrokerEndpoints {
         this.departedBrokers = new DepartedBrokers(eventLog, clock);
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         router.add("/api/v1/clusters", this::clusters)
                 .add("/api/v1/clusters/*", this::cluster)
                 .add("/api/v1/brokers", this::brokers)

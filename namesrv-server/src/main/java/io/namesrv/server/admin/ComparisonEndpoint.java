@@ -10,16 +10,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The endpoint for the latest comparison with other name servers. */
-final class ComparisonEndpoint {
+public final class ComparisonEndpoint {
     private final PeerComparisonJob comparisonJob;
     private final Clock clock;
 
-    ComparisonEndpoint(PeerComparisonJob comparisonJob, Clock clock) {
+    public ComparisonEndpoint(PeerComparisonJob comparisonJob, Clock clock) {
         this.comparisonJob = comparisonJob;
         this.clock = clock;
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         router.add("/api/v1/compare", request -> latest());
     }
 

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 
 /** The endpoints for the settings of the server and for the key/value configuration. */
-final class ConfigEndpoints {
+public final class ConfigEndpoints {
     private final DynamicConfig config;
     private final KVConfigManager kvConfig;
 
-    ConfigEndpoints(DynamicConfig config, KVConfigManager kvConfig) {
+    public ConfigEndpoints(DynamicConfig config, KVConfigManager kvConfig) {
         this.config = config;
         this.kvConfig = kvConfig;
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         router.add("/api/v1/config", this::listSettings)
                 .add("/api/v1/config/*", this::findSetting)
                 .add("/api/v1/kv", request -> AdminResponse.json(kvConfig.all()));

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoint for the open connections. */
-final class ConnectionEndpoints {
+public final class ConnectionEndpoints {
     private static final int GROUPS_MAX = 50;
 
     private static final Map<String, Comparator<ConnectionStats>> ORDERS = Map.of(
@@ -30,12 +30,12 @@ final class ConnectionEndpoints {
     private final ConnectionStatsCache connections;
     private final RouteTableCache tables;
 
-    ConnectionEndpoints(ConnectionStatsCache connections, RouteTableCache tables) {
+    public ConnectionEndpoints(ConnectionStatsCache connections, RouteTableCache tables) {
         this.connections = connections;
         this.tables = tables;
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         router.add("/api/v1/clients", this::clients);
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * secrets, because the pages load all data through the API. Files are cached after the first request. Not thread-safe:
  * used only on the event loop of the admin server.
  */
-final class ConsoleFiles {
+public final class ConsoleFiles {
     private static final String INDEX = "index.html";
 
     /**
@@ -54,7 +54,7 @@ final class ConsoleFiles {
 
     private final Map<String, ConsoleFile> files = new HashMap<>();
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         router.addUnauthenticated("/", request -> serve(request, INDEX))
                 .addUnauthenticated(
                         "/console/*", request -> serve(request, request.path().get(1)));
@@ -77,13 +77,14 @@ final class ConsoleFiles {
         if (type == null) {
             return Optional.empty();
         }
-        Optional<ConsoleFile> loaded = readFile(name).map(content -> ConsoleFile.of(type, content));
+        Optional<ConsoleFile> loaded = readResource("console/" + name).map(content -> ConsoleFile.of(type, content));
         loaded.ifPresent(file -> files.put(name, file));
         return loaded;
     }
 
-    private static Optional<byte[]> readFile(String name) {
-        try (InputStream in = ConsoleFiles.class.getResourceAsStream("console/" + name)) {
+    /** Reads a resource of this package; empty if it does not exist. */
+    static Optional<byte[]> readResource(String name) {
+        try (InputStream in = ConsoleFiles.class.getResourceAsStream(name)) {
             return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
  * The endpoint for the events in memory. The endpoint returns the oldest events first, or the newest events first with
  * {@code sort=-seq}. The parameter {@code cursor} is the sequence number of the last event on the previous page.
  */
-final class EventEndpoint {
+public final class EventEndpoint {
     private static final String NEWEST_FIRST = "-seq";
 
     private final EventLog eventLog;
 
-    EventEndpoint(EventLog eventLog) {
+    public EventEndpoint(EventLog eventLog) {
         this.eventLog = eventLog;
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         router.add("/api/v1/events", this::events);
     }
 

@@ -1,9 +1,10 @@
 package io.namesrv.server.admin;
 
 import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONWriter.Feature;
+import io.namesrv.core.MonotonicClock;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventLog;
+import io.namesrv.server.status.StatusReport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Runs on the event loop of the admin server. Each reader has at most one batch of events in flight; later events
  * stay in the event log until the batch is sent. A reader that accepts no data for 30 seconds is disconnected.
  */
-final class EventStreamEndpoint {
+public final class EventStreamEndpoint {
     private static final int BATCH_SIZE = 64;
     private static final int REPLAY_MAX = 1000;
     private static final int ENCODED_MAX = 1024;
@@ -46,7 +46,7 @@ final class EventStreamEndpoint {
     private static final long BATCH_DELAY_MILLIS = 50;
 
     private final EventLog eventLog;
-    private final Supplier<Map<String, ?>> status;
+    private final StatusReport status;
     private final HeartbeatFeed heartbeatFeed;
     private final int max;
     private final List<Stream> streams = new ArrayList<>();
@@ -77,15 +77,16 @@ final class EventStreamEndpoint {
      *
      * @param max the maximum number of clients that can read the event stream at the same time
      */
-    EventStreamEndpoint(EventLog eventLog, Supplier<Map<String, ?>> status, HeartbeatFeed heartbeatFeed, int max) {
+    public EventStreamEndpoint(
+            EventLog eventLog, StatusReport status, RouteTableCache tables, MonotonicClock heartbeatClock, int max) {
         this.eventLog = eventLog;
         this.status = status;
-        this.heartbeatFeed = heartbeatFeed;
+        this.heartbeatFeed = new HeartbeatFeed(tables, heartbeatClock);
         this.max = max;
         eventLog.addListener(this::wake);
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         router.add("/api/v1/stream", this::open);
     }
 
@@ -240,7 +241,7 @@ final class EventStreamEndpoint {
     }
 
     private byte[] status() {
-        return frame("event: status\ndata: ", JSON.toJSONBytes(status.get(), Feature.WriteNulls));
+        return frame("event: status\ndata: ", JsonBodies.encode(status.status()));
     }
 
     private static byte[] frame(String head, byte[] data) {

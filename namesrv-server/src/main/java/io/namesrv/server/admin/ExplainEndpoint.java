@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoint that explains the route of a topic: the steps that lead to the response, and the response itself. */
-final class ExplainEndpoint {
+public final class ExplainEndpoint {
     private final RouteInfoManager routes;
     private final RouteTableCache tables;
     private final TopicEndpoints topics;
@@ -30,7 +30,7 @@ final class ExplainEndpoint {
     private final RouteQueryService routeQueryService;
     private final StartupGate startupGate;
 
-    ExplainEndpoint(
+    public ExplainEndpoint(
             RouteInfoManager routes,
             RouteTableCache tables,
             TopicEndpoints topics,
@@ -47,7 +47,7 @@ final class ExplainEndpoint {
         this.startupGate = startupGate;
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         router.add("/api/v1/explain", this::explain);
     }
 

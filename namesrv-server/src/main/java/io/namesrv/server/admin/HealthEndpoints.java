@@ -1,25 +1,31 @@
 package io.namesrv.server.admin;
 
+import io.namesrv.server.metrics.NamesrvMetrics;
+import io.namesrv.server.snapshot.LoadProgress;
 import io.namesrv.server.status.HealthChecks;
 import io.namesrv.server.status.HealthChecks.Check;
 import io.namesrv.server.status.HealthChecks.Weight;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** The endpoints for liveness and readiness probes and the health report. */
-final class HealthEndpoints {
+/** The endpoints for liveness and readiness probes, the health report and the metrics. */
+public final class HealthEndpoints {
+    private record Report(String status, List<CheckResult> checks) {}
+
+    private record CheckResult(String name, boolean ok, String detail) {}
+
     private final HealthChecks health;
+    private final NamesrvMetrics metrics;
 
-    HealthEndpoints(HealthChecks health) {
+    public HealthEndpoints(HealthChecks health, NamesrvMetrics metrics) {
         this.health = health;
+        this.metrics = metrics;
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         for (String path : List.of("/livez", "/live")) {
             router.add(path, request -> probe(request, Weight.LIVENESS));
         }
@@ -29,6 +35,13 @@ final class HealthEndpoints {
         for (String path : List.of("/healthz", "/health")) {
             router.add(path, request -> health());
         }
+        router.add("/metrics", this::metrics);
+    }
+
+    private AdminResponse metrics(AdminRequest request) {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        String contentType = metrics.scrape(request.headers().get("Accept", ""), body);
+        return AdminResponse.of(contentType, body.toByteArray());
     }
 
     private AdminResponse probe(AdminRequest request, Weight weight) {
@@ -38,18 +51,14 @@ final class HealthEndpoints {
         if (!request.has("verbose") && healthy) {
             return AdminResponse.text(status, "ok");
         }
-        Optional<Map<String, @Nullable Object>> loading = health.loading();
+        Optional<LoadProgress> loading = health.loading();
         if (!request.has("verbose") && weight == Weight.READINESS && loading.isPresent()) {
             return AdminResponse.json(status, Map.of("loading", loading.get()));
         }
         StringBuilder text = new StringBuilder();
         for (Check check : checks) {
             if (check.weight().compareTo(weight) <= 0 && (request.has("verbose") || !check.ok())) {
-                text.append(check.ok() ? "[+]" : "[-]")
-                        .append(check.name())
-                        .append(' ')
-                        .append(check.detail())
-                        .append('\n');
+                text.append("[%s]%s %s\n".formatted(check.ok() ? "+" : "-", check.name(), check.detail()));
             }
         }
         return AdminResponse.text(status, text.append(healthy ? "ok" : "failed").toString());
@@ -59,17 +68,10 @@ final class HealthEndpoints {
         List<Check> checks = health.checkAll();
         boolean ready = HealthChecks.isHealthy(checks, Weight.READINESS);
         boolean healthy = HealthChecks.isHealthy(checks, Weight.DEGRADED);
-        List<Object> results = new ArrayList<>();
-        for (Check check : checks) {
-            Map<String, Object> fields = new LinkedHashMap<>();
-            fields.put("name", check.name());
-            fields.put("ok", check.ok());
-            fields.put("detail", check.detail());
-            results.add(fields);
-        }
-        Map<String, Object> body = new LinkedHashMap<>();
-        body.put("status", healthy ? "ok" : ready ? "degraded" : "down");
-        body.put("checks", results);
+        List<CheckResult> results = checks.stream()
+                .map(check -> new CheckResult(check.name(), check.ok(), check.detail()))
+                .toList();
+        Report body = new Report(healthy ? "ok" : ready ? "degraded" : "down", results);
         return AdminResponse.json(ready ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE, body);
     }
 }

@@ -8,7 +8,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
  * rocketmq.namesrv.domain.subgroup}), and a unit name is added to it. The endpoint therefore accepts any name. It
  * requires no token, because brokers and clients do not send a token.
  */
-final class NameServerAddressEndpoint {
+public final class NameServerAddressEndpoint {
     private final String list;
 
     /**
@@ -16,11 +16,11 @@ final class NameServerAddressEndpoint {
      *
      * @param list the addresses as {@code host:port;host:port}; empty to disable the endpoint
      */
-    NameServerAddressEndpoint(String list) {
+    public NameServerAddressEndpoint(String list) {
         this.list = list;
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         router.addUnauthenticated("/rocketmq/*", request -> {
             if (list.isEmpty()) {
                 throw AdminException.notFound(

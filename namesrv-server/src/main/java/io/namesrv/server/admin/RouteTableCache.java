@@ -2,6 +2,7 @@ package io.namesrv.server.admin;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import java.time.Duration;
 import java.util.Comparator;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * brokers for the lock of the tables. Topics and clusters are only copied again if the tables have changed.
  * Thread-safe.
  */
-final class RouteTableCache {
+public final class RouteTableCache {
     private static final Duration MAX_AGE = Duration.ofMillis(250);
 
     private static final Comparator<BrokerLiveInfo> BY_NAME = Comparator.comparing(BrokerLiveInfo::clusterName)
@@ -77,6 +78,15 @@ final class RouteTableCache {
 
     private final CachedCopy<Set<String>> withheldBrokers;
     private @Nullable TopicCounts counts;
+
+    public RouteTableCache(RouteInfoManager routes, KVConfigManager kvConfig) {
+        this(
+                routes,
+                () -> kvConfig.getKVListByNamespace(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED)
+                        .orElse(Map.of())
+                        .keySet(),
+                System::nanoTime);
+    }
 
     /**
      * Creates a cache.

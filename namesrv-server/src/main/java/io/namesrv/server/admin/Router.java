@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Maps paths and methods to endpoints. */
-final class Router {
+public final class Router {
     /** The wildcard that matches any non-empty path segment. */
     static final String ANY = "*";
 

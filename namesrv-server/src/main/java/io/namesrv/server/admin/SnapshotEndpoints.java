@@ -3,34 +3,32 @@ package io.namesrv.server.admin;
 import io.namesrv.server.file.FileOperations;
 import io.namesrv.server.monitor.JobScheduler;
 import io.namesrv.server.snapshot.RouteSnapshotManager;
+import io.namesrv.server.status.StatusReport;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /** The endpoints that return the state of the route snapshot and write a new one. */
-final class SnapshotEndpoints {
+public final class SnapshotEndpoints {
     private final RouteSnapshotManager snapshots;
     private final JobScheduler jobs;
-    private final Supplier<Map<String, ?>> status;
+    private final StatusReport status;
 
     /**
      * Creates the endpoints.
      *
      * @param jobs the scheduler on whose thread snapshots are written
-     * @param status returns the state of the route snapshot
      */
-    SnapshotEndpoints(RouteSnapshotManager snapshots, JobScheduler jobs, Supplier<Map<String, ?>> status) {
+    public SnapshotEndpoints(RouteSnapshotManager snapshots, JobScheduler jobs, StatusReport status) {
         this.snapshots = snapshots;
         this.jobs = jobs;
         this.status = status;
     }
 
-    void addTo(Router router) {
-        router.add("/api/v1/snapshot", request -> AdminResponse.json(status.get()))
+    public void addTo(Router router) {
+        router.add("/api/v1/snapshot", request -> AdminResponse.json(status.snapshot()))
                 .add(HttpMethod.POST, "/api/v1/actions/snapshot", this::write);
     }
 
@@ -44,7 +42,7 @@ final class SnapshotEndpoints {
         boolean submitted = jobs.submit("route snapshot", () -> {
             try {
                 snapshots.writeNow(request.peer());
-                response.complete(AdminResponse.json(status.get()));
+                response.complete(AdminResponse.json(status.snapshot()));
             } catch (IOException | RuntimeException e) {
                 response.completeExceptionally(notWritten(FileOperations.reason(e)));
             } catch (Throwable e) {

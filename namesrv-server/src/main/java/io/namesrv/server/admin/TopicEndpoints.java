@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoints for topics and their routes. */
-final class TopicEndpoints {
+public final class TopicEndpoints {
     private static final int SIMILAR_MAX = 5;
     private static final int WAIT_SECONDS = 30;
     private static final int WAIT_SECONDS_MAX = 300;
@@ -40,7 +40,7 @@ final class TopicEndpoints {
     private final VersionTimestamps versionTimestamps;
     private final RouteChangeMonitor routeMonitor;
 
-    TopicEndpoints(
+    public TopicEndpoints(
             RouteInfoManager routes,
             RouteTableCache tables,
             KVConfigManager kvConfig,
@@ -55,7 +55,7 @@ final class TopicEndpoints {
         this.routeMonitor = routeMonitor;
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         router.add("/api/v1/topics", this::topics)
                 .add("/api/v1/topics/*", this::topic)
                 .addAsync("/api/v1/topics/*/wait", this::awaitRoute);

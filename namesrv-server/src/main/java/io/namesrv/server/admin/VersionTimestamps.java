@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * Stores the times at which the versions of the route tables were created. Adds at most one entry per second and keeps
  * the latest 10,000 entries.
  */
-final class VersionTimestamps implements RouteChangePublisher.Listener {
+public final class VersionTimestamps implements RouteChangePublisher.Listener {
     private static final int ENTRIES_MAX = 10_000;
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
@@ -21,7 +21,7 @@ final class VersionTimestamps implements RouteChangePublisher.Listener {
     private final ConcurrentSkipListMap<Long, Instant> times = new ConcurrentSkipListMap<>();
     private volatile Instant lastRecordedAt = Instant.MIN;
 
-    VersionTimestamps(Clock clock) {
+    public VersionTimestamps(Clock clock) {
         this.clock = clock;
     }
 

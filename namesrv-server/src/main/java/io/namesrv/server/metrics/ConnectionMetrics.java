@@ -3,33 +3,37 @@ package io.namesrv.server.metrics;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
-import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.namesrv.remoting.GlobalInboundQuota;
+import io.namesrv.remoting.netty.RemotingServer;
+import io.namesrv.server.status.ConnectionStatsCache;
 import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Counts opened and closed connections. */
 public final class ConnectionMetrics implements ConnectionListener {
     private final Counter opened;
-    private final Map<CloseReason, CounterDataPoint> closed = new EnumMap<>(CloseReason.class);
+    private final Consumer<CloseReason> closed;
 
-    ConnectionMetrics(PrometheusRegistry registry) {
-        opened = Counter.builder()
-                .withoutExemplars()
-                .name("rocketmq_namesrv_connections_opened_total")
-                .help("Opened connections")
-                .register(registry);
-        Counter byReason = Counter.builder()
-                .withoutExemplars()
-                .name("rocketmq_namesrv_connections_closed_total")
-                .help("Closed connections by reason")
-                .labelNames("reason")
-                .register(registry);
-        for (CloseReason reason : CloseReason.values()) {
-            closed.put(reason, byReason.labelValues(reason.name().toLowerCase(Locale.ROOT)));
-        }
+    public ConnectionMetrics(NamesrvMetrics metrics) {
+        opened = metrics.newCounter("connections_opened_total", "Opened connections");
+        closed = metrics.newCounterByReason(
+                "connections_closed_total", "Closed connections by reason", CloseReason.values());
+    }
+
+    /** Registers the metrics about the open connections and their traffic. */
+    public static void register(
+            NamesrvMetrics metrics, RemotingServer server, ConnectionStatsCache stats, GlobalInboundQuota inbound) {
+        metrics.gauge(
+                "connections", "Open connections", () -> server.connections().size());
+        metrics.gauge("connections_by_kind", "Open connections by type of the peer", "kind", stats::countsByPeerType);
+        metrics.gauge(
+                "outbound_pending_bytes", "Bytes of responses that are not sent yet", server::pendingOutboundBytes);
+        metrics.counter(
+                "bytes_total",
+                "Bytes received from and sent to all connections",
+                "direction",
+                () -> Map.of("in", inbound.totalBytesReceived(), "out", server.totalBytesSent()));
     }
 
     @Override
@@ -40,18 +44,11 @@ public final class ConnectionMetrics implements ConnectionListener {
     @Override
     public void rejected(String remote, String limit) {
         opened.inc();
-        count(CloseReason.LIMIT);
+        closed.accept(CloseReason.LIMIT);
     }
 
     @Override
     public void closed(Connection connection, CloseReason reason) {
-        count(reason);
-    }
-
-    private void count(CloseReason reason) {
-        CounterDataPoint counter = closed.get(reason);
-        if (counter != null) {
-            counter.inc();
-        }
+        closed.accept(reason);
     }
 }

@@ -1,11 +1,14 @@
 package io.namesrv.server.status;
 
+import io.namesrv.remoting.RequestExecutor;
+import io.namesrv.server.monitor.ExpiredBrokerScanner;
+import io.namesrv.server.monitor.ScannerWatchdog;
+import io.namesrv.server.snapshot.LoadProgress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
  * Runs the health checks. If a {@link Weight#LIVENESS} check fails, the process must be restarted. If a {@link
@@ -13,6 +16,12 @@ import org.jspecify.annotations.Nullable;
  * server still works but needs the attention of an operator.
  */
 public final class HealthChecks {
+    /**
+     * The health check fails if no scan for expired brokers has completed for this number of milliseconds. The
+     * Prometheus alert rules use the same limit.
+     */
+    private static final long SCAN_LATE_MILLIS = 30_000;
+
     /** The severity of a failed check, most severe first. */
     public enum Weight {
         LIVENESS,
@@ -28,39 +37,108 @@ public final class HealthChecks {
      */
     public record Check(String name, Weight weight, boolean ok, String detail) {}
 
-    /** Evaluates a check without blocking. */
-    @FunctionalInterface
-    public interface Source {
-        Check check();
+    private final ServerPhase phase;
+    private final ScannerWatchdog watchdog;
+    private final ExpiredBrokerScanner scanner;
+    private final ThroughputSampler sampler;
+    private final List<RequestExecutor> executors;
+    private final List<Path> damagedFiles;
+
+    /** Creates the checks. {@code damagedFiles} are the files that were moved aside at the start. */
+    public HealthChecks(
+            ServerPhase phase,
+            ScannerWatchdog watchdog,
+            ExpiredBrokerScanner scanner,
+            ThroughputSampler sampler,
+            List<RequestExecutor> executors,
+            List<Path> damagedFiles) {
+        this.phase = phase;
+        this.watchdog = watchdog;
+        this.scanner = scanner;
+        this.sampler = sampler;
+        this.executors = executors;
+        this.damagedFiles = damagedFiles;
     }
 
-    private final List<Source> sources;
-    private final Supplier<Optional<Map<String, @Nullable Object>>> loading;
-
-    /**
-     * Creates an object that runs the given checks.
-     *
-     * @param sources the checks in the order in which they are reported
-     * @param loading returns the progress while routes are loaded from the snapshot, and an empty value at other times
-     */
-    public HealthChecks(List<Source> sources, Supplier<Optional<Map<String, @Nullable Object>>> loading) {
-        this.sources = List.copyOf(sources);
-        this.loading = loading;
+    /** Returns the progress while routes are loaded from the snapshot. */
+    public Optional<LoadProgress> loading() {
+        return phase.snapshots().loading();
     }
 
-    public Optional<Map<String, @Nullable Object>> loading() {
-        return loading.get();
-    }
-
-    /** Evaluates all checks. */
+    /** Evaluates all checks without blocking. */
     public List<Check> checkAll() {
-        List<Check> checks = new ArrayList<>(sources.size());
-        sources.forEach(source -> checks.add(source.check()));
+        List<Check> checks = new ArrayList<>(List.of(
+                scanner(watchdog.ageMillis()),
+                port(phase),
+                serviceWait(phase.startupGate().remainingMillis()),
+                eviction(scanner.isSuppressed()),
+                snapshot(phase.snapshots().isFailing()),
+                connections(sampler.increaseInLastMinute(ThroughputSampler.REJECTED_CONNECTIONS)),
+                queues(executors),
+                memory(executors)));
+        if (!damagedFiles.isEmpty()) {
+            checks.add(new Check("files", Weight.DEGRADED, false, "damaged and moved aside: " + damagedFiles));
+        }
         return checks;
     }
 
     /** Returns whether all checks passed that have at least the given weight. */
     public static boolean isHealthy(List<Check> checks, Weight weight) {
         return checks.stream().allMatch(check -> check.ok() || check.weight().compareTo(weight) > 0);
+    }
+
+    private static Check scanner(long ageMillis) {
+        boolean ok = ageMillis < SCAN_LATE_MILLIS;
+        return new Check("scanner", Weight.LIVENESS, ok, "last " + ageMillis / 1000 + " s ago");
+    }
+
+    private static Check port(ServerPhase phase) {
+        String phaseLabel = phase.label();
+        boolean ready = phaseLabel.equals("ready");
+        return new Check("port", Weight.READINESS, ready, ready ? "open" : "server is " + phaseLabel);
+    }
+
+    private static Check serviceWait(long remainingMillis) {
+        boolean accepting = remainingMillis <= 0;
+        long seconds = (remainingMillis + 999) / 1000;
+        return new Check(
+                "needWaitForService",
+                Weight.READINESS,
+                accepting,
+                accepting ? "route queries are accepted" : "route queries are rejected for another " + seconds + " s");
+    }
+
+    private static Check eviction(boolean suspended) {
+        return new Check(
+                "eviction",
+                Weight.DEGRADED,
+                !suspended,
+                suspended ? "suspended, too many brokers expired together" : "active");
+    }
+
+    private static Check snapshot(boolean failing) {
+        return new Check("snapshot", Weight.DEGRADED, !failing, failing ? "last write failed" : "no write errors");
+    }
+
+    private static Check connections(long rejected) {
+        return new Check(
+                "connections",
+                Weight.DEGRADED,
+                rejected == 0,
+                (rejected == 0 ? "none" : rejected) + " rejected in the last minute"
+                        + (rejected == 0 ? "" : ", see connectionsMax and connectionsPerIpMax"));
+    }
+
+    private static Check queues(List<RequestExecutor> executors) {
+        String full = executors.stream()
+                .filter(executor -> executor.queueSize() > executor.queueCapacity() / 2)
+                .map(executor -> executor.name() + " " + executor.queueSize() + "/" + executor.queueCapacity())
+                .collect(Collectors.joining(" "));
+        return new Check("queues", Weight.DEGRADED, full.isEmpty(), full.isEmpty() ? "less than half full" : full);
+    }
+
+    private static Check memory(List<RequestExecutor> executors) {
+        boolean ok = executors.stream().noneMatch(RequestExecutor::isShedding);
+        return new Check("memory", Weight.DEGRADED, ok, ok ? "sufficient" : "low, bulk requests are rejected");
     }
 }

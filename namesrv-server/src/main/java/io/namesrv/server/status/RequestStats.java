@@ -1,6 +1,7 @@
 package io.namesrv.server.status;
 
 import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.RequestObserver;
 import io.namesrv.remoting.RequestOutcome;
 import io.namesrv.remoting.protocol.RequestCode;
@@ -8,7 +9,10 @@ import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import java.time.Duration;
-import java.util.SortedMap;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -17,8 +21,11 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts requests and unsupported request codes, and logs slow requests. */
+/** Counts all requests and measures their durations, for status and metrics. Logs slow requests. Thread-safe. */
 public final class RequestStats implements RequestObserver {
+    /** The code under which unsupported requests are counted, so that peers cannot create any number of counters. */
+    public static final int UNSUPPORTED_CODE = -1;
+
     private static final Logger log = LoggerFactory.getLogger(RequestStats.class);
 
     /**
@@ -27,30 +34,73 @@ public final class RequestStats implements RequestObserver {
      */
     private static final int UNSUPPORTED_CODES_MAX = 64;
 
+    /** The groups of request codes: requests of brokers, route queries, and all others. */
+    public enum Type {
+        PUT,
+        GET,
+        OTHER;
+
+        public static Type of(int code) {
+            return switch (code) {
+                case RequestCode.REGISTER_BROKER,
+                        RequestCode.UNREGISTER_BROKER,
+                        RequestCode.REGISTER_TOPIC_IN_NAMESRV,
+                        RequestCode.BROKER_HEARTBEAT,
+                        RequestCode.QUERY_DATA_VERSION -> PUT;
+                case RequestCode.GET_ROUTEINFO_BY_TOPIC -> GET;
+                default -> OTHER;
+            };
+        }
+    }
+
+    /** Requests that are counted together. The result of one-way requests is always 0. */
+    public record Kind(int code, int result, boolean oneway) {}
+
+    /** An executor with the time that its requests waited for a thread, and the requests that it rejected as busy. */
+    public record Lane(RequestExecutor executor, LatencyHistogram waits, LongAdder rejections) {}
+
     private final DynamicConfig config;
     private final LogRateLimiter slowRequestLog = new LogRateLimiter(10, Duration.ofMinutes(1));
-    private final LongAdder requests = new LongAdder();
+    private final Map<String, Lane> lanes = new LinkedHashMap<>();
+    private final LatencyHistogram putLatency = new LatencyHistogram();
+    private final LatencyHistogram getLatency = new LatencyHistogram();
+    private final LatencyHistogram otherLatency = new LatencyHistogram();
+    private final ConcurrentMap<Kind, LongAdder> counts = new ConcurrentHashMap<>();
+    private final LongAdder routesFound = counter(RequestCode.GET_ROUTEINFO_BY_TOPIC, ResponseCode.SUCCESS);
+    private final LongAdder routesUnknown = counter(RequestCode.GET_ROUTEINFO_BY_TOPIC, ResponseCode.TOPIC_NOT_EXIST);
     private final LongAdder rejected = new LongAdder();
-    private final LongAdder routes = new LongAdder();
-    private final LongAdder registrations = new LongAdder();
+    private final LongAdder cacheHits = new LongAdder();
+    private final LongAdder cacheMisses = new LongAdder();
     private final ConcurrentMap<Integer, LongAdder> unsupported = new ConcurrentHashMap<>();
 
-    public RequestStats(DynamicConfig config) {
+    public RequestStats(DynamicConfig config, List<RequestExecutor> executors) {
         this.config = config;
+        for (RequestExecutor executor : executors) {
+            lanes.put(executor.name(), new Lane(executor, new LatencyHistogram(), new LongAdder()));
+        }
+        counter(RequestCode.REGISTER_BROKER, ResponseCode.SUCCESS); // so that the type PUT exists from the start
     }
 
     @Override
     public void onCompleted(RequestOutcome outcome) {
-        count(outcome.code(), 1);
-        if (outcome.result() != ResponseCode.SUCCESS) {
-            rejected.increment();
-        }
+        long nanos = outcome.queuedNanos() + outcome.runNanos();
+        int code = outcome.code();
         if (outcome.result() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
             countUnsupported(outcome);
+            code = UNSUPPORTED_CODE;
+        } else if (code == RequestCode.GET_ROUTEINFO_BY_TOPIC) {
+            cacheMisses.increment();
         }
-        long durationMillis = TimeUnit.NANOSECONDS.toMillis(outcome.queuedNanos() + outcome.runNanos());
+        record(code, outcome.result(), outcome.oneway(), 1, nanos);
+        Lane lane = lanes.get(outcome.lane());
+        if (lane != null) {
+            lane.waits().add(1, outcome.queuedNanos());
+            if (outcome.result() == ResponseCode.SYSTEM_BUSY) {
+                lane.rejections().increment();
+            }
+        }
         long slowMillis = config.get(ConfigKeys.SLOW_REQUEST_MILLIS).toMillis();
-        if (slowMillis > 0 && durationMillis >= slowMillis) {
+        if (slowMillis > 0 && TimeUnit.NANOSECONDS.toMillis(nanos) >= slowMillis) {
             logSlow(outcome);
         }
         if (log.isDebugEnabled()) {
@@ -65,37 +115,54 @@ public final class RequestStats implements RequestObserver {
 
     @Override
     public void onFastPathCompleted(int code, int result, int count, long nanos) {
-        count(code, count);
-        if (result != ResponseCode.SUCCESS) {
-            rejected.add(count);
+        record(code, result, false, count, nanos);
+        if (code == RequestCode.GET_ROUTEINFO_BY_TOPIC) {
+            cacheHits.add(count);
         }
         if (log.isDebugEnabled()) {
             log.debug("fast path requests code={} result={} count={}", RequestCode.name(code), result, count);
         }
     }
 
-    private void count(int code, int increment) {
-        requests.add(increment);
-        if (code == RequestCode.GET_ROUTEINFO_BY_TOPIC) {
-            routes.add(increment);
-        } else if (code == RequestCode.REGISTER_BROKER) {
-            registrations.add(increment);
+    private void record(int code, int result, boolean oneway, int count, long nanos) {
+        LatencyHistogram latency = switch (Type.of(code)) {
+            case PUT -> putLatency;
+            case GET -> getLatency;
+            case OTHER -> otherLatency;
+        };
+        latency.add(count, nanos);
+        if (result != ResponseCode.SUCCESS) {
+            rejected.add(count);
+        }
+        if (oneway) {
+            counter(new Kind(code, 0, true)).add(count);
+        } else if (code == RequestCode.GET_ROUTEINFO_BY_TOPIC && result == ResponseCode.SUCCESS) {
+            routesFound.add(count); // the most frequent requests need no lookup
+        } else if (code == RequestCode.GET_ROUTEINFO_BY_TOPIC && result == ResponseCode.TOPIC_NOT_EXIST) {
+            routesUnknown.add(count);
+        } else {
+            counter(code, result).add(count);
         }
     }
 
+    private LongAdder counter(int code, int result) {
+        return counter(new Kind(code, result, false));
+    }
+
+    private LongAdder counter(Kind kind) {
+        return counts.computeIfAbsent(kind, ignored -> new LongAdder());
+    }
+
     private void logSlow(RequestOutcome outcome) {
-        int suppressed = slowRequestLog.tryAcquire();
-        if (suppressed >= 0) {
-            log.warn(
-                    "slow request code={} lane={} waitedMs={} ranMs={} result={} from={}{}",
-                    RequestCode.name(outcome.code()),
-                    outcome.lane(),
-                    TimeUnit.NANOSECONDS.toMillis(outcome.queuedNanos()),
-                    TimeUnit.NANOSECONDS.toMillis(outcome.runNanos()),
-                    outcome.result(),
-                    outcome.context(),
-                    LogRateLimiter.suppressedField(suppressed));
-        }
+        slowRequestLog.warn(
+                log,
+                "slow request code={} lane={} waitedMs={} ranMs={} result={} from={}",
+                RequestCode.name(outcome.code()),
+                outcome.lane(),
+                TimeUnit.NANOSECONDS.toMillis(outcome.queuedNanos()),
+                TimeUnit.NANOSECONDS.toMillis(outcome.runNanos()),
+                outcome.result(),
+                outcome.context());
     }
 
     private void countUnsupported(RequestOutcome outcome) {
@@ -111,17 +178,35 @@ public final class RequestStats implements RequestObserver {
 
     /** Returns the number of all requests. */
     public long requests() {
-        return requests.sum();
+        return counts.values().stream().mapToLong(LongAdder::sum).sum();
     }
 
-    /** Returns the number of route queries. */
-    public long routes() {
-        return routes.sum();
+    /** Returns the number of requests with a request code. */
+    long requests(int code) {
+        return counts.entrySet().stream()
+                .filter(entry -> entry.getKey().code() == code)
+                .mapToLong(entry -> entry.getValue().sum())
+                .sum();
     }
 
-    /** Returns the number of broker registrations. */
-    public long registrations() {
-        return registrations.sum();
+    /** Returns a live view of the number of requests of each kind. The map has only a few dozen entries. */
+    public Map<Kind, Number> counts() {
+        return Collections.unmodifiableMap(counts);
+    }
+
+    /** Returns the durations of the requests by the name of their {@link Type}. */
+    public Map<String, LatencyHistogram> latencies() {
+        return Map.of("PUT", putLatency, "GET", getLatency, "OTHER", otherLatency);
+    }
+
+    /** Returns the executors by name. */
+    public Map<String, Lane> lanes() {
+        return Collections.unmodifiableMap(lanes);
+    }
+
+    /** Returns the number of route queries that were a {@code hit} and a {@code miss} in the response cache. */
+    public Map<String, Long> cacheLookups() {
+        return Map.of("hit", cacheHits.sum(), "miss", cacheMisses.sum());
     }
 
     /** Returns the number of requests with an error response. */
@@ -129,15 +214,12 @@ public final class RequestStats implements RequestObserver {
         return rejected.sum();
     }
 
-    /** Returns the number of requests for each unsupported request code. */
-    SortedMap<Integer, Long> unsupported() {
-        SortedMap<Integer, Long> counts = new TreeMap<>();
-        unsupported.forEach((code, count) -> counts.put(code, count.sum()));
-        return counts;
-    }
-
     /** Logs the numbers of all requests, rejected requests and unsupported request codes. */
     public void logTotals() {
-        log.info("request totals requests={} rejected={} unsupportedCodes={}", requests(), rejected(), unsupported());
+        log.info(
+                "request totals requests={} rejected={} unsupportedCodes={}",
+                requests(),
+                rejected(),
+                new TreeMap<>(unsupported));
     }
 }

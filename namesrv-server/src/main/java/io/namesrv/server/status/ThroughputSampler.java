@@ -1,116 +1,126 @@
 package io.namesrv.server.status;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.namesrv.remoting.GlobalInboundQuota;
+import io.namesrv.remoting.netty.RemotingServer;
+import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.server.event.EventLog;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.LongSupplier;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
- * Samples counters every second and computes their increase per second over the last 10 and 60 seconds. For requests,
- * it also keeps a history of the last 5 minutes with one value for each interval of 5 seconds. Thread-safe.
+ * Samples the counters of the server every second. Computes their increase per second and the latency percentiles of
+ * the last minute. For requests, it also keeps a history of the last 5 minutes. Thread-safe.
  */
 public final class ThroughputSampler implements Runnable {
-    /** The name of the only counter for which the sampler keeps a history. */
-    private static final String REQUESTS = "requests";
+    static final String REQUESTS = "requests";
+    static final String EVENTS = "events";
+    static final String REJECTED_CONNECTIONS = "rejectedConnections";
 
     private static final int SAMPLES_MAX = 61;
     private static final int INTERVAL_SECONDS = 5;
     private static final int INTERVALS_MAX = 60;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private record Sample(long nanos, Map<String, Long> counts) {}
+    /** The values of the counters by name, and of the buckets of {@link LatencyHistogram}, at one time. */
+    record Sample(long nanos, Map<String, Long> counts, List<Long> latencies) {
+        long count(String name) {
+            return counts.getOrDefault(name, 0L);
+        }
+    }
 
-    private final Map<String, LongSupplier> counters;
-    private final LongSupplier nanoTime;
-    private final Deque<Sample> samples = new ArrayDeque<>();
-    private final Deque<Double> intervalRates = new ArrayDeque<>();
-    private int secondsInInterval = -1;
+    /** The requests per second in each interval of {@code seconds}, oldest first. */
+    record History(int seconds, List<Double> requests) {}
 
-    /**
-     * Creates the sampler and takes the first sample.
-     *
-     * @param counters the counters to sample; {@link #toMap} returns their rates under the same names
-     * @param nanoTime the clock in nanoseconds
-     */
-    public ThroughputSampler(Map<String, LongSupplier> counters, LongSupplier nanoTime) {
-        this.counters = new LinkedHashMap<>(counters);
-        this.nanoTime = nanoTime;
-        run();
+    /** Latencies in milliseconds; empty if there were no requests. */
+    record Percentiles(Optional<Double> p50, Optional<Double> p99) {}
+
+    private final Supplier<Sample> source;
+    private final List<Sample> samples = new ArrayList<>();
+    private final List<Double> intervalRates = new ArrayList<>();
+    private long ticks;
+
+    ThroughputSampler(Supplier<Sample> source) {
+        this.source = source;
+        samples.add(source.get());
+    }
+
+    /** Creates the sampler and takes the first sample. */
+    public static ThroughputSampler of(
+            RequestStats requests, RemotingServer server, GlobalInboundQuota inbound, EventLog eventLog) {
+        return new ThroughputSampler(() -> {
+            Map<String, Long> counts = new LinkedHashMap<>();
+            counts.put(REQUESTS, requests.requests());
+            counts.put("routes", requests.requests(RequestCode.GET_ROUTEINFO_BY_TOPIC));
+            counts.put("registrations", requests.requests(RequestCode.REGISTER_BROKER));
+            counts.put("refused", requests.rejected());
+            counts.put("bytesIn", inbound.totalBytesReceived());
+            counts.put("bytesOut", server.totalBytesSent());
+            counts.put(REJECTED_CONNECTIONS, server.rejectedConnections());
+            counts.put(EVENTS, eventLog.count());
+            List<Long> latencies = LatencyHistogram.counts(requests.latencies().values());
+            return new Sample(System.nanoTime(), counts, latencies);
+        });
     }
 
     /** Samples all counters. Must be called every second. */
     @Override
-    public void run() {
-        Sample sample = sample();
-        synchronized (this) {
-            samples.addLast(sample);
-            if (samples.size() > SAMPLES_MAX) {
-                samples.removeFirst();
-            }
-            if (++secondsInInterval == INTERVAL_SECONDS) {
-                secondsInInterval = 0;
-                intervalRates.addLast(rate(sample(INTERVAL_SECONDS), sample, REQUESTS));
-                if (intervalRates.size() > INTERVALS_MAX) {
-                    intervalRates.removeFirst();
-                }
+    public synchronized void run() {
+        samples.add(source.get());
+        if (samples.size() > SAMPLES_MAX) {
+            samples.remove(0);
+        }
+        if (++ticks % INTERVAL_SECONDS == 0) {
+            intervalRates.add(rate(REQUESTS, INTERVAL_SECONDS));
+            if (intervalRates.size() > INTERVALS_MAX) {
+                intervalRates.remove(0);
             }
         }
     }
 
-    private Sample sample() {
-        Map<String, Long> counts = new LinkedHashMap<>();
-        counters.forEach((name, counter) -> counts.put(name, counter.getAsLong()));
-        return new Sample(nanoTime.getAsLong(), counts);
+    /** Returns the rates over the last 10 and 60 seconds, by counter name. */
+    synchronized Map<String, Map<String, Double>> rates() {
+        Map<String, Map<String, Double>> rates = new LinkedHashMap<>();
+        for (String name : sample(0).counts().keySet()) {
+            rates.put(name, new TreeMap<>(Map.of("10s", rate(name, 10), "60s", rate(name, 60))));
+        }
+        return rates;
     }
 
-    /**
-     * Returns the increase per second over the last 10 and 60 seconds, by counter name. If the server has run for a
-     * shorter time, the rates cover the time since the start.
-     */
-    Map<String, Map<String, Double>> toMap() {
-        Map<String, Map<String, Double>> result = new LinkedHashMap<>();
-        Sample latest = sample(0);
-        for (String name : counters.keySet()) {
-            Map<String, Double> rates = new LinkedHashMap<>();
-            rates.put("10s", rate(sample(10), latest, name));
-            rates.put("60s", rate(sample(60), latest, name));
-            result.put(name, rates);
-        }
-        return result;
+    /** Returns the increase per second of a counter in the last seconds, or since the start if that was later. */
+    synchronized double rate(String name, int seconds) {
+        long nanos = sample(0).nanos() - sample(seconds).nanos();
+        long increase = sample(0).count(name) - sample(seconds).count(name);
+        return nanos <= 0 ? 0 : Math.round(increase * NANOS_PER_SECOND / nanos * 10) / 10.0;
+    }
+
+    /** Returns the current value of a counter. */
+    long total(String name) {
+        return source.get().count(name);
     }
 
     /** Returns how much a counter has increased in the last 60 seconds, or since the start if that was later. */
-    public long increaseInLastMinute(String name) {
-        LongSupplier counter = Objects.requireNonNull(counters.get(name), name);
-        return counter.getAsLong() - sample(60).counts().getOrDefault(name, 0L);
+    synchronized long increaseInLastMinute(String name) {
+        return total(name) - sample(60).count(name);
     }
 
-    /** Returns the requests per second for each interval of 5 seconds, oldest first. */
-    synchronized Map<String, Object> history() {
-        Map<String, Object> result = new LinkedHashMap<>();
-        result.put("seconds", INTERVAL_SECONDS);
-        result.put(REQUESTS, List.copyOf(intervalRates));
-        return result;
+    synchronized History history() {
+        return new History(INTERVAL_SECONDS, List.copyOf(intervalRates));
     }
 
-    private synchronized Sample sample(int secondsAgo) {
-        Sample result = samples.getFirst();
-        int skip = Math.max(0, samples.size() - 1 - secondsAgo);
-        for (Sample sample : samples) {
-            result = sample;
-            if (skip-- == 0) {
-                break;
-            }
-        }
-        return result;
+    /** Returns the latency of the requests in the current second and the 59 seconds before it. */
+    synchronized Percentiles latency() {
+        List<Long> before = sample(59).latencies();
+        List<Long> now = source.get().latencies();
+        return new Percentiles(
+                LatencyHistogram.quantileMillis(before, now, 0.5), LatencyHistogram.quantileMillis(before, now, 0.99));
     }
 
-    private static double rate(Sample start, Sample end, String name) {
-        long nanos = end.nanos() - start.nanos();
-        long increase = end.counts().getOrDefault(name, 0L) - start.counts().getOrDefault(name, 0L);
-        return nanos <= 0 ? 0 : Math.round(increase * NANOS_PER_SECOND / nanos * 10) / 10.0;
+    private Sample sample(int secondsAgo) {
+        return samples.get(Math.max(0, samples.size() - 1 - secondsAgo));
     }
 }

@@ -8,7 +8,6 @@ import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.Registration;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import java.util.List;
@@ -32,9 +31,9 @@ class BrokerAgeMetricsTest {
     }
 
     private static List<GaugeDataPointSnapshot> series(List<BrokerLiveInfo> brokers, long now) {
-        PrometheusRegistry registry = new PrometheusRegistry();
-        var ignored = new BrokerAgeMetrics(registry, () -> brokers, () -> now);
-        return ((GaugeSnapshot) registry.scrape().get(0)).getDataPoints();
+        NamesrvMetrics metrics = new NamesrvMetrics();
+        RouteTableMetrics.registerBrokerAges(metrics, () -> brokers, () -> now);
+        return ((GaugeSnapshot) metrics.registry().scrape().get(0)).getDataPoints();
     }
 
     @Test

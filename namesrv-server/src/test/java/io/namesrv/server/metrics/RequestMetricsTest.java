@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.RequestContext;
+import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.RequestOutcome;
+import io.namesrv.server.config.ConfigLoader;
+import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.status.RequestStats;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,17 +19,33 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.mockito.Mockito;
 
 /** Tests the metrics about requests. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class RequestMetricsTest {
-    private final NamesrvMetrics metrics = new NamesrvMetrics(List.of("routes", "liveness"), Clock.systemUTC());
-    private final RequestMetrics requests = metrics.requests();
+    private final NamesrvMetrics metrics = new NamesrvMetrics();
+    private final RequestStats requests;
+
+    RequestMetricsTest(@TempDir Path home) throws Exception {
+        Map<String, String> properties = Map.of("user.home", home.toString(), "rocketmq.home.dir", home.toString());
+        DynamicConfig config = new DynamicConfig(new ConfigLoader(properties, Map.of()).load());
+        requests = new RequestStats(config, List.of(executor("routes"), executor("liveness")));
+        RequestMetrics.register(metrics, requests);
+    }
+
+    private static RequestExecutor executor(String name) {
+        RequestExecutor executor = Mockito.mock(RequestExecutor.class);
+        Mockito.when(executor.name()).thenReturn(name);
+        return executor;
+    }
 
     private Map<String, Double> samples(String family) {
         Map<String, Double> samples = new LinkedHashMap<>();
-        String page = new String(metrics.scrape(null).body(), StandardCharsets.UTF_8);
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        metrics.scrape("", body);
+        String page = body.toString(StandardCharsets.UTF_8);
         ScrapedPage.text(page).family(family).samples().forEach(sample -> samples.put(sample.series(), sample.value()));
         return samples;
     }

@@ -2,7 +2,11 @@ package io.namesrv.server.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.server.status.ThroughputSampler.Percentiles;
+import io.namesrv.server.status.ThroughputSampler.Sample;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -11,22 +15,23 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class LatencyPercentilesTest {
     private final LatencyHistogram latencyHistogram = new LatencyHistogram();
-    private final LatencyPercentiles latencyPercentiles = new LatencyPercentiles(latencyHistogram::counts);
+    private final ThroughputSampler sampler =
+            new ThroughputSampler(() -> new Sample(0, Map.of(), LatencyHistogram.counts(List.of(latencyHistogram))));
 
     private void add(int count, long eachMicros) {
         latencyHistogram.add(count, TimeUnit.MICROSECONDS.toNanos(eachMicros) * count);
     }
 
     @Test
-    void percentiles_are_null_without_requests() {
-        assertThat(latencyPercentiles.toMap().values()).containsOnlyNulls();
+    void percentiles_are_empty_without_requests() {
+        assertThat(sampler.latency()).isEqualTo(new Percentiles(Optional.empty(), Optional.empty()));
     }
 
     @Test
     void percentiles_are_interpolated_within_a_bucket() {
         add(100, 7_000);
 
-        assertThat(latencyPercentiles.toMap()).isEqualTo(Map.of("p50", 7.5, "p99", 9.95));
+        assertThat(sampler.latency()).isEqualTo(new Percentiles(Optional.of(7.5), Optional.of(9.95)));
     }
 
     @Test
@@ -34,27 +39,27 @@ class LatencyPercentilesTest {
         add(980, 10);
         add(20, 40_000);
 
-        assertThat(latencyPercentiles.toMap().get("p50")).isLessThan(0.5);
-        assertThat(latencyPercentiles.toMap().get("p99")).isEqualTo(37.5);
+        assertThat(sampler.latency().p50()).contains(0.26);
+        assertThat(sampler.latency().p99()).contains(37.5);
     }
 
     @Test
     void percentiles_do_not_exceed_the_last_bound() {
         add(1, 60_000_000);
 
-        assertThat(latencyPercentiles.toMap()).isEqualTo(Map.of("p50", 2500.0, "p99", 2500.0));
+        assertThat(sampler.latency()).isEqualTo(new Percentiles(Optional.of(2500.0), Optional.of(2500.0)));
     }
 
     @Test
     void requests_older_than_a_minute_are_ignored() {
         add(10, 40_000);
         for (int second = 0; second < 59; second++) {
-            latencyPercentiles.run();
+            sampler.run();
         }
-        assertThat(latencyPercentiles.toMap().get("p50")).isNotNull();
+        assertThat(sampler.latency().p50()).contains(37.5);
 
-        latencyPercentiles.run();
+        sampler.run();
 
-        assertThat(latencyPercentiles.toMap().values()).containsOnlyNulls();
+        assertThat(sampler.latency()).isEqualTo(new Percentiles(Optional.empty(), Optional.empty()));
     }
 }

@@ -1,8 +1,9 @@
 package io.namesrv.server.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 
+import io.namesrv.server.status.ThroughputSampler.History;
+import io.namesrv.server.status.ThroughputSampler.Sample;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +16,7 @@ class ThroughputSamplerTest {
     private long nanos;
     private long count;
     private final ThroughputSampler throughputSampler =
-            new ThroughputSampler(Map.of("requests", () -> count), () -> nanos);
+            new ThroughputSampler(() -> new Sample(nanos, Map.of("requests", count), List.of()));
 
     private void runSeconds(int number, int perSecond) {
         for (int i = 0; i < number; i++) {
@@ -27,30 +28,27 @@ class ThroughputSamplerTest {
 
     @Test
     void rates_are_zero_without_requests() {
-        assertThat(throughputSampler.toMap()).isEqualTo(Map.of("requests", Map.of("10s", 0.0, "60s", 0.0)));
+        assertThat(throughputSampler.rates()).isEqualTo(Map.of("requests", Map.of("10s", 0.0, "60s", 0.0)));
     }
 
     @Test
     void history_has_five_minutes_in_steps_of_five_seconds() {
         runSeconds(4, 50);
-        assertThat(throughputSampler.history()).isEqualTo(Map.of("seconds", 5, "requests", List.of()));
+        assertThat(throughputSampler.history()).isEqualTo(new History(5, List.of()));
 
         runSeconds(1, 50);
         runSeconds(5, 70);
-        assertThat(throughputSampler.history()).containsEntry("requests", List.of(50.0, 70.0));
+        assertThat(throughputSampler.history().requests()).containsExactly(50.0, 70.0);
 
         runSeconds(5 * 59, 0);
-        assertThat(throughputSampler.history().get("requests"))
-                .asInstanceOf(LIST)
-                .hasSize(60)
-                .startsWith(70.0, 0.0);
+        assertThat(throughputSampler.history().requests()).hasSize(60).startsWith(70.0, 0.0);
     }
 
     @Test
     void rates_cover_the_time_since_the_start_if_it_is_short() {
         runSeconds(4, 50);
 
-        assertThat(throughputSampler.toMap()).isEqualTo(Map.of("requests", Map.of("10s", 50.0, "60s", 50.0)));
+        assertThat(throughputSampler.rates()).isEqualTo(Map.of("requests", Map.of("10s", 50.0, "60s", 50.0)));
     }
 
     @Test
@@ -58,6 +56,6 @@ class ThroughputSamplerTest {
         runSeconds(100, 1_000);
         runSeconds(5, 0);
 
-        assertThat(throughputSampler.toMap()).isEqualTo(Map.of("requests", Map.of("10s", 500.0, "60s", 916.7)));
+        assertThat(throughputSampler.rates()).isEqualTo(Map.of("requests", Map.of("10s", 500.0, "60s", 916.7)));
     }
 }
