@@ -108,6 +108,11 @@ public final class KVConfigManager {
         return KVTable.of(configTable).exceeded(limits);
     }
 
+    /** Returns the current sizes, as the smallest limits that the configuration does not exceed. */
+    public Limits usage() {
+        return table.usage();
+    }
+
     /** Registers a listener for all subsequent changes. */
     public void addListener(Listener listener) {
         listeners.add(listener);

@@ -40,16 +40,17 @@ record KVTable(SortedMap<String, Map<String, String>> values, int keys, long byt
         return new KVTable(Collections.unmodifiableSortedMap(values), keys, bytes, Map.copyOf(namespaceBytes));
     }
 
+    KVConfigManager.Limits usage() {
+        long largestNamespace = namespaceBytes.values().stream().reduce(0L, Math::max);
+        return new KVConfigManager.Limits(values.size(), keys, largestNamespace, bytes);
+    }
+
     /** Returns the limits that this table exceeds. */
     List<LimitExceeded> exceeded(KVConfigManager.Limits limits) {
         List<LimitExceeded> exceeded = new ArrayList<>();
         addIfExceeded("kvNamespacesMax", values.size(), limits.namespaces(), exceeded);
         addIfExceeded("kvKeysMax", keys, limits.keys(), exceeded);
-        long largestNamespace = namespaceBytes.values().stream()
-                .mapToLong(Long::longValue)
-                .max()
-                .orElse(0);
-        addIfExceeded("kvNamespaceMax", largestNamespace, limits.namespaceBytes(), exceeded);
+        addIfExceeded("kvNamespaceMax", usage().namespaceBytes(), limits.namespaceBytes(), exceeded);
         addIfExceeded("kvTotalMax", bytes, limits.bytes(), exceeded);
         return exceeded;
     }

@@ -14,9 +14,14 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -33,7 +38,8 @@ public final class ReloadingSslContexts {
     private static final Logger log = LoggerFactory.getLogger(ReloadingSslContexts.class);
     private static final byte[] MISSING = {};
 
-    private record Contexts(SslContext server, Optional<SslContext> client) {}
+    private record Contexts(
+            SslContext server, Optional<SslContext> client, Map<String, X509Certificate> decisiveCertificates) {}
 
     private final TlsOptions options;
     private volatile @Nullable Contexts contexts;
@@ -91,6 +97,14 @@ public final class ReloadingSslContexts {
     /** Returns whether the contexts are created from files, so that {@link #reload()} must be called periodically. */
     public boolean usesFiles() {
         return !options.testMode() && !files().isEmpty();
+    }
+
+    /**
+     * Returns the certificates whose expiry makes a loaded file unusable, by the setting that names the file. In a
+     * chain, this is the certificate that expires first. Among trusted authorities, it is the one that expires last.
+     */
+    public Map<String, X509Certificate> decisiveCertificates() {
+        return options.testMode() ? Map.of() : contexts().decisiveCertificates();
     }
 
     /** Returns the context for accepted connections. */
@@ -155,7 +169,35 @@ public final class ReloadingSslContexts {
 
     private Contexts build() throws IOException {
         return new Contexts(
-                buildServer(), options.outgoing() ? Optional.of(newClientContext(options)) : Optional.empty());
+                buildServer(),
+                options.outgoing() ? Optional.of(newClientContext(options)) : Optional.empty(),
+                readDecisiveCertificates());
+    }
+
+    private Map<String, X509Certificate> readDecisiveCertificates() throws IOException {
+        Map<String, X509Certificate> certificates = new HashMap<>();
+        if (!options.testMode() && options.mode() != TlsMode.DISABLED) {
+            addDecisiveCertificates(options.server(), "tls.server", certificates);
+        }
+        if (!options.testMode() && options.outgoing()) {
+            addDecisiveCertificates(options.client(), "tls.client", certificates);
+        }
+        return Map.copyOf(certificates);
+    }
+
+    private static void addDecisiveCertificates(
+            Identity identity, String prefix, Map<String, X509Certificate> certificates) throws IOException {
+        Comparator<X509Certificate> byExpiry = Comparator.comparing(X509Certificate::getNotAfter);
+        if (identity.certPath().isPresent()) {
+            List<X509Certificate> chain = KeyAndChain.load(identity, prefix).chain();
+            certificates.put(prefix + ".certPath", Collections.min(chain, byExpiry));
+        }
+        if (identity.verifiesPeer() && identity.trustCertPath().isPresent()) {
+            String setting = prefix + ".trustCertPath";
+            List<X509Certificate> authorities =
+                    PemFile.read(setting, identity.trustCertPath()).certificates();
+            certificates.put(setting, Collections.max(authorities, byExpiry));
+        }
     }
 
     private SslContext buildServer() throws IOException {

@@ -2,6 +2,7 @@ package io.namesrv.server.admin;
 
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.TopicState;

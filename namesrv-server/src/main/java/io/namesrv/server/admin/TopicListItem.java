@@ -1,5 +1,6 @@
 package io.namesrv.server.admin;
 
+import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicState;
 import java.util.Comparator;

@@ -1,13 +1,16 @@
 package io.namesrv.server.cli;
 
 import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
 import com.alibaba.fastjson2.JSONWriter.Feature;
 import io.namesrv.server.compare.BrokerDrain;
 import io.namesrv.server.compare.DrainResult;
+import io.namesrv.server.layout.Impact;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,6 +52,14 @@ final class DrainCommand implements Callable<Integer> {
     @Option(names = "--wait", description = "wait until all producers have refreshed their routes")
     private boolean wait;
 
+    @Option(
+            names = {"-y", "--yes"},
+            description = "do not ask before a topic becomes unwritable")
+    private boolean yes;
+
+    @Option(names = "--no-impact", description = "drain immediately, without showing the impact and without asking")
+    private boolean noImpact;
+
     @Mixin
     private final RemotingClientOptions remotingOptions = new RemotingClientOptions();
 
@@ -66,6 +77,9 @@ final class DrainCommand implements Callable<Integer> {
                 remotingOptions.compareOptions(cliContext),
                 remotingOptions.tls(),
                 cliContext.clock())) {
+            if (!undo && !noImpact) {
+                reviewImpact(drain);
+            }
             DrainResult result = drain.run(broker, undo, RemotingClientOptions.progress(terminal));
             if (remotingOptions.json()) {
                 terminal.json(JSON.toJSONString(DrainResultPrinter.json(result), Feature.WriteNulls));
@@ -79,6 +93,38 @@ final class DrainCommand implements Callable<Integer> {
             return exitCode(result);
         } catch (IOException | IllegalArgumentException e) {
             throw new CliException(ExitCode.FAILURE, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /**
+     * Prints the impact to standard error, because scripts read the result of the drain from standard output.
+     *
+     * @throws CliException if the operator cancels the drain
+     */
+    private void reviewImpact(BrokerDrain drain) throws CliException, InterruptedException {
+        Terminal terminal = cliContext.terminal();
+        try {
+            Optional<Impact> impact = drain.impact(broker, RemotingClientOptions.progress(terminal));
+            if (impact.isEmpty()) {
+                return; // the result of the drain reports the unknown broker
+            }
+            JSONObject json = JSON.parseObject(JSON.toJSONString(impact.get().toJson()));
+            ImpactPrinter.lines(json).forEach(line -> terminal.error(line.text()));
+            long unwritable = impact.get().unwritable().total();
+            if (unwritable > 0) {
+                warnAndConfirm(
+                        "producers cannot send to " + HumanReadable.count(unwritable, "topic") + " without " + broker);
+            }
+        } catch (IOException e) {
+            warnAndConfirm("cannot calculate the impact: " + e.getMessage());
+        }
+    }
+
+    private void warnAndConfirm(String warning) throws CliException {
+        Terminal terminal = cliContext.terminal();
+        terminal.error("warning: " + warning);
+        if (!yes && terminal.isInteractive() && !terminal.confirm("Drain " + broker + " anyway?")) {
+            throw new CliException(ExitCode.FAILURE, "cancelled, nothing was changed");
         }
     }
 

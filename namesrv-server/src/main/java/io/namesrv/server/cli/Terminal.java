@@ -3,10 +3,12 @@ package io.namesrv.server.cli;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Scanner;
 
 /**
  * Writes the output of the commands to standard output and standard error. Text from peers passes through {@link
@@ -16,6 +18,9 @@ final class Terminal {
     /** The environment variable that {@code bin/mqnamesrv} sets if standard output is a terminal. */
     static final String TERMINAL_VARIABLE = "NAMESRV_TERMINAL";
 
+    /** The environment variable that {@code bin/mqnamesrv} sets if all three standard streams are terminals. */
+    private static final String INTERACTIVE_VARIABLE = "NAMESRV_INTERACTIVE";
+
     /**
      * The size of the output buffer. The buffer is large enough to write a whole screen at once, so that repeated
      * output does not flicker.
@@ -24,9 +29,11 @@ final class Terminal {
 
     private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
+    private final InputStream in;
     private final PrintStream out;
     private final PrintStream err;
     private final boolean terminal;
+    private final boolean interactive;
     private final boolean colours;
 
     /**
@@ -34,10 +41,12 @@ final class Terminal {
      *
      * @param environment the environment variables, which show whether the output is a terminal and supports colours
      */
-    Terminal(PrintStream out, PrintStream err, Map<String, String> environment) {
+    Terminal(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment) {
+        this.in = in;
         this.out = out;
         this.err = err;
         this.terminal = !environment.getOrDefault(TERMINAL_VARIABLE, "").isEmpty();
+        this.interactive = !environment.getOrDefault(INTERACTIVE_VARIABLE, "").isEmpty();
         this.colours = terminal
                 && environment.getOrDefault("NO_COLOR", "").isEmpty()
                 && !environment.getOrDefault("TERM", "").equals("dumb");
@@ -46,6 +55,7 @@ final class Terminal {
     /** Creates a terminal for the standard streams of this process. The output is UTF-8, regardless of the locale. */
     static Terminal ofProcess(Map<String, String> environment) {
         return new Terminal(
+                System.in,
                 new PrintStream(
                         new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER_BYTES),
                         false,
@@ -54,8 +64,16 @@ final class Terminal {
                 environment);
     }
 
-    boolean isTerminal() {
-        return terminal;
+    /** Returns whether an operator can answer questions. */
+    boolean isInteractive() {
+        return interactive;
+    }
+
+    /** Asks a question on standard error, and returns whether the operator answers yes. */
+    boolean confirm(String question) {
+        err.append(TerminalText.escape(question)).append(" [y/N] ").flush();
+        Scanner input = new Scanner(in, StandardCharsets.UTF_8);
+        return input.hasNextLine() && input.nextLine().strip().matches("(?i)y|yes");
     }
 
     boolean hasColours() {

@@ -39,6 +39,19 @@ final class BrokerComparator {
         return Collections.unmodifiableSet(allDifferences);
     }
 
+    /** Returns the groups that differ, by name and then by the address of each server that has them. */
+    Map<String, Map<String, BrokerData>> differingGroups() {
+        Map<String, Map<String, BrokerData>> groups = new TreeMap<>();
+        for (String name : differencesByBroker.keySet()) {
+            Map<String, BrokerData> byServer = new LinkedHashMap<>();
+            for (String server : clusterInfos.keySet()) {
+                group(server, name).ifPresent(group -> byServer.put(server, group));
+            }
+            groups.put(name, byServer);
+        }
+        return groups;
+    }
+
     /** Returns the differences that concern the given broker group. */
     Set<DifferenceKey> differencesOf(String brokerName) {
         return differencesByBroker.getOrDefault(brokerName, Set.of());

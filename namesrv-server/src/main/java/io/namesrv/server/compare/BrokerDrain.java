@@ -1,17 +1,23 @@
 package io.namesrv.server.compare;
 
+import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.server.client.RouteAnswer;
+import io.namesrv.server.layout.Impact;
+import io.namesrv.server.layout.NameSample;
 import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -44,6 +50,36 @@ public final class BrokerDrain implements AutoCloseable {
     }
 
     /**
+     * Calculates what clients lose without a broker group, from the routes of the first server that knows the group.
+     * Returns an empty value if no server knows the group.
+     *
+     * @throws IOException if the topics or some routes cannot be read
+     */
+    public Optional<Impact> impact(String broker, ProgressListener progress) throws IOException, InterruptedException {
+        ServerInventories inventories = ServerInventories.query(servers, options);
+        for (ServerProbe server : inventories.responding()) {
+            ClusterInfo clusters = inventories.clusters().get(server.address());
+            if (clusters != null && clusters.brokerAddrTable().containsKey(broker)) {
+                FetchedRoutes routes = new FetchedRoutes();
+                RouteFetcher.fetch(
+                        List.of(server),
+                        inventories.topics(options),
+                        options.concurrency(),
+                        progress,
+                        (topic, responses) -> responses.values().forEach(response -> routes.add(topic, response)));
+                String failure = whyUnverified(server, inventories);
+                if (!failure.isEmpty()) {
+                    throw new IOException(failure);
+                }
+                SortedMap<String, String> orderConfs =
+                        inventories.orderConfs().getOrDefault(server.address(), Collections.emptySortedMap());
+                return Optional.of(routes.impact(broker, clusters, orderConfs));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
      * Changes the permission at all servers in parallel, then checks the routes. Blocks until all routes are checked.
      *
      * @param undo whether to restore the write permission instead of removing it
@@ -55,12 +91,12 @@ public final class BrokerDrain implements AutoCloseable {
                 ServerInventories.queryAll(servers, server -> server.writePerm(undo, broker), failures);
         Optional<Instant> lastSuccess = touched.isEmpty() ? Optional.empty() : Optional.of(clock.instant());
         ServerInventories inventories = ServerInventories.query(servers, options);
-        Map<String, TopicSample> writable = writableTopics(broker, inventories, progress);
+        Map<String, NameSample> writable = writableTopics(broker, inventories, progress);
         BrokerComparator brokers = new BrokerComparator(inventories.clusters());
         List<DrainResult.Outcome> outcomes = new ArrayList<>();
         for (ServerProbe server : servers) {
             String address = server.address();
-            TopicSample writableTopics = writable.getOrDefault(address, new TopicSample());
+            NameSample writableTopics = writable.getOrDefault(address, new NameSample(Difference.MAX_EXAMPLES));
             outcomes.add(new DrainResult.Outcome(
                     address,
                     Optional.ofNullable(touched.get(address)),
@@ -68,17 +104,17 @@ public final class BrokerDrain implements AutoCloseable {
                     server.reached(),
                     !brokers.members(address, broker).isEmpty(),
                     isStored(server, broker),
-                    writableTopics.topics(),
-                    writableTopics.toList(),
+                    writableTopics.names().total(),
+                    writableTopics.names().items(),
                     whyUnverified(server, inventories)));
         }
         return new DrainResult(broker, undo, outcomes, lastSuccess);
     }
 
     /** Returns the topics whose routes show the broker as writable, by server address. */
-    private Map<String, TopicSample> writableTopics(
+    private Map<String, NameSample> writableTopics(
             String broker, ServerInventories inventories, ProgressListener progress) throws InterruptedException {
-        Map<String, TopicSample> writable = new ConcurrentHashMap<>();
+        Map<String, NameSample> writable = new ConcurrentHashMap<>();
         RouteFetcher.fetch(
                 inventories.responding(),
                 inventories.topics(options),
@@ -86,7 +122,7 @@ public final class BrokerDrain implements AutoCloseable {
                 progress,
                 (topic, responses) -> responses.forEach((server, response) -> {
                     if (isWritable(response, broker)) {
-                        writable.computeIfAbsent(server, first -> new TopicSample())
+                        writable.computeIfAbsent(server, first -> new NameSample(Difference.MAX_EXAMPLES))
                                 .add(topic);
                     }
                 }));

@@ -1,5 +1,6 @@
 package io.namesrv.server.compare;
 
+import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.ClusterInfo;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import java.util.Set;
  * @param notes differences without an effect on clients, and settings that could not be compared; sorted by kind
  * @param omitted how often a difference was found but not reported, because the maximum number of differences was
  *     reached
+ * @param differingGroups the broker groups that differ, by name and then by the address of each server that has them
  */
 public record ComparisonResult(
         Instant at,
@@ -31,7 +33,8 @@ public record ComparisonResult(
         int topics,
         List<Difference> differences,
         List<Difference> notes,
-        long omitted) {
+        long omitted,
+        Map<String, Map<String, BrokerData>> differingGroups) {
     /**
      * The numbers of clusters, brokers and topics that at least one server has.
      *

@@ -1,5 +1,6 @@
 package io.namesrv.server.compare;
 
+import io.namesrv.remoting.protocol.UntrustedText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,8 +18,10 @@ import java.util.Map;
  */
 public record Difference(
         DifferenceKind kind, String subject, Map<String, String> valuesByServer, long topics, List<String> examples) {
+    static final int MAX_EXAMPLES = 3;
+
     public Difference {
-        examples = List.copyOf(examples);
+        examples = examples.stream().map(UntrustedText::sanitizeForLog).toList();
     }
 
     /**

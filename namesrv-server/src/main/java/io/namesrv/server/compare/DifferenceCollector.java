@@ -1,5 +1,6 @@
 package io.namesrv.server.compare;
 
+import io.namesrv.server.layout.NameSample;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,7 +14,7 @@ import java.util.Map;
  */
 final class DifferenceCollector {
     private final int maximum;
-    private final Map<DifferenceKey, TopicSample> samples = new LinkedHashMap<>();
+    private final Map<DifferenceKey, NameSample> samples = new LinkedHashMap<>();
     private long omitted;
 
     /** @param maximum the maximum number of distinct differences to keep */
@@ -31,12 +32,12 @@ final class DifferenceCollector {
         findings.forEach(differenceKey -> sampleOf(differenceKey).add(topic));
     }
 
-    private TopicSample sampleOf(DifferenceKey differenceKey) {
+    private NameSample sampleOf(DifferenceKey differenceKey) {
         if (samples.size() < maximum || samples.containsKey(differenceKey)) {
-            return samples.computeIfAbsent(differenceKey, first -> new TopicSample());
+            return samples.computeIfAbsent(differenceKey, first -> new NameSample(Difference.MAX_EXAMPLES));
         }
         omitted++;
-        return new TopicSample();
+        return new NameSample(Difference.MAX_EXAMPLES);
     }
 
     /** Returns the collected differences and notes, sorted by kind. */
@@ -46,8 +47,8 @@ final class DifferenceCollector {
                 differenceKey.kind(),
                 differenceKey.subject(),
                 differenceKey.valuesByServer(),
-                topics.topics(),
-                topics.toList())));
+                topics.names().total(),
+                topics.names().items())));
         differences.sort(Comparator.comparing(Difference::kind)
                 .thenComparing(Difference::subject)
                 .thenComparing(Difference::text));

@@ -1,5 +1,6 @@
 package io.namesrv.server.compare;
 
+import io.namesrv.remoting.protocol.UntrustedText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public record DrainResult(String broker, boolean undo, List<Outcome> servers, Op
             List<String> examples,
             String unseen) {
         public Outcome {
-            examples = List.copyOf(examples);
+            examples = examples.stream().map(UntrustedText::sanitizeForLog).toList();
         }
     }
 

@@ -2,7 +2,6 @@ package io.namesrv.server.compare;
 
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.ClusterInfo;
-import io.namesrv.core.kv.KVConfigManager;
 import io.netty.handler.ssl.SslContext;
 import java.time.Clock;
 import java.time.Duration;
@@ -102,7 +101,8 @@ public final class ServerComparator implements AutoCloseable {
                 topics,
                 byNote.getOrDefault(false, List.of()),
                 byNote.getOrDefault(true, List.of()),
-                pass.differences().omitted());
+                pass.differences().omitted(),
+                new BrokerComparator(inventories.clusters()).differingGroups());
     }
 
     /**
@@ -136,11 +136,8 @@ public final class ServerComparator implements AutoCloseable {
         if (responding.size() < 2) {
             return new Pass(inventories, 0, List.of(), differences);
         }
-        RouteComparator routeComparator = new RouteComparator(
-                brokers,
-                inventories.listing(),
-                inventories.settings().getOrDefault(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, Map.of()),
-                settings);
+        RouteComparator routeComparator =
+                new RouteComparator(brokers, inventories.listing(), inventories.orderConfs(), settings);
         SortedSet<String> differing = Collections.synchronizedSortedSet(new TreeSet<>());
         RouteFetcher.fetch(responding, topics, options.concurrency(), progress, (topic, responses) -> {
             Set<DifferenceKey> routeDifferences = routeComparator.compare(topic, responses);

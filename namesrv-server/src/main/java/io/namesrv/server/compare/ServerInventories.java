@@ -1,6 +1,7 @@
 package io.namesrv.server.compare;
 
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.kv.KVConfigManager;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -102,6 +103,11 @@ record ServerInventories(
     /** Returns the topics that the options select, or else all topics of the servers. */
     Collection<String> topics(CompareOptions options) {
         return options.topics().isEmpty() ? listing.topics() : options.topics();
+    }
+
+    /** Returns the order configurations, grouped by server address and then by topic. */
+    Map<String, SortedMap<String, String>> orderConfs() {
+        return settings.getOrDefault(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, Map.of());
     }
 
     /** Returns all differences between the servers in this data. */

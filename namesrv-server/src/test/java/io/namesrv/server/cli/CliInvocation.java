@@ -1,5 +1,6 @@
 package io.namesrv.server.cli;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ public final class CliInvocation {
     private final Map<String, String> properties = new HashMap<>();
     private final Map<String, String> environment = new HashMap<>();
     private Clock clock = Clock.systemUTC();
+    private String input = "";
     private int maxPauses = 100;
     private Optional<ByteArrayOutputStream> reader = Optional.empty();
 
@@ -49,6 +51,12 @@ public final class CliInvocation {
         return this;
     }
 
+    /** Simulates an operator who types this text at a terminal. */
+    public CliInvocation typing(String text) {
+        input = text;
+        return environment("NAMESRV_INTERACTIVE", "yes");
+    }
+
     CliInvocation clock(Clock other) {
         clock = other;
         return this;
@@ -65,6 +73,7 @@ public final class CliInvocation {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         AtomicInteger left = new AtomicInteger(maxPauses);
         Terminal terminal = new Terminal(
+                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 environment);

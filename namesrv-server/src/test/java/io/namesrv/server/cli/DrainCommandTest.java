@@ -100,7 +100,7 @@ class DrainCommandTest {
     @Test
     void wait_prints_a_countdown() throws Exception {
         try (FakeNamesrv server = server(RemotingCommand.success().withExtField("wipeTopicCount", "1"))) {
-            Result end = drain(server, "--wait");
+            Result end = drain(server, "--wait", "--no-impact");
 
             assertThat(end.exitCode()).isEqualTo(1);
             // The clock is read after the request (0 s), for the output (25 s) and for the countdown (50 s and 75 s).

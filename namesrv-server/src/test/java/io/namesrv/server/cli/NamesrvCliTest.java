@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.server.cli.CliInvocation.Result;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -140,7 +141,7 @@ final class NamesrvCliTest {
             }
         };
         PrintStream out = new PrintStream(full, false, StandardCharsets.UTF_8);
-        Terminal terminal = new Terminal(out, out, Map.of());
+        Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of());
 
         int exitCode = NamesrvCli.run(
                 new CliContext(terminal, Map.of(), Map.of(), Clock.systemUTC(), length -> false), "completion");

@@ -3,6 +3,7 @@ package io.namesrv.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -17,7 +18,7 @@ final class TerminalTest {
 
     private Terminal terminal(Map<String, String> environment) {
         PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
-        return new Terminal(stream, stream, environment);
+        return new Terminal(InputStream.nullInputStream(), stream, stream, environment);
     }
 
     private String printed() {

@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.data.QueueData;
+import io.namesrv.server.cli.CliInvocation;
+import io.namesrv.server.daemon.TestBroker.Topic;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
@@ -65,6 +68,61 @@ class DrainDaemonTest {
                         address(first) + ": write permission restored, 2 topics",
                         address(second) + ": broker is writable in the routes of 2 topics: t1, t2");
         assertThat(perms(first)).containsExactly(6);
+    }
+
+    @Test
+    void drain_in_a_script_shows_the_impact_and_continues() throws Exception {
+        second.register(master(), numbered(2).topics(new Topic("t2"), new Topic("t3")));
+
+        CommandResult result = CommandResult.run("drain", "b1", "--on", bothAddresses());
+
+        assertThat(result.err()).isEqualTo("""
+                Without b1/0:
+                  1 topic would have no writable queue
+                    t1
+                  1 topic would have no readable queue
+                    t1
+                warning: producers cannot send to 1 topic without b1
+                """);
+        assertThat(result.exitCode()).isZero();
+        assertThat(perms(second)).containsExactly(4);
+    }
+
+    @Test
+    void drain_on_a_terminal_asks_only_before_a_topic_becomes_unwritable() throws Exception {
+        first.register(master(), numbered(2).topics(new Topic("t1"), new Topic("t2")));
+
+        assertThat(drainTyping("", "b2").err())
+                .isEqualTo("Without b2/0:\n  every topic would keep at least half of its queues\n");
+        for (String input : List.of("", "\n", "no\n")) {
+            CliInvocation.Result cancelled = drainTyping(input, "b1");
+            assertThat(cancelled.exitCode()).isEqualTo(1);
+            assertThat(cancelled.err()).endsWith("Drain b1 anyway? [y/N] cancelled, nothing was changed\n");
+        }
+        assertThat(perms(first)).containsExactly(6, 4);
+
+        drainTyping("y\n", "b1");
+        assertThat(perms(first)).containsExactly(4, 4);
+        drainTyping("", "b1", "--undo");
+        assertThat(perms(first)).containsExactly(6, 4);
+        drainTyping("", "b1", "--yes");
+        assertThat(perms(first)).containsExactly(4, 4);
+    }
+
+    @Test
+    void drain_on_a_terminal_asks_if_the_impact_is_unknown() throws Exception {
+        first.with("enableAllTopicList", false).restart();
+        first.register(master());
+
+        assertThat(drainTyping("n\n", "b1")).isEqualTo(new CliInvocation.Result(1, "", """
+                warning: cannot calculate the impact: no server returned its topic list
+                Drain b1 anyway? [y/N] cancelled, nothing was changed
+                """));
+    }
+
+    private CliInvocation.Result drainTyping(String input, String... arguments) {
+        Stream<String> all = Stream.concat(Stream.of("drain", "--on", address(first)), Stream.of(arguments));
+        return new CliInvocation(first.home()).typing(input).run(all.toArray(String[]::new));
     }
 
     @Test

@@ -1,17 +1,17 @@
-package io.namesrv.server.admin;
+package io.namesrv.core.data;
 
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The kind of a topic, derived from its name. */
-enum TopicKind {
+public enum TopicKind {
     NORMAL,
     RETRY,
     DLQ,
     SYSTEM;
 
-    static TopicKind of(String topic) {
+    public static TopicKind of(String topic) {
         if (topic.startsWith("%RETRY%")) {
             return RETRY;
         }
@@ -28,12 +28,12 @@ enum TopicKind {
         return system ? SYSTEM : NORMAL;
     }
 
-    static Optional<TopicKind> ofLabel(String label) {
+    public static Optional<TopicKind> ofLabel(String label) {
         return Stream.of(values()).filter(kind -> kind.label().equals(label)).findFirst();
     }
 
     /** Returns the name in lower case, as the HTTP API shows it. */
-    String label() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,0 +1,42 @@
+package io.namesrv.server.layout;
+
+import io.namesrv.server.layout.NameSample.Names;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * What clients lose if brokers stop. Does not contain what clients have already lost.
+ *
+ * @param brokers the brokers that stop, as name and ID: {@code broker-a/0}
+ * @param unwritable the topics that lose their last writable queue
+ * @param unreadable the topics that lose their last readable queue
+ * @param reduced the other topics that lose more than half of their writable or readable queues
+ * @param orderConfs the topics whose order configuration names a group that loses its master or its last broker
+ * @param masterless the groups that lose their master and still have a slave
+ */
+public record Impact(
+        List<String> brokers, Names unwritable, Names unreadable, Names reduced, Names orderConfs, Names masterless) {
+    /** The default for the maximum number of names in each list. */
+    public static final int DEFAULT_LIMIT = 100;
+
+    /** Returns whether clients lose anything. */
+    public boolean hasLoss() {
+        return Stream.of(unwritable, unreadable, reduced, orderConfs, masterless)
+                .anyMatch(names -> names.total() > 0);
+    }
+
+    /** Returns the fields of the JSON form in a new, modifiable map. */
+    public Map<String, Object> toJson() {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("brokers", brokers);
+        json.put("loss", hasLoss());
+        json.put("unwritable", unwritable.toJson());
+        json.put("unreadable", unreadable.toJson());
+        json.put("reduced", reduced.toJson());
+        json.put("orderConfs", orderConfs.toJson());
+        json.put("masterless", masterless.toJson());
+        return json;
+    }
+}
