@@ -4,7 +4,6 @@ import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.netty.OnewaySender;
 import io.namesrv.server.config.ConfigKeys;
-import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.MemoryBudget;
 import io.namesrv.server.config.Strictness;
 import io.namesrv.server.metrics.RouteChangeMetrics;
@@ -44,10 +43,7 @@ record RouteModule(
         RouteEpoch epoch = new RouteEpoch(Clock.systemUTC());
         RouteQueryService queryService = new RouteQueryService(routes, kvConfig, serverContext.dynamicConfig(), epoch);
         RouteWatchers watchers = new RouteWatchers(
-                routes,
-                queryService,
-                serverContext.executors().routes(),
-                serverContext.config().get(LimitKeys.ROUTE_WAITERS_MAX));
+                routes, queryService, serverContext.executors().routes(), serverContext.config());
         RouteChangePublisher changePublisher = new RouteChangePublisher(
                 new MinBrokerIdNotifier(sender, serverContext.dynamicConfig()),
                 List.of(

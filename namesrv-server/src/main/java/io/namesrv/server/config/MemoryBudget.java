@@ -37,6 +37,7 @@ public final class MemoryBudget {
             new Cost(LimitKeys.REGISTRATION_IN_FLIGHT_MAX, 2, 0.3, 1.5, 0.5),
             // Each waiting query needs up to 3 KiB for the names of its topic and zone, and for its deferred response.
             new Cost(LimitKeys.ROUTE_WAITERS_MAX, 3 << 10, 0.05, 0, 0),
+            new Cost(LimitKeys.ROUTE_WATCH_MEMORY_MAX, 1, 0, 0, 0),
             new Cost(LimitKeys.OUTBOUND_TOTAL_MAX, 0.25, 0.1, 1, 0.35));
 
     /**
@@ -69,6 +70,12 @@ public final class MemoryBudget {
             return 0.9 * max - base;
         }
     }
+
+    /**
+     * The part of the memory for a default limit without a share. It is not subtracted from the available memory, so
+     * that an optional feature does not reduce the limits of servers that do not use it.
+     */
+    private static final double UNSHARED_PART = 1.0 / 12;
 
     private static final double MIB = 1 << 20;
 
@@ -175,6 +182,9 @@ public final class MemoryBudget {
         double bytesPerUnit = pool.cost().applyAsDouble(cost);
         if (bytesPerUnit == 0) {
             return Long.MAX_VALUE;
+        }
+        if (pool.share().applyAsDouble(cost) == 0) {
+            return (long) (UNSHARED_PART * pool.max() / bytesPerUnit);
         }
         double available = pool.availableBytes();
         double shares = 0;

@@ -47,6 +47,12 @@ public final class RouteProcessor {
         if (isNotReady()) {
             rejectUnlessGroupIsKnown(request, view);
         }
+        if (view.diffEnabled() && request.fields().has(RouteWatchRequest.FIELD) && !request.isOneway()) {
+            return watchers.watch(
+                    new RouteWatchRequest(request, queryService),
+                    context.connection(),
+                    RouteWait.from(request.fields()).timeout());
+        }
         if (view.isVersionedFor(query)) {
             Duration maxWait = RouteWait.from(request.fields()).timeout();
             if (!maxWait.isZero() && view.isUnchangedFor(query) && !request.isOneway()) {

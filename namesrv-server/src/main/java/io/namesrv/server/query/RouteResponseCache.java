@@ -35,7 +35,9 @@ public final class RouteResponseCache {
     private static final byte[] STANDARD_JSON = ascii("acceptStandardJsonOnly");
 
     /** Queries with one of these header fields are not answered from the cache. */
-    private static final byte[][] UNCACHED_FIELDS = {ascii("routeVersion"), ascii("__ZONE_MODE")};
+    private static final byte[][] UNCACHED_FIELDS = {
+        ascii("routeVersion"), ascii(RouteWatchRequest.FIELD), ascii("__ZONE_MODE")
+    };
 
     /** The estimated memory of an entry without its bodies, in bytes. */
     private static final int ENTRY_BYTES = 256;

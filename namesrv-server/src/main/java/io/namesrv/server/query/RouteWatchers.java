@@ -9,20 +9,19 @@ import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Defers the responses to route queries until the route changes or the wait time ends, and limits the number of such
+ * Defers the responses to route queries until the route changes or the wait time ends, and limits the memory of such
  * queries. A response is built only when its connection is writable, so a slow reader occupies little memory and gets
  * the latest route. Thread-safe.
  */
@@ -33,19 +32,34 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
     /**
      * A request with a deferred response.
      *
+     * @param key identifies the watcher on its connection
+     * @param cost the part of {@code quota} that the watcher uses
      * @param due completes when the response must be sent
      */
     private record Watcher(
             Connection connection,
+            Object key,
+            Quota quota,
+            int cost,
             CompletableFuture<Void> due,
             Supplier<RemotingCommand> responseBuilder,
             DeferredResponse response) {}
 
+    /** Guarded by the lock of the enclosing instance. */
+    private static final class Quota {
+        long available;
+
+        Quota(long limit) {
+            available = limit;
+        }
+    }
+
     private final RouteQueryService queryService;
     private final RouteChangeMonitor monitor;
     private final Executor executor;
-    private final int limit;
-    private final Map<Long, Set<Watcher>> byConnection = new HashMap<>();
+    private final Quota queryCount;
+    private final Quota watchBytes;
+    private final Map<Long, Map<Object, Watcher>> byConnection = new HashMap<>();
     private int count;
     private boolean stopping;
 
@@ -53,13 +67,14 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
      * Creates an instance without watchers.
      *
      * @param executor runs the tasks that send the responses
-     * @param limit the maximum number of watchers
      */
-    public RouteWatchers(RouteInfoManager routes, RouteQueryService queryService, RequestExecutor executor, int limit) {
+    public RouteWatchers(
+            RouteInfoManager routes, RouteQueryService queryService, RequestExecutor executor, NamesrvConfig config) {
         this.queryService = queryService;
         this.executor = executor::execute;
         this.monitor = new RouteChangeMonitor(routes, this.executor);
-        this.limit = limit;
+        this.queryCount = new Quota(config.get(LimitKeys.ROUTE_WAITERS_MAX));
+        this.watchBytes = new Quota(config.get(LimitKeys.ROUTE_WATCH_MEMORY_MAX));
     }
 
     /** Returns the monitor on which the watchers wait. It must be notified of all route changes. */
@@ -85,40 +100,74 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
                 List.of(query.topic()),
                 () -> !queryService.version(query.topic()).isEquivalentTo(knownVersion),
                 maxWait);
-        Watcher watcher = new Watcher(connection, due, responseBuilder, new DeferredResponse());
-        if (due.isDone() || !add(watcher)) {
-            due.complete(null);
+        return defer(
+                new Watcher(connection, new Object(), queryCount, 1, due, responseBuilder, new DeferredResponse()));
+    }
+
+    /** Returns the response to a watch of several topics, and responds to the previous request of the same watch. */
+    CompletableFuture<RemotingCommand> watch(RouteWatchRequest request, Connection connection, Duration maxWait) {
+        find(connection, request.id()).ifPresent(this::respond);
+        if (!maxWait.isZero()) {
+            CompletableFuture<Void> due = monitor.await(request.topics(), request::hasChanges, maxWait);
+            Optional<DeferredResponse> deferred = defer(new Watcher(
+                    connection,
+                    request.id(),
+                    watchBytes,
+                    request.bytes(),
+                    due,
+                    request::toResponse,
+                    new DeferredResponse()));
+            if (deferred.isPresent()) {
+                return deferred.get();
+            }
+        }
+        return CompletableFuture.completedFuture(request.toResponse());
+    }
+
+    private Optional<DeferredResponse> defer(Watcher watcher) {
+        if (watcher.due().isDone() || !add(watcher)) {
+            watcher.due().complete(null);
             return Optional.empty();
         }
-        var ignored = due.whenComplete((result, failure) -> respondWhenWritable(watcher));
+        var ignored = watcher.due().whenComplete((result, failure) -> respondWhenWritable(watcher));
         return Optional.of(watcher.response());
     }
 
     private synchronized boolean add(Watcher watcher) {
-        if (stopping || count >= limit || !watcher.connection().isOpen()) {
+        Connection connection = watcher.connection();
+        if (stopping
+                || watcher.cost() > watcher.quota().available
+                || !connection.isOpen()
+                || find(connection, watcher.key()).isPresent()) {
             return false;
         }
+        byConnection.computeIfAbsent(connection.id(), id -> new HashMap<>(2)).put(watcher.key(), watcher);
+        watcher.quota().available -= watcher.cost();
         count++;
-        return byConnection
-                .computeIfAbsent(watcher.connection().id(), id -> new HashSet<>(2))
-                .add(watcher);
+        return true;
     }
 
     /** Returns false if the watcher is already removed. Only the caller that removes a watcher completes it. */
     private synchronized boolean remove(Watcher watcher) {
-        Set<Watcher> watchers = byConnection.get(watcher.connection().id());
-        if (watchers == null || !watchers.remove(watcher)) {
+        Map<Object, Watcher> watchers = byConnection.get(watcher.connection().id());
+        if (watchers == null || !watchers.remove(watcher.key(), watcher)) {
             return false;
         }
         if (watchers.isEmpty()) {
             byConnection.remove(watcher.connection().id());
         }
+        watcher.quota().available += watcher.cost();
         count--;
         return true;
     }
 
+    private synchronized Optional<Watcher> find(Connection connection, Object key) {
+        return Optional.ofNullable(
+                byConnection.getOrDefault(connection.id(), Map.of()).get(key));
+    }
+
     private synchronized List<Watcher> watchersOf(Connection connection) {
-        return List.copyOf(byConnection.getOrDefault(connection.id(), Set.of()));
+        return List.copyOf(byConnection.getOrDefault(connection.id(), Map.of()).values());
     }
 
     private void respondWhenWritable(Watcher watcher) {
@@ -175,7 +224,9 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
         List<Watcher> watchers;
         synchronized (this) {
             stopping = true;
-            watchers = byConnection.values().stream().flatMap(Set::stream).toList();
+            watchers = byConnection.values().stream()
+                    .flatMap(byKey -> byKey.values().stream())
+                    .toList();
         }
         watchers.forEach(this::respond);
     }

@@ -33,7 +33,7 @@ class MemoryBudgetTest {
         assertThat(fitted.messages())
                 .singleElement()
                 .asString()
-                .startsWith("maximum memory use in MiB: heap 1440 of 4096 (base 104, connectionsMax 59, ")
+                .startsWith("maximum memory use in MiB: heap 1568 of 4096 (base 104, connectionsMax 59, ")
                 .contains("; direct memory 583 of 1024 (base 32, ");
     }
 

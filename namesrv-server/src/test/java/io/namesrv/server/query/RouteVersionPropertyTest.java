@@ -106,7 +106,7 @@ class RouteVersionPropertyTest {
             RouteEpoch epoch = new RouteEpoch(Clock.fixed(Instant.ofEpochMilli(1), ZoneOffset.UTC));
             queryService = new RouteQueryService(routes, kvConfig, config, epoch);
             cache = new RouteResponseCache(routes, epoch, 10_000);
-            watchers = new RouteWatchers(routes, queryService, RequestExecutor.inline("inline"), 100);
+            watchers = new RouteWatchers(routes, queryService, RequestExecutor.inline("inline"), config.current());
             publisher = new RouteChangePublisher(
                     Mockito.mock(MinBrokerIdNotifier.class),
                     List.of((change, peer) -> watchers.monitor().onRouteChange(change)));

@@ -19,6 +19,7 @@ import io.namesrv.remoting.DeferredResponse;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.query.RouteQuery.BodyVariant;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +62,8 @@ class RouteWatchersTest {
         RouteEpoch epoch = new RouteEpoch(Clock.systemUTC());
         queryService = new RouteQueryService(routes, kvConfig, config, epoch);
         cache = new RouteResponseCache(routes, epoch, 10_000);
-        watchers = new RouteWatchers(routes, queryService, RequestExecutor.inline("inline"), LIMIT);
+        watchers = new RouteWatchers(
+                routes, queryService, RequestExecutor.inline("inline"), TestConfig.of("routeWaitersMax=" + LIMIT));
         setWritable(true);
         Mockito.when(connection.isOpen()).thenReturn(true);
         Mockito.doAnswer(call -> writableCallbacks.add(call.getArgument(0)))
