@@ -141,6 +141,13 @@ final class NamesrvProcess implements AutoCloseable {
         process.kill();
     }
 
+    /** Suspends the process (SIGSTOP) and resumes it (SIGCONT). */
+    void suspendFor(Duration duration) throws InterruptedException {
+        process.pause();
+        Thread.sleep(duration.toMillis());
+        process.resume();
+    }
+
     /** Stops the process like a service manager (SIGTERM) and returns its exit code. */
     int stop() throws InterruptedException {
         process.terminate();
