@@ -54,12 +54,6 @@
             <phase>package</phase>
             <configuration>
               <dependencyReducedPomLocation>${project.build.directory}/dependency-reduced-pom.xml</dependencyReducedPomLocation>
-              <artifactSet>
-                <excludes>
-                  <!-- Tests choose their own SLF4J version and logging backend. -->
-                  <exclude>org.slf4j:*</exclude>
-                </excludes>
-              </artifactSet>
               <relocations>
                 <relocation>
                   <pattern>io.netty</pattern>
@@ -80,6 +74,15 @@
                 <relocation>
                   <pattern>org.snakeyaml</pattern>
                   <shadedPattern>io.namesrv.embedded.shaded.snakeyaml</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.slf4j</pattern>
+                  <shadedPattern>io.namesrv.embedded.shaded.slf4j</shadedPattern>
+                </relocation>
+                <!-- A system property that selects the backend of the application's SLF4J. -->
+                <relocation>
+                  <pattern>slf4j.provider</pattern>
+                  <shadedPattern>io.namesrv.embedded.shaded.slf4j.provider</shadedPattern>
                 </relocation>
               </relocations>
               <filters>
@@ -113,12 +116,16 @@
                   <resource>META-INF/NOTICE</resource>
                   <file>${project.basedir}/NOTICE</file>
                 </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/services/io.namesrv.embedded.shaded.slf4j.spi.SLF4JServiceProvider</resource>
+                  <file>${project.basedir}/src/main/shade/log-provider</file>
+                </transformer>
               </transformers>
             </configuration>
           </execution>
         </executions>
       </plugin>
-      <!-- Runs the example of docs/testing.md as a separate project that gets the jar from a repository. -->
+      <!-- Runs the projects in src/it, such as the example of docs/testing.md. They get the jar from a repository. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-invoker-plugin</artifactId>

@@ -9,8 +9,6 @@ import ch.qos.logback.core.spi.AppenderAttachable;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
-import org.slf4j.ILoggerFactory;
-import org.slf4j.LoggerFactory;
 
 /** Finds the directory of the log files in the Logback configuration. */
 public final class LogDirectory {
@@ -18,11 +16,11 @@ public final class LogDirectory {
 
     /** Returns the directory of the server's own log; absent if no file of this log could be opened. */
     public static Optional<Path> directory() {
-        return directory(LoggerFactory.getILoggerFactory());
+        return LoggingBackend.logbackContext().flatMap(LogDirectory::directory);
     }
 
-    static Optional<Path> directory(ILoggerFactory logging) {
-        return logging instanceof LoggerContext context
+    static Optional<Path> directory(Object backend) {
+        return backend instanceof LoggerContext context
                 ? file(context.getLogger(Logger.ROOT_LOGGER_NAME).iteratorForAppenders())
                         .map(Path::toAbsolutePath)
                         .map(Path::getParent)

@@ -6,7 +6,6 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
 import java.util.Optional;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies the setting {@code logLevel} to Logback: at startup, after each change of the setting, and after each change
@@ -33,9 +32,7 @@ public final class LogLevelUpdater {
 
     static void apply(Optional<String> level) {
         current = level;
-        if (LoggingBackend.isLogback() && LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {
-            restore(logging);
-        }
+        LoggingBackend.logbackContext().ifPresent(context -> restore((LoggerContext) context));
     }
 
     /** Sets the level again after Logback has read its file. */

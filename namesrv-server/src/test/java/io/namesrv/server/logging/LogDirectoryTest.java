@@ -13,6 +13,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.helpers.NOPLoggerFactory;
 
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class LogDirectoryTest {
@@ -47,6 +48,6 @@ class LogDirectoryTest {
         logging.getLogger("ROOT").addAppender(new ConsoleAppender<>());
 
         assertThat(LogDirectory.directory(logging)).isEmpty();
-        assertThat(LogDirectory.directory(name -> logging.getLogger(name))).isEmpty();
+        assertThat(LogDirectory.directory(new NOPLoggerFactory())).isEmpty();
     }
 }
