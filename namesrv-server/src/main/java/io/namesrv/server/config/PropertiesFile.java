@@ -106,9 +106,7 @@ final class PropertiesFile {
                 warnings.accept(
                         path + ": " + e.getMessage() + "; a start renames this damaged file and reads its backup");
             }
-            return (renamesDamaged
-                            ? file.read(PropertiesFile::parseSaved, AtomicFile.APACHE_BACKUP)
-                            : file.inspect(PropertiesFile::parseSaved, AtomicFile.APACHE_BACKUP))
+            return (renamesDamaged ? file.read(PropertiesFile::parseSaved) : file.inspect(PropertiesFile::parseSaved))
                     .map(AtomicFile.Loaded::value)
                     .orElse(Content.EMPTY);
         } catch (IOException e) {

@@ -11,6 +11,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A file that is replaced atomically: even after a crash, readers find either the previous or the new content.
@@ -24,10 +26,12 @@ import java.util.stream.Stream;
  * <p>Not safe for concurrent writes by several threads or processes.
  */
 public final class AtomicFile {
-    /** The suffix of the backup that Apache's NameServer creates before it overwrites a file. */
-    public static final String APACHE_BACKUP = ".bak";
+    private static final Logger log = LoggerFactory.getLogger(AtomicFile.class);
 
-    static final String PREVIOUS = ".prev";
+    /** The suffix of the backup that Apache's NameServer creates before it overwrites a file. */
+    private static final String APACHE_BACKUP = ".bak";
+
+    private static final String PREVIOUS = ".prev";
     public static final String TEMPORARY = ".tmp";
     private static final String PREVIOUS_TEMPORARY = ".prev.tmp";
 
@@ -83,29 +87,23 @@ public final class AtomicFile {
     private final boolean syncs;
     private final Clock clock;
     private final StepListener probe;
-    private final Quarantine.Mover renamer;
 
     /** Creates an accessor for a file, which need not exist. Each write keeps the previous content as a backup. */
     public AtomicFile(Path path) {
-        this(path, true, true, Clock.systemUTC(), step -> {});
+        this(path, Clock.systemUTC());
+    }
+
+    /** Creates an accessor that names damaged files after the time of this clock. */
+    AtomicFile(Path path, Clock clock) {
+        this(path, true, true, clock, step -> {});
     }
 
     private AtomicFile(Path path, boolean keepsBackup, boolean syncs, Clock clock, StepListener probe) {
-        this(path, keepsBackup, syncs, clock, probe, AtomicFile::rename);
-    }
-
-    private AtomicFile(
-            Path path, boolean keepsBackup, boolean syncs, Clock clock, StepListener probe, Quarantine.Mover renamer) {
         this.path = path;
         this.keepsBackup = keepsBackup;
         this.syncs = syncs;
         this.clock = clock;
         this.probe = probe;
-        this.renamer = renamer;
-    }
-
-    private static Path rename(Path source, Path target) throws IOException {
-        return Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /**
@@ -118,17 +116,12 @@ public final class AtomicFile {
     }
 
     /** Creates an accessor for a new file that is written only once and therefore needs no backup. */
+    public static AtomicFile forNewFile(Path path) {
+        return forNewFile(path, step -> {});
+    }
+
     public static AtomicFile forNewFile(Path path, StepListener probe) {
         return new AtomicFile(path, false, true, Clock.systemUTC(), probe);
-    }
-
-    static AtomicFile withFaultInjection(Path path, Clock clock, StepListener probe) {
-        return new AtomicFile(path, true, true, clock, probe);
-    }
-
-    /** Creates an accessor for tests that replaces the file with {@code renamer}. */
-    static AtomicFile withRenamer(Path path, Quarantine.Mover renamer) {
-        return new AtomicFile(path, true, true, Clock.systemUTC(), step -> {}, renamer);
     }
 
     /**
@@ -169,7 +162,7 @@ public final class AtomicFile {
             if (keepsBackup && Files.exists(file)) {
                 keepBackup(file, FileOperations::linkOrCopy);
             }
-            renameOrOverwrite(temporary, file);
+            renameOrOverwrite(temporary, file, keepsBackup);
             probe.reached(Step.REPLACED);
         } catch (IOException | RuntimeException e) {
             remove(temporary, e);
@@ -180,12 +173,14 @@ public final class AtomicFile {
         }
     }
 
-    private void renameOrOverwrite(Path temporary, Path file) throws IOException {
+    private void renameOrOverwrite(Path temporary, Path file, boolean hasLinkedBackup) throws IOException {
         try {
-            Path ignored = renamer.move(temporary, file);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (FileSystemException e) {
-            InPlaceWriter.requireWritable(file, e);
-            if (keepsBackup) {
+            if (!Files.isRegularFile(file) || !Files.isWritable(file)) {
+                throw e;
+            }
+            if (hasLinkedBackup) {
                 keepBackup(file, FileOperations::copy); // a link would be overwritten too
             }
             InPlaceWriter.write(file, temporary);
@@ -251,24 +246,23 @@ public final class AtomicFile {
 
     /**
      * Reads and parses the file. If the file is damaged, restores it from the first valid backup: {@code name.prev},
-     * then {@code name} with the given suffixes. Damaged files are moved to {@link Quarantine} and logged as ERROR.
+     * then {@code name.bak}. Damaged files are moved to {@link Quarantine} and logged as ERROR.
      *
      * @return the parsed content; empty if the file does not exist, if neither the file nor a backup is valid, or if
      *     the path is a device
      * @throws IOException if a file exists but cannot be read, or if a damaged file cannot be quarantined. After this
      *     exception, the caller must not write to the file, because a write would destroy the existing content.
      */
-    public <T> Optional<Loaded<T>> read(Parser<T> parser, String... backupSuffixes) throws IOException {
-        return read(parser, true, backupSuffixes);
+    public <T> Optional<Loaded<T>> read(Parser<T> parser) throws IOException {
+        return read(parser, true);
     }
 
     /** Like {@link #read}, but changes no files. If the file is damaged, only returns the content of the backup. */
-    public <T> Optional<Loaded<T>> inspect(Parser<T> parser, String... backupSuffixes) throws IOException {
-        return read(parser, false, backupSuffixes);
+    public <T> Optional<Loaded<T>> inspect(Parser<T> parser) throws IOException {
+        return read(parser, false);
     }
 
-    private <T> Optional<Loaded<T>> read(Parser<T> parser, boolean repairs, String... backupSuffixes)
-            throws IOException {
+    private <T> Optional<Loaded<T>> read(Parser<T> parser, boolean repairs) throws IOException {
         Path file = target();
         if (repairs) {
             completePendingWrite();
@@ -280,17 +274,55 @@ public final class AtomicFile {
         try {
             return Optional.of(new Loaded<>(parser.parse(content.get()), false));
         } catch (BadContentException e) {
-            List<Path> backups = Stream.concat(Stream.of(PREVIOUS), Stream.of(backupSuffixes))
+            List<Path> backups = Stream.of(PREVIOUS, APACHE_BACKUP)
                     .map(suffix -> sibling(file, suffix))
                     .filter(Files::exists)
                     .toList();
             if (content.get().length == 0 && backups.isEmpty()) {
                 return Optional.empty(); // created by an operator, for example to mount it into a container
             }
-            return new DamagedFile(file, e, repairs, clock, renamer)
-                    .readBackup(parser, backups)
-                    .map(value -> new Loaded<>(value, true));
+            return readBackup(parser, backups, e, repairs);
         }
+    }
+
+    /** Returns the content of the first valid backup; empty if no backup is valid. */
+    private <T> Optional<Loaded<T>> readBackup(
+            Parser<T> parser, List<Path> backups, BadContentException damage, boolean repairs) throws IOException {
+        Path file = target();
+        for (Path backup : backups) {
+            try {
+                T value = parser.parse(content(backup).orElse(new byte[0]));
+                log.warn("using backup of file file={} backup={}", file, backup);
+                // Copied, not moved: after a crash at this point, a missing file would count as deleted.
+                quarantine(file, damage, FileOperations::copyOrLink, repairs);
+                if (repairs) {
+                    restore(file, backup);
+                }
+                return Optional.of(new Loaded<>(value, true));
+            } catch (BadContentException e) {
+                quarantine(backup, e, FileOperations::moveOrEmpty, repairs);
+            }
+        }
+        quarantine(file, damage, FileOperations::moveOrEmpty, repairs);
+        log.error("no valid backup of file, continuing without its content file={}", file);
+        return Optional.empty();
+    }
+
+    private void quarantine(Path damaged, BadContentException reason, Quarantine.Mover mover, boolean repairs)
+            throws IOException {
+        if (repairs) {
+            Path newName = Quarantine.add(damaged, clock, mover);
+            log.error("renamed damaged file file={} newName={} reason={}", damaged, newName, reason.getMessage());
+        } else {
+            log.error("damaged file file={} reason={}", damaged, reason.getMessage());
+        }
+    }
+
+    private void restore(Path file, Path backup) throws IOException {
+        Path temporary = sibling(file, TEMPORARY);
+        Files.deleteIfExists(temporary);
+        renameOrOverwrite(FileOperations.copyOrLink(backup, temporary), file, false);
+        FileOperations.syncDirectory(FileOperations.directory(file));
     }
 
     private Path target() throws IOException {
@@ -301,7 +333,7 @@ public final class AtomicFile {
         }
     }
 
-    static Optional<byte[]> content(Path file) throws IOException {
+    private static Optional<byte[]> content(Path file) throws IOException {
         try {
             return Optional.of(Files.readAllBytes(InPlaceWriter.current(file)));
         } catch (NoSuchFileException ignored) {

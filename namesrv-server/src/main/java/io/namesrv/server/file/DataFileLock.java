@@ -93,13 +93,7 @@ public final class DataFileLock implements AutoCloseable {
     }
 
     private void acquire(Path path) throws IOException {
-        Path directory = path.getParent();
-        if (directory != null) {
-            FileOperations.createDirectories(directory);
-        }
-        if (!Files.exists(path)) {
-            FileOperations.createIfMissing(path);
-        }
+        FileOperations.createIfMissing(path);
         FileChannel channel = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {
             if (channel.tryLock() != null) {
@@ -121,8 +115,7 @@ public final class DataFileLock implements AutoCloseable {
     /** Writes the process ID for the messages of other servers. The lock holds even if this fails. */
     private void writeProcessId(FileChannel channel) {
         try {
-            channel.truncate(0);
-            channel.write(ByteBuffer.wrap((ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII)));
+            FileOperations.writeProcessId(channel);
         } catch (IOException e) {
             log.warn("cannot write process ID to lock file file={} reason={}", file, FileOperations.reason(e));
         }

@@ -3,6 +3,7 @@ package io.namesrv.server.file;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -95,13 +96,17 @@ public final class FileOperations {
         adoptOwnerOfDirectory(file);
     }
 
-    /** Creates an empty file that only the owner can access, if it does not exist. */
+    /** Creates an empty file that only the owner can access, and its directory, if they do not exist. */
     public static void createIfMissing(Path file) throws IOException {
+        if (Files.exists(file)) {
+            return;
+        }
+        createDirectories(directory(file));
         try {
             Files.createFile(file, attributes(file, OWNER_FILE));
             adoptOwnerOfDirectory(file);
         } catch (FileAlreadyExistsException ignored) {
-            // nothing to do
+            // another process was faster
         }
     }
 
@@ -148,10 +153,7 @@ public final class FileOperations {
     /** Like the other method, but also reads the file back to verify it. */
     static void fill(Path file, byte[] content, Path replaced) throws IOException {
         fill(file, channel -> writeAll(channel, ByteBuffer.wrap(content)), replaced);
-        verify(file, content);
-    }
 
-    private static void verify(Path file, byte[] content) throws IOException {
         if (!Arrays.equals(Files.readAllBytes(file), content)) {
             throw new IOException("the file does not contain what was written");
         }
@@ -161,6 +163,14 @@ public final class FileOperations {
         while (content.hasRemaining()) {
             channel.write(content);
         }
+    }
+
+    /** Replaces the content of a file with the ID of this process. */
+    public static void writeProcessId(FileChannel channel) throws IOException {
+        channel.truncate(0);
+        writeAll(
+                channel,
+                StandardCharsets.US_ASCII.encode(ProcessHandle.current().pid() + "\n"));
     }
 
     /** Creates a hard link, or a copy if the file system does not support hard links. */

@@ -3,7 +3,6 @@ package io.namesrv.server.file;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -38,13 +37,6 @@ final class InPlaceWriter {
             }
         }
         Files.deleteIfExists(pending);
-    }
-
-    /** Throws the failure of a rename again, unless the file can be overwritten instead. */
-    static void requireWritable(Path file, FileSystemException failure) throws FileSystemException {
-        if (!Files.isRegularFile(file) || !Files.isWritable(file)) {
-            throw failure;
-        }
     }
 
     /**

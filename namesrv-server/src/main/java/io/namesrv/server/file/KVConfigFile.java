@@ -55,9 +55,8 @@ public final class KVConfigFile implements KVConfigManager.Store {
      * @throws IOException if a file exists but cannot be read
      */
     public Map<String, Map<String, String>> load() throws IOException {
-        Optional<AtomicFile.Loaded<Parsed>> loaded = lock.whyReadOnly().isEmpty()
-                ? file.read(KVConfigFile::parse, AtomicFile.APACHE_BACKUP)
-                : file.inspect(KVConfigFile::parse, AtomicFile.APACHE_BACKUP);
+        Optional<AtomicFile.Loaded<Parsed>> loaded =
+                lock.whyReadOnly().isEmpty() ? file.read(KVConfigFile::parse) : file.inspect(KVConfigFile::parse);
         if (loaded.isEmpty()) {
             return Map.of();
         }

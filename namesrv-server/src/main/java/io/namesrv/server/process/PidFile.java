@@ -2,10 +2,7 @@ package io.namesrv.server.process;
 
 import io.namesrv.server.file.FileOperations;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -48,10 +45,6 @@ public final class PidFile implements AutoCloseable {
         FileChannel channel = null;
         if (LOCKED.add(path)) {
             try {
-                Path directory = path.getParent();
-                if (directory != null) {
-                    FileOperations.createDirectories(directory);
-                }
                 FileOperations.createIfMissing(path);
                 channel = writeLocked(path);
             } catch (IOException e) {
@@ -67,12 +60,8 @@ public final class PidFile implements AutoCloseable {
     private static @Nullable FileChannel writeLocked(Path path) throws IOException {
         FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE);
         try {
-            FileLock lock = channel.tryLock(LOCKED_BYTE, 1, false);
-            if (lock != null) {
-                channel.truncate(0);
-                FileOperations.writeAll(
-                        channel,
-                        ByteBuffer.wrap((ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII)));
+            if (channel.tryLock(LOCKED_BYTE, 1, false) != null) {
+                FileOperations.writeProcessId(channel);
                 return channel;
             }
             log.warn("pid file belongs to another running name server file={}", path);

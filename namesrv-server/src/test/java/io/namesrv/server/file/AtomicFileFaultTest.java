@@ -6,24 +6,24 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.AtomicFile.Loaded;
-import io.namesrv.server.file.AtomicFile.Step;
+import io.namesrv.server.file.FaultyFileSystem.Operation;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Interrupts writes after each step, by a crash or by an I/O error. */
+/** Interrupts writes at each operation, by a crash or by an I/O error. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class AtomicFileFaultTest {
     /** Simulates a crash: being an error, it also skips the cleanup. */
@@ -32,65 +32,64 @@ class AtomicFileFaultTest {
     @TempDir
     Path directory;
 
-    @ParameterizedTest
-    @EnumSource
-    void file_has_old_or_new_content_after_a_crash_at_any_step(Step last) throws Exception {
+    @Test
+    void file_has_old_or_new_content_after_a_crash_at_any_operation() throws Exception {
         Path path = directory.resolve("name");
+        int operations = 0;
         new AtomicFile(path).write(bytes("good old"));
 
-        assertThatExceptionOfType(Crash.class)
-                .isThrownBy(() -> crashing(path, last).write(bytes("good new")));
-
-        assertThat(path).hasContent(last == Step.REPLACED ? "good new" : "good old");
-        assertThat(read(path)).map(Loaded::fallback).contains(false);
-        new AtomicFile(path).write(bytes("good next"));
-        assertThat(path).hasContent("good next");
-        assertThat(names()).containsExactly("name", "name.prev");
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void backup_is_usable_after_a_crash_at_any_step(Step last) throws Exception {
-        Path path = directory.resolve("name");
-        new AtomicFile(path).write(bytes("good older"));
-        new AtomicFile(path).write(bytes("good old"));
-
-        assertThatExceptionOfType(Crash.class)
-                .isThrownBy(() -> crashing(path, last).write(bytes("good new")));
-        Files.delete(path);
-        Files.writeString(path, "cut");
-
-        assertThat(read(path))
-                .map(Loaded::value)
-                .hasValueSatisfying(value -> assertThat(value).isIn("good older", "good old"));
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void crash_during_the_first_write_leaves_no_partial_file(Step last) throws Exception {
-        Path path = directory.resolve("new/name");
-        if (last == Step.BACKUP_LINKED || last == Step.BACKUP_REPLACED) {
-            return; // the first write has no backup
+        while (writeCrashesAfter(operations++, path)) {
+            assertThat(path).hasContent("good old");
+            assertThat(read(path)).map(Loaded::fallback).contains(false);
+            new AtomicFile(path).write(bytes("good next"));
+            assertThat(path).hasContent("good next");
+            assertThat(names()).containsExactly("name", "name.prev");
+            new AtomicFile(path).write(bytes("good old"));
         }
 
-        assertThatExceptionOfType(Crash.class)
-                .isThrownBy(() -> crashing(path, last).write(bytes("good new")));
+        assertThat(operations).isGreaterThan(6);
+        assertThat(path).hasContent("good new");
+    }
 
-        assertThat(read(path).map(Loaded::value))
-                .isEqualTo(last == Step.REPLACED ? Optional.of("good new") : Optional.empty());
+    @Test
+    void backup_is_usable_after_a_crash_at_any_operation() throws Exception {
+        boolean crashed = true;
+        for (int operations = 0; crashed; operations++) {
+            Path path = directory.resolve(operations + "/name");
+            new AtomicFile(path).write(bytes("good older"));
+            new AtomicFile(path).write(bytes("good old"));
+
+            crashed = writeCrashesAfter(operations, path);
+            Files.delete(path);
+            Files.writeString(path, "cut");
+
+            assertThat(read(path).orElseThrow().value()).isIn("good older", "good old");
+        }
+    }
+
+    @Test
+    void crash_during_the_first_write_leaves_no_partial_file() throws Exception {
+        boolean crashed = true;
+        for (int operations = 0; crashed; operations++) {
+            Path path = directory.resolve(operations + "/name");
+
+            crashed = writeCrashesAfter(operations, path);
+
+            assertThat(read(path).map(Loaded::value)).isEqualTo(crashed ? Optional.empty() : Optional.of("good new"));
+        }
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REPLACED")
-    void failed_write_keeps_old_content_and_removes_temporary_files(Step last) throws Exception {
+    @CsvSource({"CREATE, name.tmp", "WRITE, name.tmp", "LINK, name.prev.tmp", "MOVE, name.prev", "MOVE, name"})
+    void failed_write_keeps_old_content_and_removes_temporary_files(Operation failed, String name) throws Exception {
         Path path = directory.resolve("name");
         new AtomicFile(path).write(bytes("good older"));
         new AtomicFile(path).write(bytes("good old"));
-        AtomicFile failing = AtomicFile.withFaultInjection(path, Clock.systemUTC(), step -> {
-            if (step == last) {
+        AtomicFile failing = new AtomicFile(FaultyFileSystem.wrap(path, (operation, target) -> {
+            if (operation == failed && target.endsWith(name)) {
                 throw new IOException("No space left on device");
             }
-        });
+        }));
 
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> failing.write(bytes("good new")))
@@ -98,6 +97,21 @@ class AtomicFileFaultTest {
 
         assertThat(path).hasContent("good old");
         assertThat(names()).containsExactly("name", "name.prev");
+    }
+
+    @Test
+    void backup_is_copied_if_the_file_system_has_no_hard_links() throws Exception {
+        Path path = Files.writeString(directory.resolve("name"), "good old");
+        Path withoutLinks = FaultyFileSystem.wrap(path, (operation, target) -> {
+            if (operation == Operation.LINK) {
+                throw new UnsupportedOperationException();
+            }
+        });
+
+        new AtomicFile(withoutLinks).write(bytes("good new"));
+
+        assertThat(path).hasContent("good new");
+        assertThat(directory.resolve("name.prev")).hasContent("good old");
     }
 
     /** A socket stands for {@code /dev/null}, which root could replace by a file. */
@@ -122,13 +136,12 @@ class AtomicFileFaultTest {
         Path path = directory.resolve("name");
         Path other = Files.writeString(elsewhere.resolve("other"), "other content");
         new AtomicFile(path).write(bytes("good old"));
-        AtomicFile replaced = AtomicFile.withFaultInjection(path, Clock.systemUTC(), step -> {
-            if (step == Step.TEMPORARY_CREATED) {
-                Path temporary = directory.resolve("name.tmp");
-                Files.delete(temporary);
-                Files.createSymbolicLink(temporary, other);
+        AtomicFile replaced = new AtomicFile(FaultyFileSystem.wrap(path, (operation, target) -> {
+            if (operation == Operation.WRITE) {
+                Files.delete(target);
+                Files.createSymbolicLink(target, other);
             }
-        });
+        }));
 
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> replaced.write(bytes("good new")))
@@ -138,12 +151,20 @@ class AtomicFileFaultTest {
         assertThat(names()).containsExactly("name");
     }
 
-    private static AtomicFile crashing(Path path, Step last) {
-        return AtomicFile.withFaultInjection(path, Clock.systemUTC(), step -> {
-            if (step == last) {
+    /** Writes new content, and returns false if the write needs no more than this number of operations. */
+    private static boolean writeCrashesAfter(int operations, Path path) throws IOException {
+        AtomicInteger remaining = new AtomicInteger(operations);
+        Path crashing = FaultyFileSystem.wrap(path, (operation, target) -> {
+            if (remaining.decrementAndGet() < 0) {
                 throw new Crash();
             }
         });
+        try {
+            new AtomicFile(crashing).write(bytes("good new"));
+            return false;
+        } catch (Crash ignored) {
+            return true;
+        }
     }
 
     private static Optional<Loaded<String>> read(Path path) throws IOException {

@@ -36,7 +36,7 @@ class AtomicFileTest {
     @BeforeEach
     void name() {
         path = directory.resolve("name");
-        file = AtomicFile.withFaultInjection(path, CLOCK, step -> {});
+        file = new AtomicFile(path, CLOCK);
     }
 
     @Test
@@ -146,7 +146,7 @@ class AtomicFileTest {
     @Test
     void missing_file_is_read_as_absent() throws Exception {
         assertThat(file.readRaw()).isEmpty();
-        assertThat(file.read(AtomicFileTest::parseValid, ".bak")).isEmpty();
+        assertThat(file.read(AtomicFileTest::parseValid)).isEmpty();
         assertThat(names()).isEmpty();
     }
 
@@ -156,7 +156,7 @@ class AtomicFileTest {
         put("name.prev", "bad");
         put("name.bak", "good 3");
 
-        assertThat(file.read(AtomicFileTest::parseValid, ".bak")).contains(new Loaded<>("good 1", false));
+        assertThat(file.read(AtomicFileTest::parseValid)).contains(new Loaded<>("good 1", false));
         assertThat(names()).containsExactly("name", "name.bak", "name.prev");
     }
 
@@ -166,7 +166,7 @@ class AtomicFileTest {
         put("name.prev", "good 2");
         put("name.bak", "good 3");
 
-        assertThat(file.read(AtomicFileTest::parseValid, ".bak")).contains(new Loaded<>("good 2", true));
+        assertThat(file.read(AtomicFileTest::parseValid)).contains(new Loaded<>("good 2", true));
         assertThat(names()).containsExactly("name", "name.bad-20240506-070809", "name.bak", "name.prev");
         assertThat(path).hasContent("good 2");
         assertThat(directory.resolve("name.bad-20240506-070809")).hasContent("bad");
@@ -178,7 +178,7 @@ class AtomicFileTest {
         put("name.prev", "bad");
         put("name.bak", "good 3");
 
-        assertThat(file.read(AtomicFileTest::parseValid, ".bak")).contains(new Loaded<>("good 3", true));
+        assertThat(file.read(AtomicFileTest::parseValid)).contains(new Loaded<>("good 3", true));
         assertThat(names())
                 .containsExactly("name", "name.bad-20240506-070809", "name.bak", "name.prev.bad-20240506-070809");
         assertThat(path).hasContent("good 3");
@@ -189,7 +189,7 @@ class AtomicFileTest {
         put("name.prev", "good 2");
         put("name.bak", "good 3");
 
-        assertThat(file.read(AtomicFileTest::parseValid, ".bak")).isEmpty();
+        assertThat(file.read(AtomicFileTest::parseValid)).isEmpty();
         assertThat(names()).containsExactly("name.bak", "name.prev");
     }
 
@@ -197,7 +197,7 @@ class AtomicFileTest {
     void empty_file_without_backups_is_read_as_absent() throws Exception {
         put("name", "");
 
-        assertThat(file.read(AtomicFileTest::parseValid, ".bak")).isEmpty();
+        assertThat(file.read(AtomicFileTest::parseValid)).isEmpty();
         assertThat(names()).containsExactly("name");
     }
 
@@ -207,7 +207,7 @@ class AtomicFileTest {
         put("name.prev", "bad");
         put("name.bak", "good 3");
 
-        assertThat(file.inspect(AtomicFileTest::parseValid, ".bak")).contains(new Loaded<>("good 3", true));
+        assertThat(file.inspect(AtomicFileTest::parseValid)).contains(new Loaded<>("good 3", true));
         assertThat(names()).containsExactly("name", "name.bak", "name.prev");
         assertThat(path).hasContent("bad");
     }
@@ -217,7 +217,7 @@ class AtomicFileTest {
         put("name", "bad 1");
         put("name.prev", "bad 2");
 
-        assertThat(file.read(AtomicFileTest::parseValid, ".bak")).isEmpty();
+        assertThat(file.read(AtomicFileTest::parseValid)).isEmpty();
         assertThat(directory.resolve("name.bad-20240506-070809")).hasContent("bad 1");
         assertThat(directory.resolve("name.prev.bad-20240506-070809")).hasContent("bad 2");
     }

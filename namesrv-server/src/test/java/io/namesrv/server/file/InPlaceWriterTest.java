@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.AtomicFile.Loaded;
+import io.namesrv.server.file.FaultyFileSystem.Operation;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -32,9 +33,11 @@ class InPlaceWriterTest {
     @BeforeEach
     void mount() throws IOException {
         path = Files.writeString(directory.resolve("name"), "good one");
-        mounted = AtomicFile.withRenamer(path, (source, target) -> {
-            throw new FileSystemException(source.toString(), target.toString(), "Device or resource busy");
-        });
+        mounted = new AtomicFile(FaultyFileSystem.wrap(path, (operation, target) -> {
+            if (operation == Operation.MOVE && target.equals(path)) {
+                throw new FileSystemException(target.toString(), null, "Device or resource busy");
+            }
+        }));
     }
 
     @ParameterizedTest
