@@ -121,7 +121,8 @@ class AccessDaemonTest {
         try (RawConnection peer = daemon.connect()) {
             peer.writeBytes(("PROXY " + client + "\r\n").getBytes(US_ASCII));
 
-            assertThat(peer.request(PUT).code()).isEqualTo(16);
+            assertThat(peer.request(PUT))
+                    .isEqualTo(Reply.error(16, "access denied: this address may not send requests of this type"));
         }
     }
 

@@ -33,6 +33,7 @@ class AclDaemonTest {
     private static final Request QUERY = Request.of(105).with("topic", "t1").with("acceptStandardJsonOnly", true);
     private static final Request PUT =
             Request.of(100).with("namespace", "n").with("key", "k").with("value", "v");
+    private static final Reply WRONG_SIGNATURE = Reply.error(16, "access denied: wrong AccessKey or Signature");
 
     @TempDir
     static Path directory;
@@ -101,9 +102,9 @@ class AclDaemonTest {
 
         for (int round = 0; round < 3; round++) {
             assertThat(responseCode(QUERY, "client")).isZero();
-            assertThat(daemon.request(QUERY).code()).isEqualTo(16);
-            assertThat(daemon.request(QUERY.signed("client", "another-secret")).code())
-                    .isEqualTo(16);
+            assertThat(daemon.request(QUERY))
+                    .isEqualTo(Reply.error(16, "access denied: the request needs the signature of an account"));
+            assertThat(daemon.request(QUERY.signed("client", "another-secret"))).isEqualTo(WRONG_SIGNATURE);
         }
     }
 
@@ -132,18 +133,14 @@ class AclDaemonTest {
                 for (int guess = 0; guess < 10; guess++) {
                     guessingClient.request(QUERY.signed("client", "guess" + guess));
                 }
-                assertThat(guessingClient
-                                .request(QUERY.signed("client", SECRET))
-                                .code())
-                        .isEqualTo(16);
+                assertThat(guessingClient.request(QUERY.signed("client", SECRET)))
+                        .isEqualTo(WRONG_SIGNATURE);
                 assertThat(guessingClient
                                 .request(QUERY.signed("other", "another-secret"))
                                 .code())
                         .isZero();
-                assertThat(guessingClient
-                                .request(QUERY.signed("client", SECRET))
-                                .code())
-                        .isEqualTo(16);
+                assertThat(guessingClient.request(QUERY.signed("client", SECRET)))
+                        .isEqualTo(WRONG_SIGNATURE);
             }
 
             assertThat(validClient.request(QUERY.signed("client", SECRET)).code())
@@ -161,8 +158,7 @@ class AclDaemonTest {
                 validClient.request(QUERY.signed("client", "guess" + guess));
             }
 
-            assertThat(validClient.request(QUERY.signed("client", SECRET)).code())
-                    .isEqualTo(16);
+            assertThat(validClient.request(QUERY.signed("client", SECRET))).isEqualTo(WRONG_SIGNATURE);
         }
     }
 

@@ -196,20 +196,27 @@ class AdminActionsDaemonTest {
     void cross_site_requests_are_rejected() throws Exception {
         String path = "/api/v1/actions/brokers/b1/wipe-write-perm";
 
-        assertThat(sendJson("POST", path, "{}", "Origin", "http://evil.example").statusCode())
-                .isEqualTo(403);
-        assertThat(sendJson("POST", path, "{}", "Sec-Fetch-Site", "cross-site").statusCode())
-                .isEqualTo(403);
-        assertThat(sendJson("POST", path, "{}", "Sec-Fetch-Site", "same-site").statusCode())
-                .isEqualTo(403);
+        Http.assertError(
+                sendJson("POST", path, "{}", "Origin", "http://evil.example"),
+                403,
+                "requests from pages of other sites are not allowed");
+        Http.assertError(
+                sendJson("POST", path, "{}", "Sec-Fetch-Site", "cross-site"),
+                403,
+                "requests from pages of other sites are not allowed");
+        Http.assertError(
+                sendJson("POST", path, "{}", "Sec-Fetch-Site", "same-site"),
+                403,
+                "requests from pages of other sites are not allowed");
         assertThat(sendJson("POST", path, "{}", "Origin", "http://127.0.0.1:" + PORT, "Sec-Fetch-Site", "same-origin")
                         .statusCode())
                 .isEqualTo(200);
-        assertThat(http.send("POST", path, "a=b", new String[] {
-                            "Authorization", "Bearer " + TOKEN, "Content-Type", "application/x-www-form-urlencoded"
-                        })
-                        .statusCode())
-                .isEqualTo(400);
+        Http.assertError(
+                http.send("POST", path, "a=b", new String[] {
+                    "Authorization", "Bearer " + TOKEN, "Content-Type", "application/x-www-form-urlencoded"
+                }),
+                400,
+                "changes require the Content-Type application/json");
     }
 
     @Test

@@ -38,10 +38,9 @@ class AdminServiceDaemonTest {
     @ParameterizedTest
     @ValueSource(strings = {"Bearer open", "Bearer", "Basic open sesame", "open sesame", "bearer open sesame"})
     void request_without_the_exact_token_is_rejected(String authorization) throws Exception {
-        assertThat(http.get("/api/v1/status", "Authorization", authorization).statusCode())
-                .isEqualTo(401);
+        Http.assertError(http.get("/api/v1/status", "Authorization", authorization), 401, "authentication required");
         HttpResponse<String> response = http.get("/api/v1/status");
-        assertThat(response.statusCode()).isEqualTo(401);
+        Http.assertError(response, 401, "authentication required");
         assertThat(response.headers().firstValue("WWW-Authenticate")).contains("Bearer");
     }
 

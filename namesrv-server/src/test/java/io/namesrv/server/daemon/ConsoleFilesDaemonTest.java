@@ -100,7 +100,10 @@ class ConsoleFilesDaemonTest {
 
     @Test
     void cross_site_requests_are_rejected_except_navigation() throws Exception {
-        assertThat(http.get("/", "Sec-Fetch-Site", "cross-site").statusCode()).isEqualTo(403);
+        Http.assertError(
+                http.get("/", "Sec-Fetch-Site", "cross-site"),
+                403,
+                "requests from pages of other sites are not allowed");
         assertThat(http.get("/", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Mode", "navigate")
                         .statusCode())
                 .as("following a link")

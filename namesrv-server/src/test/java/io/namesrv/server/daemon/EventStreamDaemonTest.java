@@ -218,7 +218,9 @@ class EventStreamDaemonTest {
     @Test
     void HEAD_request_gets_no_stream_and_invalid_event_id_is_rejected() throws Exception {
         assertThat(http.send("HEAD", "/api/v1/stream").statusCode()).isEqualTo(200);
-        assertThat(http.get("/api/v1/stream", "Last-Event-ID", "x").statusCode())
-                .isEqualTo(400);
+        Http.assertError(
+                http.get("/api/v1/stream", "Last-Event-ID", "x"),
+                400,
+                "Last-Event-ID: expected the number of an event");
     }
 }

@@ -1,5 +1,7 @@
 package io.namesrv.server.daemon;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import java.io.IOException;
@@ -63,5 +65,11 @@ public final class Http {
             socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
+    }
+
+    /** Asserts the status and the message of an error response. */
+    static void assertError(HttpResponse<String> response, int status, String message) {
+        assertThat(response.statusCode()).isEqualTo(status);
+        assertThat(response.body()).contains("\"message\":\"" + message + "\"");
     }
 }

@@ -161,7 +161,11 @@ final class LimitsDaemonTest {
         Reply reply = daemon.request(
                 master().dataVersion("{\"counter\":" + "1".repeat(21) + "}").register());
 
-        assertThat(reply.code()).isEqualTo(ERROR);
+        assertThat(reply)
+                .isEqualTo(Reply.error(
+                        ERROR,
+                        "the body cannot be read: malformed JSON at byte 100: number has more than 20 digits"
+                                + " (jsonMaxNumberLength)"));
         daemon.register(master());
     }
 
