@@ -1,6 +1,5 @@
 package io.namesrv.core.data;
 
-import io.namesrv.core.data.RouteChange.Cause;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,20 +12,6 @@ import java.util.Optional;
  */
 public record HeartbeatResult(
         Optional<BrokerLiveInfo> broker, RouteChange change, List<MinBrokerIdChange> minBrokerIdChanges) {
-
-    /**
-     * Creates the result of a heartbeat that has changed neither a route nor the state of a broker.
-     *
-     * @param version the current version of the tables
-     */
-    public static HeartbeatResult unchanged(Optional<BrokerLiveInfo> broker, long version) {
-        return new HeartbeatResult(
-                broker, new RouteChange(version, Cause.RECOVERED, Optional.empty(), List.of()), List.of());
-    }
-
-    public boolean isRegistered() {
-        return broker.isPresent();
-    }
 
     /**
      * Returns the data version that the broker registered last, or an empty result if the broker must register first. A

@@ -7,7 +7,7 @@ package io.namesrv.core.data;
  * @param readQueueNums the number of read queues
  * @param writeQueueNums the number of write queues
  * @param perm the permission, bits of {@link PermName}
- * @param topicSysFlag the system flag, bits of {@link TopicSysFlag}
+ * @param topicSysFlag the system flag: 1 = unit topic, 2 = has unit subscriptions
  */
 public record QueueData(String brokerName, int readQueueNums, int writeQueueNums, int perm, int topicSysFlag) {
     public QueueData withPerm(int newPerm) {

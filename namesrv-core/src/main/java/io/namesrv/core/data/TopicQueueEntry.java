@@ -1,14 +1,26 @@
 package io.namesrv.core.data;
 
+import java.util.Comparator;
+
 /**
  * An entry of {@code topicQueueTable}: the queues of a topic on one broker group. The permission change by an operator
- * is stored separately from the queues that the broker registered.
+ * is stored separately from the queues that the broker registered. Entries are {@link Comparable}, so that a hash map
+ * stays fast even if a peer registers many entries with equal hash codes.
  *
  * @param declared the queues as registered by the broker
  * @param permOverride the permission change by an operator
  * @param restored whether the entry was loaded from the snapshot at startup and no registration has confirmed it yet
  */
-public record TopicQueueEntry(QueueData declared, PermOverride permOverride, boolean restored) {
+public record TopicQueueEntry(QueueData declared, PermOverride permOverride, boolean restored)
+        implements Comparable<TopicQueueEntry> {
+    private static final Comparator<TopicQueueEntry> ORDER = Comparator.comparing(TopicQueueEntry::brokerName)
+            .thenComparingInt(entry -> entry.declared.readQueueNums())
+            .thenComparingInt(entry -> entry.declared.writeQueueNums())
+            .thenComparingInt(entry -> entry.declared.perm())
+            .thenComparingInt(entry -> entry.declared.topicSysFlag())
+            .thenComparing(TopicQueueEntry::permOverride)
+            .thenComparing(TopicQueueEntry::restored);
+
     /** A permission change by an operator. The change lasts until the broker registers a new data version. */
     public enum PermOverride {
         /** No change: the permission that the broker registered applies. */
@@ -75,5 +87,10 @@ public record TopicQueueEntry(QueueData declared, PermOverride permOverride, boo
             case WIPED, ADDED_THEN_WIPED -> new TopicQueueEntry(declared, PermOverride.NONE, restored);
             case ADDED -> this;
         };
+    }
+
+    @Override
+    public int compareTo(TopicQueueEntry other) {
+        return ORDER.compare(this, other);
     }
 }

@@ -1,11 +1,9 @@
 package io.namesrv.core.route;
 
-import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicQueueEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,12 +11,6 @@ import org.jspecify.annotations.Nullable;
  * queue entries are stored as one shared object.
  */
 final class BrokerTopics {
-    /**
-     * A random value that differs in each process. It prevents a peer from constructing entries with equal hash codes.
-     */
-    private static final int SEED = ThreadLocalRandom.current().nextInt();
-
-    private static final int FACTOR = ThreadLocalRandom.current().nextInt() | 1;
 
     /** A shared queue entry with its reference count. */
     private static final class Shared {
@@ -28,31 +20,10 @@ final class BrokerTopics {
         Shared(TopicQueueEntry queue) {
             this.queue = queue;
         }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Shared shared && queue.equals(shared.queue);
-        }
-
-        @Override
-        public int hashCode() {
-            QueueData declared = queue.declared();
-            int hash = mixHash(SEED, declared.readQueueNums());
-            hash = mixHash(hash, declared.writeQueueNums());
-            hash = mixHash(hash, declared.perm());
-            hash = mixHash(hash, declared.topicSysFlag());
-            hash = mixHash(hash, queue.permOverride().hashCode());
-            return mixHash(hash, Boolean.hashCode(queue.restored()));
-        }
-
-        private static int mixHash(int hash, int number) {
-            int mixed = (hash ^ number) * FACTOR;
-            return mixed ^ (mixed >>> 15);
-        }
     }
 
     private final TopicHashSet rows = new TopicHashSet();
-    private final Map<Shared, Shared> queues = new HashMap<>();
+    private final Map<TopicQueueEntry, Shared> queues = new HashMap<>();
 
     private long changes;
 
@@ -79,7 +50,7 @@ final class BrokerTopics {
      * {@link TopicQueueEntry#restored} counts as equal.
      */
     boolean has(TopicQueueEntry queue) {
-        return queues.containsKey(new Shared(queue)) || queues.containsKey(new Shared(queue.asRestored()));
+        return queues.containsKey(queue) || queues.containsKey(queue.asRestored());
     }
 
     /**
@@ -91,7 +62,7 @@ final class BrokerTopics {
         Shared shared = find(queue);
         if (shared == null) {
             shared = new Shared(queue);
-            queues.put(shared, shared);
+            queues.put(queue, shared);
         }
         shared.topics++;
         lastUsed = shared;
@@ -107,14 +78,14 @@ final class BrokerTopics {
         }
         lastUsed = shared;
         if (--shared.topics == 0) {
-            queues.remove(shared);
+            queues.remove(queue);
             lastUsed = null;
         }
     }
 
     private @Nullable Shared find(TopicQueueEntry queue) {
         Shared cached = lastUsed;
-        return cached != null && cached.queue.equals(queue) ? cached : queues.get(new Shared(queue));
+        return cached != null && cached.queue.equals(queue) ? cached : queues.get(queue);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.namesrv.core.route;
 
 import io.namesrv.core.data.TopicQueueEntry;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,22 +20,11 @@ final class QueueListCache {
      */
     private static final int MAX_LIST_SIZE = 1024;
 
-    private static final class Transition {
-        final List<TopicQueueEntry> source;
-        final @Nullable TopicQueueEntry before;
-        final @Nullable TopicQueueEntry after;
-        final List<TopicQueueEntry> result;
-
-        Transition(
-                List<TopicQueueEntry> source,
-                @Nullable TopicQueueEntry before,
-                @Nullable TopicQueueEntry after,
-                List<TopicQueueEntry> result) {
-            this.source = source;
-            this.before = before;
-            this.after = after;
-            this.result = result;
-        }
+    private record Transition(
+            List<TopicQueueEntry> source,
+            @Nullable TopicQueueEntry before,
+            @Nullable TopicQueueEntry after,
+            List<TopicQueueEntry> result) {
 
         @SuppressWarnings("ReferenceEquality") // lists and queues are shared objects
         boolean matches(
@@ -68,22 +58,14 @@ final class QueueListCache {
 
     private static List<TopicQueueEntry> replace(
             List<TopicQueueEntry> source, @Nullable TopicQueueEntry before, @Nullable TopicQueueEntry after) {
-        int removedIndex = before == null ? -1 : indexOf(source, before.brokerName());
-        TopicQueueEntry[] result =
-                new TopicQueueEntry[source.size() - (before == null ? 0 : 1) + (after == null ? 0 : 1)];
-        int insertionIndex =
-                after == null ? -1 : removedIndex >= 0 ? removedIndex : -indexOf(source, after.brokerName()) - 1;
-        int sourceIndex = 0;
-        for (int i = 0; i < result.length; i++) {
-            if (i == insertionIndex && after != null) {
-                result[i] = after;
-                sourceIndex += removedIndex >= 0 ? 1 : 0;
-            } else {
-                sourceIndex += sourceIndex == removedIndex ? 1 : 0;
-                result[i] = source.get(sourceIndex++);
-            }
+        List<TopicQueueEntry> result = new ArrayList<>(source);
+        if (before != null) {
+            result.remove(indexOf(result, before.brokerName()));
         }
-        return List.of(result);
+        if (after != null) {
+            result.add(-indexOf(result, after.brokerName()) - 1, after);
+        }
+        return List.copyOf(result);
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.namesrv.core.route;
 
 import io.namesrv.core.data.ActingMasterSupport;
-import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerIdentityPolicy;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
@@ -15,12 +14,11 @@ import io.namesrv.core.data.RegisterBrokerResult.SingleTopicOfUnknownBroker;
 import io.namesrv.core.data.RegisterBrokerResult.StaleStateVersion;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.Broker;
+import io.namesrv.core.data.Registration.TopicTable;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
-import io.namesrv.core.data.RegistrationFingerprint;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteTableLimits;
-import io.namesrv.core.route.RegistrationCache.CachedRegistration;
 import io.namesrv.core.route.RegistrationTopicWriter.Existing;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,16 +39,18 @@ final class RegisterBrokerOperation {
     private final Broker broker;
     private final ConnectionId connection;
     private final long now;
-    private final MinBrokerIdTracker minBrokerIdTracker;
+
+    /** The members of the group before the registration. */
+    private final List<BrokerLiveInfo> members;
 
     /**
      * The members of the group after the registration: id → address. If the registration changes the id of the broker,
      * the previous id is not included.
      */
-    private final SortedMap<Long, String> addrs;
+    private final SortedMap<Long, String> addrs = new TreeMap<>();
 
-    /** The address that currently has the broker id; null if the id is free. */
-    private final @Nullable String currentAddr;
+    /** The member that currently has the broker id; null if the id is free. */
+    private final @Nullable BrokerLiveInfo holder;
 
     private final List<RegistrationConflict> conflicts = new ArrayList<>();
 
@@ -73,73 +73,70 @@ final class RegisterBrokerOperation {
         this.broker = registration.broker();
         this.connection = connection;
         this.now = now;
-        this.minBrokerIdTracker = new MinBrokerIdTracker(tables);
-        SortedMap<Long, String> members =
-                tables.group(broker.brokerName()).map(BrokerData::brokerAddrs).orElseGet(TreeMap::new);
-        this.currentAddr = members.get(broker.brokerId());
-        this.addrs = new TreeMap<>(members);
-        this.addrs.values().removeIf(broker.brokerAddr()::equals);
-        this.addrs.put(broker.brokerId(), broker.brokerAddr());
+        this.members = tables.members(broker.brokerName());
+        BrokerLiveInfo withSameId = null;
+        for (BrokerLiveInfo member : members) {
+            if (member.brokerId() == broker.brokerId()) {
+                withSameId = member;
+            } else if (!hasSameAddr(member)) {
+                addrs.put(member.brokerId(), member.brokerAddr());
+            }
+        }
+        this.holder = withSameId;
+        addrs.put(broker.brokerId(), broker.brokerAddr());
     }
 
     /**
      * Registers a broker in one transaction.
      *
-     * @param diff the registration and its differences from the tables
+     * @param topics the registration and its differences from the tables
      * @param deleteMissing whether to remove the topics of this broker that the registration does not contain
-     * @param fingerprint identifies the registration, so that an identical registration can be recognized later
      */
     static RegisterBrokerResult apply(
             RouteTables tables,
             RouteTableLimits limits,
             BrokerIdentityPolicy identity,
-            RegistrationDiff diff,
+            RegistrationTopicWriter topics,
             ConnectionId connection,
             long now,
-            boolean deleteMissing,
-            Optional<RegistrationFingerprint> fingerprint) {
-        Registration registration = diff.registration();
-        RegisterBrokerOperation operation = new RegisterBrokerOperation(tables, registration, connection, now);
-        Optional<RegisterBrokerResult> rejection = operation
-                .findRejection()
-                .or(() ->
-                        identity == BrokerIdentityPolicy.STICKY ? operation.findIdentityConflict() : Optional.empty());
-        if (rejection.isPresent()) {
-            return rejection.get();
+            boolean deleteMissing) {
+        RegisterBrokerOperation operation = new RegisterBrokerOperation(tables, topics.registration(), connection, now);
+        return operation.findRejection(identity).orElseGet(() -> operation.register(limits, topics, deleteMissing));
+    }
+
+    private RegisterBrokerResult register(
+            RouteTableLimits limits, RegistrationTopicWriter topics, boolean deleteMissing) {
+        resolveConflicts();
+        List<TopicEntry> missingTopics = deleteMissing && mayRemoveTopics() ? topics.missingTopics(tables) : List.of();
+        List<BrokerLiveInfo> removed = new ArrayList<>(displacedBrokers);
+        for (BrokerLiveInfo member : members) {
+            if (hasSameAddr(member) || replacedMembers.contains(member)) {
+                removed.add(member);
+            }
         }
-        operation.resolveConflicts();
-        List<TopicEntry> missingTopics =
-                deleteMissing && operation.mayRemoveTopics() ? diff.missingTopics(tables) : List.of();
-        Optional<LimitExceeded> exceeded = new RouteTableQuota(tables, limits)
-                .findExceededLimit(
-                        registration,
-                        connection,
-                        operation.mayUpdateTopics(),
-                        new RegistrationRemovals(missingTopics, operation.displacedBrokers));
-        if (exceeded.isPresent()) {
-            return new LimitReached(exceeded.get());
-        }
-        RegisterBrokerResult result = operation.accept(diff, missingTopics);
-        operation.remember(fingerprint, deleteMissing);
-        return result;
+        Registration written = mayUpdateTopics()
+                ? registration
+                : new Registration(broker, TopicTable.NONE, registration.filterServers());
+        Optional<LimitExceeded> exceeded =
+                new RouteTableQuota(tables, limits).findExceededLimit(written, connection, removed, missingTopics);
+        return exceeded.isPresent() ? new LimitReached(exceeded.get()) : accept(topics, missingTopics);
     }
 
     // ---- checks
 
-    private Optional<RegisterBrokerResult> findRejection() {
-        Optional<BrokerLiveInfo> holder = tables.group(broker.brokerName())
-                .flatMap(group -> Optional.ofNullable(group.brokerAddrs().get(broker.brokerId()))
-                        .flatMap(addr -> tables.live(group.cluster(), addr)))
-                .filter(live -> live.state() != BrokerState.PROVISIONAL);
-        if (holder.isEmpty()) {
-            return registration.table().size() == 1 ? Optional.of(new SingleTopicOfUnknownBroker()) : Optional.empty();
+    private Optional<RegisterBrokerResult> findRejection(BrokerIdentityPolicy identity) {
+        if (holder == null || holder.isProvisional()) {
+            if (registration.table().size() == 1) {
+                return Optional.of(new SingleTopicOfUnknownBroker());
+            }
+        } else if (!hasSameAddr(holder)) {
+            long currentStateVersion = holder.dataVersion().stateVersion();
+            long newStateVersion = registration.table().dataVersion().stateVersion();
+            if (currentStateVersion > newStateVersion) {
+                return Optional.of(new StaleStateVersion(holder.brokerAddr(), currentStateVersion, newStateVersion));
+            }
         }
-        long currentStateVersion = holder.get().dataVersion().stateVersion();
-        long newStateVersion = registration.table().dataVersion().stateVersion();
-        if (!holder.get().brokerAddr().equals(broker.brokerAddr()) && currentStateVersion > newStateVersion) {
-            return Optional.of(new StaleStateVersion(holder.get().brokerAddr(), currentStateVersion, newStateVersion));
-        }
-        return Optional.empty();
+        return identity == BrokerIdentityPolicy.STICKY ? findIdentityConflict() : Optional.empty();
     }
 
     /**
@@ -147,50 +144,40 @@ final class RegisterBrokerOperation {
      * is in another cluster. There is no conflict if the registration has a newer data version than the live broker.
      */
     private Optional<RegisterBrokerResult> findIdentityConflict() {
-        Optional<BrokerData> group = tables.group(broker.brokerName());
-        Stream<BrokerLiveInfo> members = group.stream()
-                .flatMap(data -> data.brokerAddrs().entrySet().stream()
-                        .filter(member -> member.getKey() == broker.brokerId()
-                                || !data.cluster().equals(broker.clusterName()))
-                        .flatMap(member -> tables.live(data.cluster(), member.getValue()).stream()));
-        Stream<BrokerLiveInfo> namesake = tables.live(broker.clusterName(), broker.brokerAddr()).stream()
-                .filter(row -> !row.brokerName().equals(broker.brokerName()));
-        return Stream.concat(members, namesake)
+        // A broker that has restarted with the same id and address is the same broker, even in another cluster.
+        Stream<BrokerLiveInfo> rivals = members.stream()
+                .filter(member -> member.brokerId() == broker.brokerId()
+                        ? !hasSameAddr(member)
+                        : !member.clusterName().equals(broker.clusterName()));
+        return Stream.concat(rivals, brokerOfOtherGroup().stream())
                 .filter(row -> row.state() == BrokerState.ALIVE)
-                .filter(row -> !isSameBroker(row)
-                        && !registration.table().dataVersion().isNewerThan(row.dataVersion()))
+                .filter(row -> !registration.table().dataVersion().isNewerThan(row.dataVersion()))
                 .findFirst()
                 .map(IdentityConflict::new);
     }
 
-    /**
-     * Returns whether the entry belongs to the registering broker. A broker that has restarted at the same address
-     * counts as the same broker.
-     */
-    private boolean isSameBroker(BrokerLiveInfo row) {
-        return row.brokerName().equals(broker.brokerName())
-                && row.brokerId() == broker.brokerId()
-                && row.brokerAddr().equals(broker.brokerAddr());
+    private boolean hasSameAddr(BrokerLiveInfo row) {
+        return row.brokerAddr().equals(broker.brokerAddr());
+    }
+
+    /** Returns the broker of another group that is registered in this cluster with the address of the new broker. */
+    private Optional<BrokerLiveInfo> brokerOfOtherGroup() {
+        return tables.live(broker.clusterName(), broker.brokerAddr())
+                .filter(row -> !row.brokerName().equals(broker.brokerName()));
     }
 
     /** Determines which other brokers this registration removes or moves. */
     private void resolveConflicts() {
-        Optional<String> currentCluster = tables.group(broker.brokerName()).map(BrokerData::cluster);
-        if (currentAddr != null && !currentAddr.equals(broker.brokerAddr())) {
-            takeOverId(currentCluster.orElseThrow(), currentAddr);
+        if (holder != null && !hasSameAddr(holder)) {
+            replacedMembers.add(holder);
+            conflicts.add(new RegistrationConflict(
+                    Kind.ID_TAKEN_OVER, nameAndId(broker), holder.brokerAddr(), broker.brokerAddr()));
         }
-        takeOverAddress();
-        currentCluster.filter(cluster -> !cluster.equals(broker.clusterName())).ifPresent(this::moveMembers);
-    }
-
-    /**
-     * Displaces a broker of another group if it is registered in this cluster with the address of the new broker. Only one
-     * process can listen at an address, so the other broker no longer runs there.
-     */
-    private void takeOverAddress() {
-        tables.live(broker.clusterName(), broker.brokerAddr())
-                .filter(row -> !row.brokerName().equals(broker.brokerName()))
-                .ifPresent(row -> displace(row, broker.brokerName(), broker.brokerId()));
+        // Only one process can listen at an address, so the other broker no longer runs there.
+        brokerOfOtherGroup().ifPresent(row -> displace(row, broker));
+        if (!members.isEmpty() && !members.get(0).clusterName().equals(broker.clusterName())) {
+            moveMembers(members.get(0).clusterName());
+        }
     }
 
     /**
@@ -199,24 +186,18 @@ final class RegisterBrokerOperation {
      * is removed.
      */
     private void moveMembers(String previousCluster) {
-        for (String addr : List.copyOf(addrs.values())) {
-            Optional<BrokerLiveInfo> memberEntry = tables.live(previousCluster, addr)
-                    .filter(row -> row.brokerName().equals(broker.brokerName()));
-            if (memberEntry.isEmpty()) {
+        for (BrokerLiveInfo member : members) {
+            if (replacedMembers.contains(member)) {
                 continue;
             }
-            BrokerLiveInfo member = memberEntry.get();
             Optional<BrokerLiveInfo> conflicting =
-                    tables.live(broker.clusterName(), addr).filter(row -> !addr.equals(broker.brokerAddr()));
+                    hasSameAddr(member) ? Optional.empty() : tables.live(broker.clusterName(), member.brokerAddr());
             if (conflicting.isPresent() && conflicting.get().registration() > member.registration()) {
                 addrs.remove(member.brokerId());
                 replacedMembers.add(member);
-                recordAddressTakeover(
-                        member,
-                        conflicting.get().brokerName(),
-                        conflicting.get().brokerId());
+                recordAddressTakeover(member, conflicting.get().broker());
             } else {
-                conflicting.ifPresent(row -> displace(row, member.brokerName(), member.brokerId()));
+                conflicting.ifPresent(row -> displace(row, member.broker()));
                 movingMembers.add(member);
             }
         }
@@ -224,39 +205,31 @@ final class RegisterBrokerOperation {
                 new RegistrationConflict(Kind.GROUP_MOVED, broker.brokerName(), previousCluster, broker.clusterName()));
     }
 
-    private void displace(BrokerLiveInfo displaced, String newName, long newId) {
+    private void displace(BrokerLiveInfo displaced, Broker successor) {
         displacedBrokers.add(displaced);
-        recordAddressTakeover(displaced, newName, newId);
+        recordAddressTakeover(displaced, successor);
     }
 
-    private void recordAddressTakeover(BrokerLiveInfo displaced, String newName, long newId) {
+    private void recordAddressTakeover(BrokerLiveInfo displaced, Broker successor) {
         conflicts.add(new RegistrationConflict(
-                Kind.ADDRESS_TAKEN_OVER,
-                displaced.brokerAddr(),
-                displaced.brokerName() + "/" + displaced.brokerId(),
-                newName + "/" + newId));
+                Kind.ADDRESS_TAKEN_OVER, displaced.brokerAddr(), nameAndId(displaced.broker()), nameAndId(successor)));
     }
 
-    /**
-     * Replaces the broker at {@code previousAddr}, which was registered with the same id. Each id of a group belongs to
-     * only one broker.
-     */
-    private void takeOverId(String cluster, String previousAddr) {
-        tables.live(cluster, previousAddr).ifPresent(replacedMembers::add);
-        conflicts.add(new RegistrationConflict(
-                Kind.ID_TAKEN_OVER, broker.brokerName() + "/" + broker.brokerId(), previousAddr, broker.brokerAddr()));
+    private static String nameAndId(Broker broker) {
+        return broker.brokerName() + "/" + broker.brokerId();
     }
 
     // ---- changes
 
-    private RegisterBrokerResult accept(RegistrationDiff diff, List<TopicEntry> missingTopics) {
-        minBrokerIdTracker.capture(broker.brokerName());
-        boolean first = currentAddr == null;
+    private RegisterBrokerResult accept(RegistrationTopicWriter topics, List<TopicEntry> missingTopics) {
+
+        boolean first = holder == null;
         replacedMembers.forEach(transaction::removeBroker);
-        BrokerRemoval.remove(tables, transaction, minBrokerIdTracker, displacedBrokers);
+        transaction.removeAndRegroup(displacedBrokers);
         movingMembers.forEach(row -> transaction.moveMember(row, broker.clusterName()));
         Optional<BrokerLiveInfo> previousEntry = tables.live(broker.clusterName(), broker.brokerAddr());
-        transaction.putBroker(newEntry());
+        transaction.putBroker(
+                newEntry(previousEntry.map(BrokerLiveInfo::registrations).orElse(0)));
         transaction.regroup(broker.clusterName(), broker.brokerName(), addrs);
 
         if (mayUpdateTopics()) {
@@ -265,11 +238,11 @@ final class RegisterBrokerOperation {
                             .map(BrokerLiveInfo::dataVersion)
                             .filter(registration.table().dataVersion()::equals)
                             .isPresent();
-            boolean repeated = tables.registrationParts.isRepeated(registration, sameVersion);
-            new RegistrationTopicWriter(tables, transaction, diff, conflicts)
-                    .write(existingEntries(sameVersion, repeated), missingTopics);
+            boolean repeated = tables.registrationCache.isRepeated(registration, sameVersion);
+            missingTopics.forEach(row -> transaction.removeTopic(row.topic(), broker.brokerName()));
+            conflicts.addAll(topics.write(tables, transaction, existingEntries(sameVersion, repeated)));
         } else {
-            tables.registrationParts.remove(broker.key());
+            tables.registrationCache.removeParts(broker.key());
         }
         if (registration.filterServers().specified()) {
             transaction.putFilterServers(
@@ -281,7 +254,7 @@ final class RegisterBrokerOperation {
                 transaction.commit(Cause.REGISTER, Optional.of(connection)),
                 first,
                 tables.masterOf(broker.brokerName(), broker.brokerId()),
-                minBrokerIdTracker.changes(),
+                transaction.minBrokerIdChanges(),
                 List.copyOf(conflicts));
     }
 
@@ -295,12 +268,9 @@ final class RegisterBrokerOperation {
         return sameVersion ? Existing.UPDATE : Existing.REPLACE;
     }
 
-    private BrokerLiveInfo newEntry() {
-        int previousRegistrations = tables.live(broker.clusterName(), broker.brokerAddr())
-                .map(BrokerLiveInfo::registrations)
-                .orElse(0);
+    private BrokerLiveInfo newEntry(int previousRegistrations) {
         return new BrokerLiveInfo(
-                registration.broker(),
+                broker,
                 registration.table().dataVersion(),
                 now,
                 connection,
@@ -320,12 +290,10 @@ final class RegisterBrokerOperation {
         if (broker.isMaster()) {
             return true;
         }
-        String cluster =
-                tables.group(broker.brokerName()).map(BrokerData::cluster).orElse(broker.clusterName());
-        boolean hasSmallestId = addrs.headMap(broker.brokerId()).values().stream()
-                .allMatch(addr -> tables.live(cluster, addr)
-                        .filter(BrokerLiveInfo::isRestored)
-                        .isPresent());
+        SortedMap<Long, String> smallerIds = addrs.headMap(broker.brokerId());
+        boolean hasSmallestId = members.stream()
+                .filter(member -> smallerIds.containsKey(member.brokerId()))
+                .allMatch(BrokerLiveInfo::isRestored);
         return hasSmallestId && broker.actingMaster() != ActingMasterSupport.UNSPECIFIED;
     }
 
@@ -343,19 +311,5 @@ final class RegisterBrokerOperation {
         return mayUpdateTopics()
                 && !isActingForRestoredMembers()
                 && registration.table().mappings().isEmpty();
-    }
-
-    /**
-     * Caches the registration, so that an identical one can be recognized. A registration with conflicts is not cached,
-     * because the conflicts must be logged each time the broker registers.
-     */
-    private void remember(Optional<RegistrationFingerprint> fingerprint, boolean deleteMissing) {
-        tables.registrationCache.remove(broker.brokerName(), broker.key());
-        if (conflicts.isEmpty()) {
-            fingerprint
-                    .map(newFingerprint -> new CachedRegistration(
-                            newFingerprint, deleteMissing, registration.table().summary()))
-                    .ifPresent(tables.registrationCache::put);
-        }
     }
 }

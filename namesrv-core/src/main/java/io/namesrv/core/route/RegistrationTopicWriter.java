@@ -7,43 +7,23 @@ import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.data.TopicQueueMappingInfo;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the topics and mappings of a registration to the tables, as a part of {@link RegisterBrokerOperation}. */
+/**
+ * Writes the topics and mappings of a registration that differ from the tables. Most registrations change only a few
+ * topics, even if the broker has tens of thousands of topics. The comparison runs under the read lock before the write
+ * transaction, so that queries can continue. If the topics of the broker change between the comparison and the
+ * transaction, all topics of the registration count as different.
+ */
 final class RegistrationTopicWriter {
-    private final RouteTables tables;
-    private final RouteTransaction transaction;
-    private final Registration registration;
-    private final RegistrationDiff diff;
-    private final List<RegistrationConflict> conflicts;
-    private final String brokerName;
-
-    private final BrokerTopics.Finder finder;
-
-    /** The topics of the broker in the tables; null if the broker has no topics yet. */
-    private @Nullable BrokerTopics brokerTopics;
-
-    private @Nullable TopicQueueEntry lastEntry;
-
-    private boolean keepsTopics;
-
-    RegistrationTopicWriter(
-            RouteTables tables,
-            RouteTransaction transaction,
-            RegistrationDiff diff,
-            List<RegistrationConflict> conflicts) {
-        this.tables = tables;
-        this.transaction = transaction;
-        this.registration = diff.registration();
-        this.diff = diff;
-        this.conflicts = conflicts;
-        this.brokerName = registration.broker().brokerName();
-        this.finder = new BrokerTopics.Finder(brokerName);
-    }
 
     /** Determines what a registration does with the entries that its broker already has. */
     enum Existing {
@@ -58,58 +38,150 @@ final class RegistrationTopicWriter {
     }
 
     /**
-     * Writes the registered topics and mappings.
-     *
-     * @param missingTopics the topics to remove from the broker
+     * The number of bits in the filter that {@link #compare} uses to find repeated names of changed topics. Must be a
+     * power of two.
      */
-    void write(Existing existing, List<TopicEntry> missingTopics) {
-        for (TopicEntry row : missingTopics) {
-            transaction.removeQueue(row.topic(), brokerName);
-            transaction.removeMapping(row.topic(), brokerName);
+    private static final int FILTER_BITS = 1 << 16;
+
+    private final Registration registration;
+    private final List<TopicConfig> topics;
+    private final int[] hashes;
+    private final String brokerName;
+    private final BrokerTopics.Finder finder;
+    private @Nullable TopicQueueEntry lastEntry;
+
+    /**
+     * The topics of the broker that {@link #compare} has compared with the registration; null if the broker had no
+     * topics. {@link #comparedChanges} is the value of {@link BrokerTopics#changes()} at the time of the comparison.
+     */
+    private @Nullable BrokerTopics comparedTopics;
+
+    private long comparedChanges;
+
+    /** The indexes in {@link #topics} of the topics that differ, in ascending order from {@link #firstDifferent} on. */
+    private int[] differentIndexes = new int[0];
+
+    private int firstDifferent;
+
+    /**
+     * Prepares a registration for {@link #compare}. Call this constructor without holding the lock, because it
+     * calculates the hashes of all topic names.
+     */
+    RegistrationTopicWriter(Registration registration) {
+        this.registration = registration;
+        this.brokerName = registration.broker().brokerName();
+        this.finder = new BrokerTopics.Finder(brokerName);
+        this.topics = registration.table().topics();
+        this.hashes = new int[topics.size()];
+        for (int i = 0; i < hashes.length; i++) {
+            hashes[i] = TopicHashSet.hash(topics.get(i).topicName());
         }
-        // If the broker has no topics, no entry can be kept. Otherwise, the first of two duplicates would be kept.
-        keepsTopics = (existing == Existing.KEEP || existing == Existing.KEEP_TOPICS)
-                && tables.topicQueueTable.topicsOf(brokerName) != null;
-        diff.forEachDifferent(tables, index -> write(diff.topic(index), diff.hash(index), existing));
-        writeMappings(existing);
     }
 
-    private void write(TopicConfig topic, int hash, Existing existing) {
-        if (brokerTopics == null) {
-            brokerTopics = tables.topicQueueTable.topicsOf(brokerName);
+    Registration registration() {
+        return registration;
+    }
+
+    /** Compares the topics with the current tables. */
+    RegistrationTopicWriter compare(RouteTables tables) {
+        comparedTopics = tables.topicQueueTable.topicsOf(brokerName);
+        if (comparedTopics == null) {
+            return this;
         }
-        TopicEntry row = brokerTopics == null ? null : brokerTopics.rows().get(topic.topicName(), hash);
+        comparedChanges = comparedTopics.changes();
+        differentIndexes = new int[hashes.length];
+        firstDifferent = hashes.length;
+        BitSet filter = new BitSet(FILTER_BITS);
+
+        for (int i = 0; i < hashes.length; i++) {
+            TopicEntry row = comparedTopics.rows().get(topics.get(i).topicName(), hashes[i]);
+            TopicQueueEntry current = row == null ? null : finder.in(row);
+            if (current == null || current.restored() || !matchesDeclared(current, topics.get(i))) {
+                filter.set(hashes[i] & (FILTER_BITS - 1));
+            }
+        }
+        // A topic name can occur twice. Then only its last entry counts, even if that entry is equal to the tables.
+        Set<String> names = new HashSet<>();
+        for (int i = hashes.length - 1; i >= 0; i--) {
+            boolean isCandidate = filter.get(hashes[i] & (FILTER_BITS - 1));
+            if (isCandidate && names.add(topics.get(i).topicName())) {
+                differentIndexes[--firstDifferent] = i;
+            }
+        }
+        return this;
+    }
+
+    /** Returns whether writing the registered topic would leave the current entry unchanged. */
+    private static boolean matchesDeclared(TopicQueueEntry current, TopicConfig topic) {
+        return current.permOverride() == PermOverride.NONE && topic.matches(current.declared());
+    }
+
+    /** Returns the topics of the broker that the registration does not contain. */
+    List<TopicEntry> missingTopics(RouteTables tables) {
+        BrokerTopics current = tables.topicQueueTable.topicsOf(brokerName);
+        if (current == null) {
+            return List.of();
+        }
+        Set<String> registered = new HashSet<>(registration.table().skipped());
+        topics.forEach(topic -> registered.add(topic.topicName()));
+        return current.rows().stream()
+                .filter(row -> !registered.contains(row.topic()))
+                .toList();
+    }
+
+    /**
+     * Writes the registered topics and mappings.
+     *
+     * @return the mappings that were ignored
+     */
+    List<RegistrationConflict> write(RouteTables tables, RouteTransaction transaction, Existing existing) {
+        BrokerTopics current = tables.topicQueueTable.topicsOf(brokerName);
+        // If the broker has no topics, no entry can be kept. Otherwise, the first of two duplicates would be kept.
+        Existing existingTopics = current == null ? Existing.UPDATE : existing;
+        boolean compared = current != null && current == comparedTopics && current.changes() == comparedChanges;
+        for (int position = compared ? firstDifferent : 0; position < hashes.length; position++) {
+            int index = compared ? differentIndexes[position] : position;
+            if (current == null) {
+                current = tables.topicQueueTable.topicsOf(brokerName);
+            }
+            TopicEntry row = current == null
+                    ? null
+                    : current.rows().get(topics.get(index).topicName(), hashes[index]);
+            writeTopic(transaction, index, row, existingTopics);
+        }
+        return writeMappings(tables, transaction, existing);
+    }
+
+    private void writeTopic(RouteTransaction transaction, int index, @Nullable TopicEntry row, Existing existing) {
+        TopicConfig topic = topics.get(index);
         TopicQueueEntry current = row == null ? null : finder.in(row);
         if (row == null || current == null) {
-            transaction.addQueue(topic.topicName(), hash, declared(topic));
+            transaction.addQueue(topic.topicName(), hashes[index], entryOf(topic, PermOverride.NONE));
             return;
         }
         PermOverride permOverride = existing == Existing.REPLACE ? PermOverride.NONE : current.permOverride();
-        if (keepsTopics || topic.matches(current.declared())) {
+        if (existing == Existing.KEEP || existing == Existing.KEEP_TOPICS || topic.matches(current.declared())) {
             if (current.restored() || permOverride != current.permOverride()) {
                 transaction.putQueue(row, current, new TopicQueueEntry(current.declared(), permOverride));
             }
         } else {
-            transaction.putQueue(
-                    row,
-                    current,
-                    permOverride == PermOverride.NONE
-                            ? declared(topic)
-                            : new TopicQueueEntry(topic.queuesOn(brokerName), permOverride));
+            transaction.putQueue(row, current, entryOf(topic, permOverride));
         }
     }
 
     /** Returns the queue entry for a topic. Reuses the entry of the previous topic if it is equal. */
-    private TopicQueueEntry declared(TopicConfig topic) {
+    private TopicQueueEntry entryOf(TopicConfig topic, PermOverride permOverride) {
         TopicQueueEntry entry = lastEntry;
-        if (entry == null || !topic.matches(entry.declared())) {
-            entry = new TopicQueueEntry(topic.queuesOn(brokerName), PermOverride.NONE);
+        if (entry == null || entry.permOverride() != permOverride || !topic.matches(entry.declared())) {
+            entry = new TopicQueueEntry(topic.queuesOn(brokerName), permOverride);
             lastEntry = entry;
         }
         return entry;
     }
 
-    private void writeMappings(Existing existing) {
+    private List<RegistrationConflict> writeMappings(
+            RouteTables tables, RouteTransaction transaction, Existing existing) {
+        List<RegistrationConflict> conflicts = new ArrayList<>();
         Map<String, TopicQueueMappingInfo> latest = new LinkedHashMap<>();
         for (TopicQueueMappingInfo mapping : registration.table().mappings()) {
             if (mapping.bname().equals(brokerName)) {
@@ -120,21 +192,20 @@ final class RegistrationTopicWriter {
                         Kind.MAPPING_OF_OTHER_BROKER, mapping.topic(), mapping.bname(), brokerName));
             }
         }
-        latest.values().forEach(mapping -> writeMapping(mapping, existing));
-    }
-
-    private void writeMapping(TopicQueueMappingInfo mapping, Existing existing) {
-        Optional<TopicQueueMappingInfo> current = tables.mapping(mapping.topic(), brokerName);
-        boolean outdated =
-                current.isPresent() && mapping.epoch() < current.get().epoch();
-        if (outdated && existing == Existing.REPLACE) {
-            conflicts.add(new RegistrationConflict(
-                    Kind.MAPPING_OUTDATED,
-                    mapping.topic(),
-                    Long.toString(current.get().epoch()),
-                    Long.toString(mapping.epoch())));
-        } else if (current.isEmpty() || !(outdated || existing == Existing.KEEP)) {
-            transaction.putMapping(mapping);
+        for (TopicQueueMappingInfo mapping : latest.values()) {
+            Optional<TopicQueueMappingInfo> current = tables.mapping(mapping.topic(), brokerName);
+            boolean outdated =
+                    current.isPresent() && mapping.epoch() < current.get().epoch();
+            if (outdated && existing == Existing.REPLACE) {
+                conflicts.add(new RegistrationConflict(
+                        Kind.MAPPING_OUTDATED,
+                        mapping.topic(),
+                        Long.toString(current.get().epoch()),
+                        Long.toString(mapping.epoch())));
+            } else if (current.isEmpty() || !(outdated || existing == Existing.KEEP)) {
+                transaction.putMapping(mapping);
+            }
         }
+        return conflicts;
     }
 }

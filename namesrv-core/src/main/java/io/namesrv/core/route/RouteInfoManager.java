@@ -9,6 +9,7 @@ import io.namesrv.core.data.BrokerIdentityPolicy;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerMemberGroup;
 import io.namesrv.core.data.BrokerRemovalResult;
+import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ChangedTopics;
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.ConnectionId;
@@ -16,9 +17,9 @@ import io.namesrv.core.data.ExpiredBrokerCount;
 import io.namesrv.core.data.HeartbeatResult;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RegisterBrokerResult;
+import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.RegisterTopicResult;
 import io.namesrv.core.data.Registration;
-import io.namesrv.core.data.RegistrationFingerprint;
 import io.namesrv.core.data.RegistrationRenewal;
 import io.namesrv.core.data.RestoreResult;
 import io.namesrv.core.data.RouteChange;
@@ -31,12 +32,12 @@ import io.namesrv.core.data.RouteTableStats;
 import io.namesrv.core.data.ScanResult;
 import io.namesrv.core.data.SystemTopics;
 import io.namesrv.core.data.TopicQueueEntry;
-import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.TopicState;
 import io.namesrv.core.data.TopicVersion;
 import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.data.WritePermResult;
+import io.namesrv.core.route.RegistrationCache.CachedRegistration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -44,10 +45,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The route tables, protected by a single read-write lock. Each public method is one atomic operation. Thread-safe; all
@@ -129,35 +128,64 @@ public final class RouteInfoManager {
      */
     public RegisterBrokerResult registerBroker(
             Registration registration, ConnectionId connection, boolean deleteMissing) {
-        return registerBroker(registration, connection, deleteMissing, Optional.empty());
+        return registerBroker(registration, connection, deleteMissing, null);
     }
 
     /**
      * Registers a broker.
      *
-     * @param fingerprint identifies the registration, so that {@link #renewRegistration} can recognize an identical one
+     * @param fingerprint a value that is equal only for identical registrations, for {@link #renewRegistration}
      */
     public RegisterBrokerResult registerBroker(
-            Registration registration,
-            ConnectionId connection,
-            boolean deleteMissing,
-            Optional<RegistrationFingerprint> fingerprint) {
+            Registration registration, ConnectionId connection, boolean deleteMissing, @Nullable Object fingerprint) {
         long now = clock.millis();
-        RegistrationDiff diff = new RegistrationDiff(registration);
-        RegistrationDiff compared = tables.read(diff::compare);
-        return write(t -> RegisterBrokerOperation.apply(
-                t, limits, identity, compared, connection, now, deleteMissing, fingerprint));
+        RegistrationTopicWriter topics = tables.read(new RegistrationTopicWriter(registration)::compare);
+        CachedRegistration cached = fingerprint == null
+                ? null
+                : new CachedRegistration(
+                        fingerprint, deleteMissing, registration.table().summary());
+        return write(t -> {
+            RegisterBrokerResult result =
+                    RegisterBrokerOperation.apply(t, limits, identity, topics, connection, now, deleteMissing);
+            if (result instanceof Registered registered) {
+                // Conflicts must be logged each time the broker registers, so such a registration cannot be renewed.
+                t.registrationCache.put(
+                        registration.broker(), registered.conflicts().isEmpty() ? cached : null);
+            }
+            return result;
+        });
     }
 
     /**
      * Renews a registration that is identical to the last accepted one of the same broker, without decoding its topic
      * table. The result is the same as for a full registration. Returns an empty result and changes nothing if the
-     * registration differs, or if an entry of the broker's group has changed since.
+     * registration differs or uses another connection, or if an entry of the broker's group has changed since.
      */
     public Optional<RegistrationRenewal> renewRegistration(
-            RegistrationFingerprint fingerprint, ConnectionId connection, boolean deleteMissing) {
+            BrokerAddrInfo key, Object fingerprint, ConnectionId connection, boolean deleteMissing) {
         long now = clock.millis();
-        return tables.read(t -> RenewRegistrationOperation.apply(t, fingerprint, connection, now, deleteMissing));
+        return tables.read(t -> {
+            BrokerLiveInfo row = t.brokerLiveTable.get(key);
+            if (row == null
+                    || row.state() != BrokerState.ALIVE
+                    || !row.connection().equals(connection)) {
+                return Optional.empty();
+            }
+            return t.registrationCache
+                    .find(row.broker(), fingerprint, deleteMissing)
+                    .map(topics -> new RegistrationRenewal(renew(t, row, now), topics));
+        });
+    }
+
+    private static Registered renew(RouteTables tables, BrokerLiveInfo row, long now) {
+        long number = tables.registrations.incrementAndGet();
+        tables.brokerLiveTable.computeIfPresent(row.key(), (key, current) -> current.renewed(now, number));
+        return new Registered(
+                new RouteChange(tables.version, Cause.REGISTER, Optional.of(row.connection()), List.of()),
+                false,
+                tables.masterOf(row.brokerName(), row.brokerId()),
+                List.of(),
+                List.of());
     }
 
     /**
@@ -202,11 +230,11 @@ public final class RouteInfoManager {
      */
     public ScanResult scanNotActiveBroker(int evictionMisses) {
         PauseAwareClock.Reading now = clock.read();
-        boolean isDue = tables.read(t -> ExpirationScan.isDue(t, now));
+        boolean isDue = tables.read(t -> BrokerRemoval.isScanDue(t, now));
         if (!isDue) {
             return new ScanResult(noRemoval(Cause.EXPIRED, Optional.empty()), List.of());
         }
-        return write(t -> ExpirationScan.apply(t, now, evictionMisses));
+        return write(t -> BrokerRemoval.scan(t, now, evictionMisses));
     }
 
     /** Returns how many brokers a scan would find expired now. */
@@ -231,8 +259,24 @@ public final class RouteInfoManager {
     public HeartbeatResult heartbeat(String cluster, String addr) {
         long now = clock.millis();
         BrokerAddrInfo key = new BrokerAddrInfo(cluster, addr);
-        return tables.read(t -> ExpirationScan.tryRecordHeartbeat(t, key, now))
-                .orElseGet(() -> write(t -> ExpirationScan.recover(t, key, now)));
+        HeartbeatResult result = tables.read(t -> {
+            BrokerLiveInfo row = t.brokerLiveTable.computeIfPresent(
+                    key, (ignored, current) -> current.misses() == 0 ? current.withHeartbeat(now) : current);
+            RouteChange noChange = new RouteChange(t.version, Cause.RECOVERED, Optional.empty(), List.of());
+            return new HeartbeatResult(Optional.ofNullable(row), noChange, List.of());
+        });
+        boolean expired = result.broker().filter(row -> row.misses() > 0).isPresent();
+        return expired ? write(t -> recover(t, key, now)) : result;
+    }
+
+    /** Makes a broker alive again after a scan has found it expired. This can change routes. */
+    private static HeartbeatResult recover(RouteTables tables, BrokerAddrInfo key, long now) {
+        Optional<BrokerLiveInfo> recovered =
+                Optional.ofNullable(tables.brokerLiveTable.get(key)).map(row -> row.withHeartbeat(now));
+        RouteTransaction transaction = new RouteTransaction(tables);
+        recovered.ifPresent(transaction::putBroker);
+        return new HeartbeatResult(
+                recovered, transaction.commit(Cause.RECOVERED, Optional.empty()), transaction.minBrokerIdChanges());
     }
 
     /**
@@ -247,15 +291,7 @@ public final class RouteInfoManager {
 
     /** Returns all clusters, and all groups with their registered broker ids. */
     public ClusterInfo clusterInfo() {
-        return tables.read(t -> {
-            SortedMap<String, BrokerData> groups = new TreeMap<>();
-            t.brokerAddrTable.forEach((name, group) -> groups.put(name, group.data()));
-            SortedMap<String, SortedSet<String>> clusters = new TreeMap<>();
-            t.clusterAddrTable.forEach(
-                    (cluster, names) -> clusters.put(cluster, Collections.unmodifiableSortedSet(new TreeSet<>(names))));
-            return new ClusterInfo(
-                    Collections.unmodifiableSortedMap(groups), Collections.unmodifiableSortedMap(clusters));
-        });
+        return tables.read(TableQueries::clusterInfo);
     }
 
     /**
@@ -353,28 +389,28 @@ public final class RouteInfoManager {
     }
 
     public List<String> allTopicList() {
-        return tables.read(TopicListQueries::all);
+        return tables.read(TableQueries::all);
     }
 
     /** Returns the topics of all brokers of a cluster without duplicates. Empty for an unknown cluster. */
     public List<String> topicsByCluster(String cluster) {
-        return tables.read(t -> TopicListQueries.ofCluster(t, cluster));
+        return tables.read(t -> TableQueries.ofCluster(t, cluster));
     }
 
     public SystemTopics systemTopicList() {
-        return tables.read(TopicListQueries::system);
+        return tables.read(TableQueries::system);
     }
 
     public List<String> unitTopics() {
-        return tables.read(TopicListQueries::unit);
+        return tables.read(TableQueries::unit);
     }
 
     public List<String> hasUnitSubTopicList() {
-        return tables.read(TopicListQueries::unitSub);
+        return tables.read(TableQueries::unitSub);
     }
 
     public List<String> hasUnitSubUnUnitTopicList() {
-        return tables.read(TopicListQueries::unitSubUnUnit);
+        return tables.read(TableQueries::unitSubUnUnit);
     }
 
     // ---- complete tables
@@ -418,7 +454,7 @@ public final class RouteInfoManager {
 
     /** Returns statistics of the tables, or an empty result if a write operation holds the lock. Does not block. */
     public Optional<RouteTableStats> tryStats() {
-        return tables.tryRead(RouteTableStatsCollector::collect);
+        return tables.tryRead(TableQueries::stats);
     }
 
     /** Returns all registered brokers. */
@@ -457,18 +493,7 @@ public final class RouteInfoManager {
 
     /** Returns the contents of the tables. Holds the read lock only while it copies references. */
     public RouteSnapshot snapshot() {
-        return tables.read(RouteInfoManager::copy);
-    }
-
-    private static RouteSnapshot copy(RouteTables t) {
-        List<RouteSnapshot.Member> members = new ArrayList<>(t.brokerLiveTable.size());
-        t.brokerLiveTable.forEach((key, row) ->
-                members.add(RouteSnapshot.Member.of(row, t.filterServerTable.getOrDefault(key, List.of()))));
-        List<RouteSnapshot.Topic> topics = new ArrayList<>(t.topicQueueTable.size());
-        t.topicQueueTable.rows().forEach(row -> topics.add(new RouteSnapshot.Topic(row.topic(), row.queues())));
-        List<TopicQueueMappingInfo> mappings = new ArrayList<>();
-        t.topicQueueMappingInfoTable.values().forEach(byName -> mappings.addAll(byName.values()));
-        return new RouteSnapshot(t.version, members, topics, mappings);
+        return tables.read(TableQueries::snapshot);
     }
 
     /**

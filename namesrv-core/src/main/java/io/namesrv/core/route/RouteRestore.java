@@ -3,6 +3,7 @@ package io.namesrv.core.route;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RestoreResult;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteSnapshot;
@@ -61,25 +62,24 @@ final class RouteRestore {
     }
 
     private void restoreMember(Member member) {
-        SortedMap<Long, String> addrs = groups.getOrDefault(member.broker().brokerName(), new TreeMap<>());
-        boolean hasNames = !member.broker().clusterName().isEmpty()
-                && !member.broker().brokerName().isEmpty()
-                && !member.broker().brokerAddr().isEmpty();
+        Broker broker = member.broker();
+        SortedMap<Long, String> addrs = groups.getOrDefault(broker.brokerName(), new TreeMap<>());
+        boolean hasNames = !broker.clusterName().isEmpty()
+                && !broker.brokerName().isEmpty()
+                && !broker.brokerAddr().isEmpty();
         boolean isValid = hasNames
-                && clusters.getOrDefault(
-                                member.broker().brokerName(), member.broker().clusterName())
-                        .equals(member.broker().clusterName())
-                && !addrs.containsKey(member.broker().brokerId())
-                && tables.live(member.broker().clusterName(), member.broker().brokerAddr())
-                        .isEmpty()
+                && clusters.getOrDefault(broker.brokerName(), broker.clusterName())
+                        .equals(broker.clusterName())
+                && !addrs.containsKey(broker.brokerId())
+                && tables.live(broker.clusterName(), broker.brokerAddr()).isEmpty()
                 && tables.brokerLiveTable.size() < limits.brokers();
         if (!isValid) {
             skipped++;
             return;
         }
-        clusters.put(member.broker().brokerName(), member.broker().clusterName());
-        groups.computeIfAbsent(member.broker().brokerName(), name -> new TreeMap<>())
-                .put(member.broker().brokerId(), member.broker().brokerAddr());
+        clusters.put(broker.brokerName(), broker.clusterName());
+        groups.computeIfAbsent(broker.brokerName(), name -> new TreeMap<>())
+                .put(broker.brokerId(), broker.brokerAddr());
         BrokerLiveInfo row = newEntry(member);
         transaction.putBroker(row);
         transaction.putFilterServers(row.key(), row.brokerName(), member.filterServers());

@@ -1,6 +1,6 @@
 package io.namesrv.core.route;
 
-import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.List;
 
@@ -31,23 +31,13 @@ final class RouteTableSizeEstimator {
     }
 
     /** Returns the size of a broker, including its address in the group and its key in the connection index. */
-    static long of(BrokerLiveInfo broker) {
-        return ofBroker(
-                broker.clusterName(),
-                broker.brokerName(),
-                broker.brokerAddr(),
-                broker.haServerAddr(),
-                broker.zoneName());
-    }
-
-    /** Returns the size of a broker with these attributes. */
-    static long ofBroker(String cluster, String name, String addr, String haServerAddr, String zone) {
+    static long of(Broker broker) {
         return BROKER
-                + characters(cluster)
-                + characters(name)
-                + characters(addr)
-                + characters(haServerAddr)
-                + characters(zone);
+                + characters(broker.clusterName())
+                + characters(broker.brokerName())
+                + characters(broker.brokerAddr())
+                + characters(broker.haServerAddr())
+                + characters(broker.zoneName());
     }
 
     /** Returns the size of a queue mapping, including its entries in maps and indexes. */

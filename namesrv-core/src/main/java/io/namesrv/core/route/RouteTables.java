@@ -10,6 +10,7 @@ import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +24,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The route tables: plain maps of immutable entries, protected by the lock of {@link RouteInfoManager}. Operations read
  * the tables directly. Only {@link RouteTransaction} changes them, and it maintains the invariants that are listed in
- * {@link RouteInfoManager}. Heartbeats and renewed registrations need no transaction, see {@link #touch}.
+ * {@link RouteInfoManager}. Heartbeats and renewed registrations need no transaction.
  */
 final class RouteTables {
     /** topic → queues by broker name. */
@@ -41,7 +40,10 @@ final class RouteTables {
     /** cluster → broker names. */
     final Map<String, SortedSet<String>> clusterAddrTable = new HashMap<>();
 
-    /** (cluster, address) → registered broker. */
+    /**
+     * (cluster, address) → registered broker. The heartbeat time and the registration counters affect neither routes
+     * nor indexes. Only these values may be updated under the read lock, with {@code computeIfPresent}.
+     */
     final ConcurrentMap<BrokerAddrInfo, BrokerLiveInfo> brokerLiveTable = new ConcurrentHashMap<>();
 
     /** (cluster, address) → filter servers, never an empty list. */
@@ -71,8 +73,6 @@ final class RouteTables {
     /** The last accepted registration of each broker, used to detect repeated registrations. */
     final RegistrationCache registrationCache = new RegistrationCache();
 
-    final RegistrationParts registrationParts = new RegistrationParts();
-
     /** The changes that have not been written to the snapshot yet. */
     RouteChangeLog changeLog = new RouteChangeLog(0);
 
@@ -90,16 +90,8 @@ final class RouteTables {
         return Optional.ofNullable(brokerLiveTable.get(new BrokerAddrInfo(cluster, addr)));
     }
 
-    /**
-     * Updates the heartbeat time or the registration counters of a broker. Does nothing if the broker is not registered.
-     * The read lock is sufficient, because these values affect neither routes nor indexes. The update must not change any
-     * other value.
-     *
-     * @return the updated entry; null if the broker is not registered
-     */
-    @Nullable
-    BrokerLiveInfo touch(BrokerAddrInfo key, UnaryOperator<BrokerLiveInfo> update) {
-        return brokerLiveTable.computeIfPresent(key, (ignored, row) -> update.apply(row));
+    List<String> filterServersOf(BrokerLiveInfo row) {
+        return filterServerTable.getOrDefault(row.key(), List.of());
     }
 
     /**
@@ -127,13 +119,30 @@ final class RouteTables {
      * if none does.
      */
     Optional<BrokerData> filterMembers(BrokerData group, Predicate<BrokerLiveInfo> filter) {
-        SortedMap<Long, String> addrs = new TreeMap<>(group.brokerAddrs());
-        addrs.values()
-                .removeIf(addr -> live(group.cluster(), addr).filter(filter).isEmpty());
+        SortedMap<Long, String> addrs = addrsOf(group, filter);
         if (addrs.size() == group.brokerAddrs().size()) {
             return Optional.of(group);
         }
         return addrs.isEmpty() ? Optional.empty() : Optional.of(groupOf(group.cluster(), group.brokerName(), addrs));
+    }
+
+    /** Returns the addresses of the members that are in {@code brokerLiveTable} and match the filter. */
+    SortedMap<Long, String> addrsOf(BrokerData group, Predicate<BrokerLiveInfo> filter) {
+        SortedMap<Long, String> addrs = new TreeMap<>(group.brokerAddrs());
+        addrs.values()
+                .removeIf(addr -> live(group.cluster(), addr).filter(filter).isEmpty());
+        return addrs;
+    }
+
+    /** Returns the members of a group in the order of their ids; empty for an unknown group. */
+    List<BrokerLiveInfo> members(String brokerName) {
+        List<BrokerLiveInfo> members = new ArrayList<>();
+        group(brokerName).ifPresent(group -> {
+            for (String addr : group.brokerAddrs().values()) {
+                live(group.cluster(), addr).ifPresent(members::add);
+            }
+        });
+        return members;
     }
 
     /**
@@ -171,20 +180,19 @@ final class RouteTables {
     }
 
     Optional<TopicQueueMappingInfo> mapping(String topic, String brokerName) {
-        return Optional.ofNullable(topicQueueMappingInfoTable.get(topic))
-                .flatMap(mappings -> Optional.ofNullable(mappings.get(brokerName)));
+        return Optional.ofNullable(mappings(topic).get(brokerName));
+    }
+
+    /** Returns the mappings of a topic by broker name; empty unless the topic is static. */
+    SortedMap<String, TopicQueueMappingInfo> mappings(String topic) {
+        return topicQueueMappingInfoTable.getOrDefault(topic, Collections.emptySortedMap());
     }
 
     /** Returns the brokers whose last registration came over this connection. */
     List<BrokerLiveInfo> brokersOn(ConnectionId connection) {
-        List<BrokerLiveInfo> rows = new ArrayList<>();
-        for (BrokerAddrInfo key : brokersOfConnection.getOrDefault(connection, Set.of())) {
-            BrokerLiveInfo row = brokerLiveTable.get(key);
-            if (row != null) {
-                rows.add(row);
-            }
-        }
-        return rows;
+        return brokersOfConnection.getOrDefault(connection, Set.of()).stream()
+                .map(brokerLiveTable::get)
+                .toList();
     }
 
     /**

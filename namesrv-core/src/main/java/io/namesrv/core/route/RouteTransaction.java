@@ -4,6 +4,7 @@ import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.data.MinBrokerIdChange;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteChange.Edit;
@@ -19,6 +20,7 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +43,9 @@ final class RouteTransaction {
     private final long version;
     private final List<Edit> edits = new ArrayList<>();
 
+    /** The {@linkplain RouteTables#announcedGroup announced} groups whose members have changed, before the change. */
+    private final Map<String, Optional<BrokerData>> previousGroups = new LinkedHashMap<>();
+
     RouteTransaction(RouteTables tables) {
         this.tables = tables;
         this.version = tables.version + 1;
@@ -48,32 +53,62 @@ final class RouteTransaction {
 
     /** Completes the transaction. Increases the version of the tables if anything has changed. */
     RouteChange commit(Cause cause, Optional<ConnectionId> peer) {
-        if (!edits.isEmpty()) {
-            tables.version = version;
+        if (edits.isEmpty()) {
+            return new RouteChange(tables.version, cause, peer, edits);
         }
-        RouteChange change = new RouteChange(tables.version, cause, peer, edits);
-        if (!change.isEmpty()) {
-            tables.registrationCache.invalidate(edits);
-            tables.changeLog.add(change);
-        }
+        RouteChange change = new RouteChange(version, cause, peer, edits);
+        tables.version = version;
+        tables.changeLog.add(change);
         return change;
+    }
+
+    /** Returns a notification for each group whose smallest broker id has changed. Call it after all edits. */
+    List<MinBrokerIdChange> minBrokerIdChanges() {
+        List<MinBrokerIdChange> changes = new ArrayList<>();
+        previousGroups.forEach((name, previous) -> {
+            Optional<BrokerData> current = tables.announcedGroup(name);
+            if (previous.isPresent() && current.isPresent()) {
+                BrokerData group = current.get();
+                BrokerLiveInfo smallest =
+                        tables.live(group.cluster(), group.minBrokerAddr()).orElseThrow();
+                MinBrokerIdChange.between(previous.get(), group, smallest.haServerAddr())
+                        .ifPresent(changes::add);
+            }
+        });
+        return List.copyOf(changes);
+    }
+
+    /** Records a changed row of a group. The next registration of each member must then be applied in full. */
+    private void record(String brokerName, Edit edit) {
+        edits.add(edit);
+        tables.registrationCache.invalidate(brokerName);
+    }
+
+    private static <K, V> void removeFromIndex(Map<K, ? extends Set<V>> index, K key, V value) {
+        Set<V> values = index.get(key);
+        if (values != null && values.remove(value) && values.isEmpty()) {
+            index.remove(key);
+        }
     }
 
     // ---- members
 
     /** Adds or replaces a broker. */
     void putBroker(BrokerLiveInfo row) {
-        BrokerLiveInfo before = tables.brokerLiveTable.put(row.key(), row);
-        tables.otherBytes += RouteTableSizeEstimator.of(row);
+        BrokerLiveInfo before = tables.brokerLiveTable.get(row.key());
+        if (before == null || before.brokerId() != row.brokerId() || before.state() != row.state()) {
+            previousGroups.computeIfAbsent(row.brokerName(), tables::announcedGroup);
+        }
+        tables.brokerLiveTable.put(row.key(), row);
+        tables.otherBytes += RouteTableSizeEstimator.of(row.broker());
         if (before != null) {
-            tables.otherBytes -= RouteTableSizeEstimator.of(before);
-            unindex(before);
+            release(before);
         }
         tables.brokersOfConnection
                 .computeIfAbsent(row.connection(), connection -> new HashSet<>(2))
                 .add(row.key());
         if (before == null || !isInvisibleChange(before, row)) {
-            edits.add(new MemberEdit(Optional.ofNullable(before), Optional.of(row)));
+            record(row.brokerName(), new MemberEdit(Optional.ofNullable(before), Optional.of(row)));
         }
         if (before != null && !before.hasSameGroupView(row)) {
             bumpGroupVersion(row.brokerName());
@@ -85,12 +120,22 @@ final class RouteTransaction {
      * called.
      */
     void removeBroker(BrokerLiveInfo row) {
+        previousGroups.computeIfAbsent(row.brokerName(), tables::announcedGroup);
         putFilterServers(row.key(), row.brokerName(), List.of());
         tables.brokerLiveTable.remove(row.key());
-        tables.registrationParts.remove(row.key());
-        tables.otherBytes -= RouteTableSizeEstimator.of(row);
-        unindex(row);
-        edits.add(new MemberEdit(Optional.of(row), Optional.empty()));
+        tables.registrationCache.removeParts(row.key());
+        release(row);
+        record(row.brokerName(), new MemberEdit(Optional.of(row), Optional.empty()));
+    }
+
+    /** Removes registered brokers and updates their groups. */
+    void removeAndRegroup(List<BrokerLiveInfo> rows) {
+        rows.forEach(this::removeBroker);
+        for (BrokerLiveInfo row : rows) {
+            tables.group(row.brokerName())
+                    .ifPresent(group ->
+                            regroup(group.cluster(), group.brokerName(), tables.addrsOf(group, remaining -> true)));
+        }
     }
 
     /**
@@ -98,18 +143,16 @@ final class RouteTransaction {
      * {@link #regroup} afterwards.
      */
     void moveMember(BrokerLiveInfo row, String cluster) {
-        List<String> filterServers = tables.filterServerTable.getOrDefault(row.key(), List.of());
+        List<String> filterServers = tables.filterServersOf(row);
         BrokerLiveInfo moved = row.inCluster(cluster);
         removeBroker(row);
         putBroker(moved);
         putFilterServers(moved.key(), moved.brokerName(), filterServers);
     }
 
-    private void unindex(BrokerLiveInfo row) {
-        Set<BrokerAddrInfo> keys = tables.brokersOfConnection.get(row.connection());
-        if (keys != null && keys.remove(row.key()) && keys.isEmpty()) {
-            tables.brokersOfConnection.remove(row.connection());
-        }
+    private void release(BrokerLiveInfo row) {
+        tables.otherBytes -= RouteTableSizeEstimator.of(row.broker());
+        removeFromIndex(tables.brokersOfConnection, row.connection(), row.key());
     }
 
     private static boolean isInvisibleChange(BrokerLiveInfo first, BrokerLiveInfo second) {
@@ -133,22 +176,19 @@ final class RouteTransaction {
             removeGroup(brokerName);
             return;
         }
-        putGroup(tables.groupOf(cluster, brokerName, addrs));
-    }
-
-    private void putGroup(BrokerData after) {
+        BrokerData after = tables.groupOf(cluster, brokerName, addrs);
         BrokerGroupEntry before = tables.brokerAddrTable.get(after.brokerName());
         if (before != null && before.data().equals(after)) {
             return;
         }
         tables.brokerAddrTable.put(after.brokerName(), newGroupEntry(after));
         if (before != null && !before.data().cluster().equals(after.cluster())) {
-            removeFromCluster(before.data());
+            removeFromIndex(tables.clusterAddrTable, before.data().cluster(), brokerName);
         }
         tables.clusterAddrTable
-                .computeIfAbsent(after.cluster(), cluster -> new TreeSet<>())
+                .computeIfAbsent(cluster, name -> new TreeSet<>())
                 .add(after.brokerName());
-        edits.add(new GroupEdit(Optional.ofNullable(before).map(BrokerGroupEntry::data), Optional.of(after)));
+        record(brokerName, new GroupEdit(Optional.ofNullable(before).map(BrokerGroupEntry::data), Optional.of(after)));
     }
 
     private BrokerGroupEntry newGroupEntry(BrokerData group) {
@@ -161,22 +201,12 @@ final class RouteTransaction {
         if (before == null) {
             return;
         }
-        removeFromCluster(before.data());
+        removeFromIndex(tables.clusterAddrTable, before.data().cluster(), brokerName);
         tables.topicQueueTable.removeAll(brokerName, version, this::recordRemoval);
-        Set<String> mappedTopics = tables.mappedTopicsOfBroker.get(brokerName);
-        if (mappedTopics != null) {
-            for (String topic : new ArrayList<>(mappedTopics)) {
-                removeMapping(topic, brokerName);
-            }
+        for (String topic : List.copyOf(tables.mappedTopicsOfBroker.getOrDefault(brokerName, Set.of()))) {
+            setMapping(topic, brokerName, null);
         }
-        edits.add(new GroupEdit(Optional.of(before.data()), Optional.empty()));
-    }
-
-    private void removeFromCluster(BrokerData group) {
-        Set<String> names = tables.clusterAddrTable.get(group.cluster());
-        if (names != null && names.remove(group.brokerName()) && names.isEmpty()) {
-            tables.clusterAddrTable.remove(group.cluster());
-        }
+        record(brokerName, new GroupEdit(Optional.of(before.data()), Optional.empty()));
     }
 
     /** Sets the filter servers of a broker. An empty list removes the filter servers. */
@@ -189,7 +219,7 @@ final class RouteTransaction {
         if (previous.equals(after)) {
             return;
         }
-        edits.add(new FilterServerEdit(key, brokerName, previous, after));
+        record(brokerName, new FilterServerEdit(key, brokerName, previous, after));
         bumpGroupVersion(brokerName);
     }
 
@@ -209,7 +239,7 @@ final class RouteTransaction {
         for (String brokerName : new TreeSet<>(brokerNames)) {
             if (!excluded.contains(brokerName)) {
                 bumpGroupVersion(brokerName);
-                edits.add(new WritePermEdit(brokerName, withheld));
+                record(brokerName, new WritePermEdit(brokerName, withheld));
             }
         }
     }
@@ -246,7 +276,7 @@ final class RouteTransaction {
             return;
         }
         TopicQueueEntry written = tables.topicQueueTable.put(row, before, after, version);
-        edits.add(new QueueEdit(row.topic(), Optional.ofNullable(before), Optional.of(written)));
+        record(after.brokerName(), new QueueEdit(row.topic(), Optional.ofNullable(before), Optional.of(written)));
     }
 
     /**
@@ -257,58 +287,50 @@ final class RouteTransaction {
         tables.topicQueueTable.put(tables.topicQueueTable.getOrAdd(topic), null, queue, version);
     }
 
-    /** Removes the queues of a topic on a broker, and the topic if these are its last queues. */
-    void removeQueue(String topic, String brokerName) {
+    /** Removes the queues and the mapping of a topic on a broker, and the topic if these are its last queues. */
+    void removeTopic(String topic, String brokerName) {
         TopicEntry row = tables.topicQueueTable.get(topic);
         TopicQueueEntry removed = row == null ? null : row.find(brokerName);
         if (row != null && removed != null) {
             tables.topicQueueTable.remove(row, removed, version);
             recordRemoval(row, removed);
         }
+        setMapping(topic, brokerName, null);
     }
 
     private void recordRemoval(TopicEntry row, TopicQueueEntry removed) {
-        edits.add(new QueueEdit(row.topic(), Optional.of(removed), Optional.empty()));
+        record(removed.brokerName(), new QueueEdit(row.topic(), Optional.of(removed), Optional.empty()));
     }
 
-    void putMapping(TopicQueueMappingInfo after) {
-        if (tables.mapping(after.topic(), after.bname()).filter(after::equals).isPresent()) {
-            return;
-        }
-        SortedMap<String, TopicQueueMappingInfo> mappings =
-                new TreeMap<>(tables.topicQueueMappingInfoTable.getOrDefault(after.topic(), new TreeMap<>()));
-        TopicQueueMappingInfo before = mappings.put(after.bname(), after);
-        tables.otherBytes +=
-                RouteTableSizeEstimator.of(after) - (before == null ? 0 : RouteTableSizeEstimator.of(before));
-        tables.topicQueueMappingInfoTable.put(after.topic(), Collections.unmodifiableSortedMap(mappings));
-        tables.mappedTopicsOfBroker
-                .computeIfAbsent(after.bname(), name -> new HashSet<>())
-                .add(after.topic());
-        bumpVersion(after.topic());
-        edits.add(new MappingEdit(after.topic(), Optional.ofNullable(before), Optional.of(after)));
+    void putMapping(TopicQueueMappingInfo mapping) {
+        setMapping(mapping.topic(), mapping.bname(), mapping);
     }
 
-    void removeMapping(String topic, String brokerName) {
-        Map<String, TopicQueueMappingInfo> present = tables.topicQueueMappingInfoTable.get(topic);
-        if (present == null || !present.containsKey(brokerName)) {
+    /** Adds or replaces the mapping of a static topic on a broker, or removes it if {@code after} is null. */
+    private void setMapping(String topic, String brokerName, @Nullable TopicQueueMappingInfo after) {
+        Optional<TopicQueueMappingInfo> before = tables.mapping(topic, brokerName);
+        if (before.equals(Optional.ofNullable(after))) {
             return;
         }
-        SortedMap<String, TopicQueueMappingInfo> mappings = new TreeMap<>(present);
-        TopicQueueMappingInfo before = mappings.remove(brokerName);
-        if (before != null) {
-            tables.otherBytes -= RouteTableSizeEstimator.of(before);
+        SortedMap<String, TopicQueueMappingInfo> mappings = new TreeMap<>(tables.mappings(topic));
+        tables.otherBytes -= before.map(RouteTableSizeEstimator::of).orElse(0L);
+        if (after == null) {
+            mappings.remove(brokerName);
+            removeFromIndex(tables.mappedTopicsOfBroker, brokerName, topic);
+        } else {
+            mappings.put(brokerName, after);
+            tables.mappedTopicsOfBroker
+                    .computeIfAbsent(brokerName, name -> new HashSet<>())
+                    .add(topic);
+            tables.otherBytes += RouteTableSizeEstimator.of(after);
         }
         if (mappings.isEmpty()) {
             tables.topicQueueMappingInfoTable.remove(topic);
         } else {
             tables.topicQueueMappingInfoTable.put(topic, Collections.unmodifiableSortedMap(mappings));
         }
-        Set<String> mappedTopics = tables.mappedTopicsOfBroker.get(brokerName);
-        if (mappedTopics != null && mappedTopics.remove(topic) && mappedTopics.isEmpty()) {
-            tables.mappedTopicsOfBroker.remove(brokerName);
-        }
         bumpVersion(topic);
-        edits.add(new MappingEdit(topic, Optional.ofNullable(before), Optional.empty()));
+        record(brokerName, new MappingEdit(topic, before, Optional.ofNullable(after)));
     }
 
     /** Records that the order configuration of a topic has changed. Has no effect for an unknown topic. */

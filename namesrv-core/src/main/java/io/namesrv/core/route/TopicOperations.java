@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
@@ -74,8 +73,7 @@ final class TopicOperations {
                             .filter(group -> group.cluster().equals(cluster.get()))
                             .isPresent();
             if (inCluster) {
-                transaction.removeQueue(topic, brokerName);
-                transaction.removeMapping(topic, brokerName);
+                transaction.removeTopic(topic, brokerName);
             }
         }
         return transaction.commit(Cause.TOPIC_DELETED, Optional.of(connection));
@@ -87,9 +85,7 @@ final class TopicOperations {
         if (row != null) {
             row.queues().forEach(queue -> names.add(queue.brokerName()));
         }
-        names.addAll(tables.topicQueueMappingInfoTable
-                .getOrDefault(topic, new TreeMap<>())
-                .keySet());
+        names.addAll(tables.mappings(topic).keySet());
         return names;
     }
 

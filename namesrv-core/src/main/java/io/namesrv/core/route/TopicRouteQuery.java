@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Builds the route of a topic from its queues, broker groups and filter servers. The tables contain the data that the
@@ -57,10 +56,7 @@ final class TopicRouteQuery {
             return Optional.empty();
         }
         return Optional.of(new TopicRouteData(
-                List.copyOf(queueDatas),
-                List.copyOf(brokerDatas),
-                Map.copyOf(filterServers),
-                tables.topicQueueMappingInfoTable.getOrDefault(topic, new TreeMap<>())));
+                List.copyOf(queueDatas), List.copyOf(brokerDatas), Map.copyOf(filterServers), tables.mappings(topic)));
     }
 
     private static QueueData toQueueData(TopicQueueEntry queue, boolean withheld) {

@@ -188,7 +188,7 @@ class BrokerDepartureTest {
     @Test
     void heartbeat_does_not_change_the_connection_of_a_broker() {
         tables.register(master(), CONNECTION);
-        tables.routes.heartbeat(CLUSTER, MASTER_ADDR).isRegistered();
+        tables.routes.heartbeat(CLUSTER, MASTER_ADDR);
         tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion();
 
         tables.routes.connectionClosed(CONNECTION);
@@ -261,8 +261,8 @@ class BrokerDepartureTest {
         switch (operation) {
             case "register" -> tables.register(master().timeoutMillis(8_000));
             case "heartbeat" ->
-                assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).isRegistered())
-                        .isTrue();
+                assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).broker())
+                        .isPresent();
             default ->
                 assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion())
                         .contains(VERSION);
@@ -339,11 +339,10 @@ class BrokerDepartureTest {
                     tables,
                     RouteTableLimits.NONE,
                     BrokerIdentityPolicy.LATEST,
-                    new RegistrationDiff(master().build()),
+                    new RegistrationTopicWriter(master().build()),
                     new ConnectionId(number),
                     0,
-                    false,
-                    Optional.empty());
+                    false);
         }
 
         BrokerRemoval.apply(tables, tables.brokersOn(new ConnectionId(3)), Cause.CONNECTION_CLOSED, Optional.empty());
@@ -357,7 +356,7 @@ class BrokerDepartureTest {
 
     @Test
     void heartbeat_does_not_register_an_unknown_broker() {
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).isRegistered()).isFalse();
+        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).broker()).isEmpty();
         assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion()).isEmpty();
         assertThat(tables.routes.sizes()).isEqualTo(new RouteTableSizes(0, 0, 0, 0));
     }
@@ -366,8 +365,7 @@ class BrokerDepartureTest {
     void heartbeat_with_another_cluster_has_no_effect() {
         tables.register(master());
 
-        assertThat(tables.routes.heartbeat(OTHER_CLUSTER, MASTER_ADDR).isRegistered())
-                .isFalse();
+        assertThat(tables.routes.heartbeat(OTHER_CLUSTER, MASTER_ADDR).broker()).isEmpty();
         assertThat(tables.routes.heartbeat(OTHER_CLUSTER, MASTER_ADDR).dataVersion())
                 .isEmpty();
     }

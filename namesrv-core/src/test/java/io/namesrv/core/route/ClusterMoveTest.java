@@ -61,7 +61,7 @@ class ClusterMoveTest {
 
         assertThat(tables.routes.clusterInfo())
                 .isEqualTo(oneGroup(OTHER_CLUSTER, addrs(0, MASTER_ADDR, 1, SLAVE_ADDR)));
-        assertThat(tables.routes.heartbeat(CLUSTER, SLAVE_ADDR).isRegistered()).isFalse();
+        assertThat(tables.routes.heartbeat(CLUSTER, SLAVE_ADDR).broker()).isEmpty();
         assertThat(tables.routes.heartbeat(OTHER_CLUSTER, SLAVE_ADDR).dataVersion())
                 .contains(VERSION);
         assertThat(result.first()).isFalse();
@@ -111,7 +111,7 @@ class ClusterMoveTest {
         Registered result = tables.register(master().cluster(OTHER_CLUSTER).addr(THIRD_ADDR));
 
         assertThat(tables.routes.clusterInfo()).isEqualTo(oneGroup(OTHER_CLUSTER, addrs(0, THIRD_ADDR)));
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).isRegistered()).isFalse();
+        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).broker()).isEmpty();
         assertThat(result.conflicts())
                 .containsExactly(
                         new RegistrationConflict(Kind.ID_TAKEN_OVER, BROKER + "/0", MASTER_ADDR, THIRD_ADDR),

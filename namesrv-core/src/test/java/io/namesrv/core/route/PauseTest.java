@@ -57,7 +57,7 @@ class PauseTest {
         routes.registerBroker(master().timeoutMillis(1_000).build(), CONNECTION, false);
         pause(6_000);
         run(1_000);
-        routes.heartbeat(CLUSTER, MASTER_ADDR).isRegistered();
+        routes.heartbeat(CLUSTER, MASTER_ADDR);
 
         run(29_000);
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).isEmpty();
@@ -118,7 +118,7 @@ class PauseTest {
         routes.connectionClosed(CONNECTION);
 
         run(29_000);
-        assertThat(routes.heartbeat(CLUSTER, MASTER_ADDR).isRegistered()).isTrue();
+        assertThat(routes.heartbeat(CLUSTER, MASTER_ADDR).broker()).isPresent();
         run(30_000);
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).isEmpty();
         run(1);

@@ -128,7 +128,7 @@ class RegisterBrokerOperationTest {
         Registered result = tables.register(slave().id(0));
 
         assertThat(tables.members(BROKER)).isEqualTo(addrs(0, SLAVE_ADDR));
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).isRegistered()).isFalse();
+        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).broker()).isEmpty();
         assertThat(result.conflicts())
                 .containsExactly(new RegistrationConflict(Kind.ID_TAKEN_OVER, BROKER + "/0", MASTER_ADDR, SLAVE_ADDR));
     }
@@ -141,7 +141,7 @@ class RegisterBrokerOperationTest {
 
         assertThat(result.first()).isFalse();
         assertThat(tables.members(BROKER)).isEqualTo(addrs(0, THIRD_ADDR));
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).isRegistered()).isFalse();
+        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).broker()).isEmpty();
         assertThat(result.conflicts())
                 .containsExactly(new RegistrationConflict(Kind.ID_TAKEN_OVER, BROKER + "/0", MASTER_ADDR, THIRD_ADDR));
     }
@@ -258,7 +258,7 @@ class RegisterBrokerOperationTest {
 
         assertThat(result).isEqualTo(new StaleStateVersion(MASTER_ADDR, 2, 1));
         assertThat(tables.queryAll()).isEqualTo(before);
-        assertThat(tables.routes.heartbeat(CLUSTER, THIRD_ADDR).isRegistered()).isFalse();
+        assertThat(tables.routes.heartbeat(CLUSTER, THIRD_ADDR).broker()).isEmpty();
     }
 
     @Test
@@ -270,7 +270,7 @@ class RegisterBrokerOperationTest {
 
         assertThat(result).isEqualTo(new StaleStateVersion(MASTER_ADDR, 2, 1));
         assertThat(tables.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR, 1, SLAVE_ADDR));
-        assertThat(tables.routes.heartbeat(CLUSTER, SLAVE_ADDR).isRegistered()).isTrue();
+        assertThat(tables.routes.heartbeat(CLUSTER, SLAVE_ADDR).broker()).isPresent();
     }
 
     @Test
@@ -412,12 +412,11 @@ class RegisterBrokerOperationTest {
                 tables,
                 RouteTableLimits.NONE,
                 BrokerIdentityPolicy.LATEST,
-                new RegistrationDiff(
+                new RegistrationTopicWriter(
                         master().addr(THIRD_ADDR).version(stateVersion(1)).build()),
                 CONNECTION,
                 0,
-                false,
-                Optional.empty());
+                false);
 
         assertThat(result).isInstanceOf(Registered.class);
         assertThat(RouteInvariants.violations(tables)).isEmpty();
@@ -431,11 +430,10 @@ class RegisterBrokerOperationTest {
                 tables,
                 RouteTableLimits.NONE,
                 BrokerIdentityPolicy.LATEST,
-                new RegistrationDiff(slave().build()),
+                new RegistrationTopicWriter(slave().build()),
                 CONNECTION,
                 0,
-                false,
-                Optional.empty());
+                false);
 
         assertThat(result)
                 .isInstanceOfSatisfying(
@@ -449,11 +447,10 @@ class RegisterBrokerOperationTest {
                 tables,
                 RouteTableLimits.NONE,
                 BrokerIdentityPolicy.LATEST,
-                new RegistrationDiff(master().version(stateVersion(2)).build()),
+                new RegistrationTopicWriter(master().version(stateVersion(2)).build()),
                 CONNECTION,
                 0,
-                false,
-                Optional.empty());
+                false);
         tables.brokerLiveTable.replaceAll((key, row) -> provisional(row));
         return tables;
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.RegisterBrokerResult;
-import io.namesrv.core.data.RegistrationFingerprint;
+import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.RegistrationRenewal;
 import io.namesrv.core.data.RouteChangeBatch;
 import io.namesrv.core.data.RouteSnapshot;
@@ -116,22 +116,15 @@ class RegistrationRenewalPropertyTest {
         }
 
         private void register(Register operation, String context) {
-            RegistrationFingerprint fingerprint = new RegistrationFingerprint(
-                    operation.registration().broker().clusterName(),
-                    operation.registration().broker().brokerName(),
-                    operation.registration().broker().brokerAddr(),
-                    operation.registration());
-            Optional<RegistrationRenewal> renewal =
-                    caching.renewRegistration(fingerprint, operation.connection(), operation.deleteMissing());
+            Registration fingerprint = operation.registration();
+            Optional<RegistrationRenewal> renewal = caching.renewRegistration(
+                    fingerprint.broker().key(), fingerprint, operation.connection(), operation.deleteMissing());
             renewal.ifPresent(known -> assertSame(
                     context, known.topics(), operation.registration().table().summary()));
             renewals += renewal.isPresent() ? 1 : 0;
             RegisterBrokerResult result = renewal.<RegisterBrokerResult>map(RegistrationRenewal::result)
                     .orElseGet(() -> caching.registerBroker(
-                            operation.registration(),
-                            operation.connection(),
-                            operation.deleteMissing(),
-                            Optional.of(fingerprint)));
+                            operation.registration(), operation.connection(), operation.deleteMissing(), fingerprint));
             assertSame(
                     context,
                     result,

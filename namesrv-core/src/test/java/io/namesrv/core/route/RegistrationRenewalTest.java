@@ -26,7 +26,6 @@ import io.namesrv.core.data.RegisterBrokerResult;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.TopicSummary;
-import io.namesrv.core.data.RegistrationFingerprint;
 import io.namesrv.core.data.RegistrationRenewal;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteSnapshot;
@@ -58,17 +57,9 @@ class RegistrationRenewalTest {
         clock.tick();
     }
 
-    private static RegistrationFingerprint fingerprint(Registration registration) {
-        return new RegistrationFingerprint(
-                registration.broker().clusterName(),
-                registration.broker().brokerName(),
-                registration.broker().brokerAddr(),
-                registration);
-    }
-
     private RegisterBrokerResult register(RegistrationBuilder broker) {
         Registration registration = broker.build();
-        return routes.registerBroker(registration, CONNECTION, false, Optional.of(fingerprint(registration)));
+        return routes.registerBroker(registration, CONNECTION, false, registration);
     }
 
     private Optional<RegistrationRenewal> renew(RegistrationBuilder broker) {
@@ -76,7 +67,7 @@ class RegistrationRenewalTest {
     }
 
     private Optional<RegistrationRenewal> renew(RegistrationBuilder broker, ConnectionId connection) {
-        return routes.renewRegistration(fingerprint(broker.build()), connection, false);
+        return routes.renewRegistration(broker.build().broker().key(), broker.build(), connection, false);
     }
 
     private void run(long millis) {
@@ -150,7 +141,7 @@ class RegistrationRenewalTest {
         assertThat(renew(master().timeoutMillis(1_000))).isEmpty();
         assertThat(renew(master().version(NEXT_VERSION))).isEmpty();
         assertThat(renew(master(), OTHER_CONNECTION)).isEmpty();
-        assertThat(routes.renewRegistration(fingerprint(master().build()), CONNECTION, true))
+        assertThat(routes.renewRegistration(master().build().broker().key(), master().build(), CONNECTION, true))
                 .isEmpty();
         assertThat(renew(master())).isPresent();
     }
@@ -267,7 +258,7 @@ class RegistrationRenewalTest {
     private void assertNotRenewedAfter(Runnable change) {
         routes = new RouteInfoManager(clock, RouteTableLimits.NONE);
         Registration slave = slave().build();
-        routes.registerBroker(slave, OTHER_CONNECTION, false, Optional.of(fingerprint(slave)));
+        routes.registerBroker(slave, OTHER_CONNECTION, false, slave);
         register(master());
         assertThat(renew(master())).isPresent();
 

@@ -34,7 +34,6 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.route.Fixtures.TestTables;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -250,7 +249,7 @@ class RegistrationTopicWriterTest {
         tables.routes.wipeWritePermOfBroker(BROKER, OPERATOR);
 
         tables.register(master());
-        tables.routes.heartbeat(CLUSTER, MASTER_ADDR).isRegistered();
+        tables.routes.heartbeat(CLUSTER, MASTER_ADDR);
         tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion();
 
         assertThat(tables.perm("orders")).contains(4);
@@ -570,12 +569,12 @@ class RegistrationTopicWriterTest {
     @Test
     void topics_that_change_after_the_comparison_are_overwritten() {
         RouteTables tables = new RouteTables();
-        write(tables, new RegistrationDiff(master().build()));
-        RegistrationDiff diff =
-                new RegistrationDiff(master().version(NEXT_VERSION).build()).compare(tables);
+        write(tables, new RegistrationTopicWriter(master().build()));
+        RegistrationTopicWriter diff =
+                new RegistrationTopicWriter(master().version(NEXT_VERSION).build()).compare(tables);
         write(
                 tables,
-                new RegistrationDiff(master().version(new DataVersion(0, 9, 9))
+                new RegistrationTopicWriter(master().version(new DataVersion(0, 9, 9))
                         .topics(MORE_ORDERS, TBW102)
                         .build()));
 
@@ -588,15 +587,8 @@ class RegistrationTopicWriterTest {
         assertThat(RouteInvariants.violations(tables)).isEmpty();
     }
 
-    private static void write(RouteTables tables, RegistrationDiff diff) {
+    private static void write(RouteTables tables, RegistrationTopicWriter diff) {
         RegisterBrokerOperation.apply(
-                tables,
-                RouteTableLimits.NONE,
-                BrokerIdentityPolicy.LATEST,
-                diff,
-                CONNECTION,
-                0,
-                false,
-                Optional.empty());
+                tables, RouteTableLimits.NONE, BrokerIdentityPolicy.LATEST, diff, CONNECTION, 0, false);
     }
 }

@@ -192,7 +192,7 @@ class RouteChangeTest {
         tables.register(master());
         tables.ticker.advance(1_000);
 
-        tables.routes.heartbeat(CLUSTER, MASTER_ADDR).isRegistered();
+        tables.routes.heartbeat(CLUSTER, MASTER_ADDR);
         tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion();
 
         assertThat(tables.routes.version()).isEqualTo(1);

@@ -14,7 +14,6 @@ import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerRemovalResult;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.Registration;
-import io.namesrv.core.data.RegistrationFingerprint;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.route.Fixtures.RegistrationBuilder;
@@ -170,13 +169,16 @@ class RouteConcurrencyTest {
     void heartbeats_and_renewed_registrations_do_not_wait_for_queries() {
         TestTables tables = new TestTables();
         Registration registration = master().build();
-        RegistrationFingerprint fingerprint = new RegistrationFingerprint(CLUSTER, BROKER, MASTER_ADDR, registration);
-        tables.routes.registerBroker(registration, OPERATOR, false, Optional.of(fingerprint));
+
+        tables.routes.registerBroker(registration, OPERATOR, false, registration);
 
         boolean accepted = tables.routes.tables.read(t -> CompletableFuture.supplyAsync(
-                        () -> tables.routes.heartbeat(CLUSTER, MASTER_ADDR).isRegistered()
+                        () -> tables.routes
+                                        .heartbeat(CLUSTER, MASTER_ADDR)
+                                        .broker()
+                                        .isPresent()
                                 && tables.routes
-                                        .renewRegistration(fingerprint, OPERATOR, false)
+                                        .renewRegistration(registration.broker().key(), registration, OPERATOR, false)
                                         .isPresent(),
                         threads)
                 .orTimeout(20, TimeUnit.SECONDS)

@@ -198,7 +198,8 @@ class RouteInfoManagerPropertyTest {
                 HeartbeatResult heartbeat = routes.heartbeat(s.cluster(), s.addr());
                 assertThat(new HashSet<>(heartbeat.minBrokerIdChanges()))
                         .isEqualTo(model.changesAfterHeartbeat(s.cluster(), s.addr(), clock.millis()));
-                assertThat(heartbeat.isRegistered()).isEqualTo(model.heartbeat(s.cluster(), s.addr(), clock.millis()));
+                assertThat(heartbeat.broker().isPresent())
+                        .isEqualTo(model.heartbeat(s.cluster(), s.addr(), clock.millis()));
                 return Optional.of(heartbeat.change());
             }
             if (operation instanceof Query s) {

@@ -129,7 +129,7 @@ public final class RouteInvariants {
     private void bytesAgree() {
         long bytes = 0;
         for (BrokerLiveInfo live : tables.brokerLiveTable.values()) {
-            bytes += RouteTableSizeEstimator.of(live);
+            bytes += RouteTableSizeEstimator.of(live.broker());
         }
         for (List<String> addresses : tables.filterServerTable.values()) {
             bytes += RouteTableSizeEstimator.ofFilterServers(addresses);

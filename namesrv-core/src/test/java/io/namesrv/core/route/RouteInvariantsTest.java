@@ -47,13 +47,12 @@ class RouteInvariantsTest {
                 tables,
                 RouteTableLimits.NONE,
                 BrokerIdentityPolicy.LATEST,
-                new RegistrationDiff(master().mappings(mapping("orders", BROKER, 1))
+                new RegistrationTopicWriter(master().mappings(mapping("orders", BROKER, 1))
                         .filterServers("10.0.0.1:1")
                         .build()),
                 CONNECTION,
                 0,
-                false,
-                Optional.empty());
+                false);
         return tables;
     }
 

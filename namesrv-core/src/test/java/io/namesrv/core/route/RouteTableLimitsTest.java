@@ -24,6 +24,7 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RegisterBrokerResult.LimitReached;
 import io.namesrv.core.data.RegisterTopicResult;
 import io.namesrv.core.data.RouteTableLimits;
+import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.route.Fixtures.QueryResults;
 import io.namesrv.core.route.Fixtures.RegistrationBuilder;
@@ -160,6 +161,33 @@ class RouteTableLimitsTest {
     }
 
     @Test
+    void renamed_broker_may_replace_its_static_topics_when_a_limit_is_reached() {
+        RegistrationBuilder previous = master().mappings(mapping("a", BROKER, 1), mapping("b", BROKER, 1));
+        TestTables measured = new TestTables();
+        measured.register(previous);
+        long bytes = measured.routes.bytes();
+        TestTables tables = new TestTables(new RouteTableLimits(2, ANY, ANY, ANY, ANY, ANY, bytes));
+        tables.register(previous);
+
+        tables.register(
+                master().name(OTHER_BROKER).mappings(mapping("c", OTHER_BROKER, 1), mapping("d", OTHER_BROKER, 1)));
+
+        assertThat(tables.routes.snapshot().mappings())
+                .containsExactlyInAnyOrder(mapping("c", OTHER_BROKER, 1), mapping("d", OTHER_BROKER, 1));
+        assertThat(tables.routes.bytes()).isEqualTo(bytes);
+    }
+
+    @Test
+    void ignored_mappings_of_other_brokers_do_not_count() {
+        TestTables tables = new TestTables(new RouteTableLimits(2, ANY, ANY, ANY, ANY, ANY, Long.MAX_VALUE));
+
+        tables.register(master().mappings(
+                        mapping("a", BROKER, 1), mapping("b", OTHER_BROKER, 1), mapping("c", OTHER_BROKER, 1)));
+
+        assertThat(tables.routes.snapshot().mappings()).containsExactly(mapping("a", BROKER, 1));
+    }
+
+    @Test
     void static_topics_are_limited() {
         TestTables tables = new TestTables(new RouteTableLimits(2, ANY, ANY, ANY, ANY, ANY, Long.MAX_VALUE));
         tables.register(master());
@@ -285,5 +313,17 @@ class RouteTableLimitsTest {
         tables.register(master().cluster(OTHER_CLUSTER));
         assertThat(tables.routes.clusterInfo().clusterAddrTable()).containsOnlyKeys(OTHER_CLUSTER);
         assertThat(tables.members(BROKER)).doesNotContainValue(SLAVE_ADDR);
+    }
+
+    @Test
+    void broker_that_a_moving_group_displaces_does_not_count() {
+        TestTables tables = new TestTables(new RouteTableLimits(ANY, ANY, 2, ANY, 2, ANY, Long.MAX_VALUE));
+        tables.register(otherMaster().cluster(OTHER_CLUSTER).addr(MASTER_ADDR));
+        tables.register(master());
+
+        tables.register(slave().cluster(OTHER_CLUSTER));
+
+        assertThat(tables.members(BROKER)).isEqualTo(Fixtures.addrs(0, MASTER_ADDR, 1, SLAVE_ADDR));
+        assertThat(tables.routes.sizes()).isEqualTo(new RouteTableSizes(1, 1, 2, 2));
     }
 }

@@ -1,5 +1,6 @@
 package io.namesrv.server.registration;
 
+import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.RegisterBrokerResult;
 import io.namesrv.core.data.RegisterBrokerResult.IdentityConflict;
@@ -112,7 +113,9 @@ public final class RegistrationProcessor {
     Optional<RemotingCommand> renew(RequestContext context, UndecodedRegistration request)
             throws RemotingCommandException {
         requireOpen(context);
-        return routes.renewRegistration(request.fingerprint(), connection(context), deleteMissing())
+        BrokerAddrInfo key = new BrokerAddrInfo(
+                request.broker().clusterName(), request.broker().brokerAddr());
+        return routes.renewRegistration(key, request.fingerprint(), connection(context), deleteMissing())
                 .map(renewal -> accept(renewal.result(), request.broker(), renewal.topics(), context));
     }
 
@@ -123,8 +126,8 @@ public final class RegistrationProcessor {
         requireOpen(context);
         Registration registration = decode(context, request, reservation);
         requireOpen(context);
-        RegisterBrokerResult result = routes.registerBroker(
-                registration, connection(context), deleteMissing(), Optional.of(request.fingerprint()));
+        RegisterBrokerResult result =
+                routes.registerBroker(registration, connection(context), deleteMissing(), request.fingerprint());
         if (result instanceof Registered registered) {
             if (registered.first()) {
                 logClampedTimeout(registration, request, context);

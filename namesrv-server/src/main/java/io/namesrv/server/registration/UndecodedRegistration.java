@@ -1,6 +1,5 @@
 package io.namesrv.server.registration;
 
-import io.namesrv.core.data.RegistrationFingerprint;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
@@ -20,17 +19,13 @@ final class UndecodedRegistration {
     private final RegisterBroker header;
     private final int callerVersion;
     private final byte[] body;
-    private final RegistrationFingerprint fingerprint;
+    private final Object fingerprint;
 
     private UndecodedRegistration(RegisterBroker header, int callerVersion, byte[] body) {
         this.header = header;
         this.callerVersion = callerVersion;
         this.body = body;
-        this.fingerprint = new RegistrationFingerprint(
-                broker().clusterName(),
-                broker().brokerName(),
-                broker().brokerAddr(),
-                new Content(header, callerVersion, BodyHash.of(body)));
+        this.fingerprint = new Content(header, callerVersion, BodyHash.of(body));
     }
 
     static UndecodedRegistration from(RemotingCommand request) throws RemotingCommandException {
@@ -65,7 +60,7 @@ final class UndecodedRegistration {
      * Returns a fingerprint that is equal for identical registrations. The fingerprint contains the header and a hash
      * of the body.
      */
-    RegistrationFingerprint fingerprint() {
+    Object fingerprint() {
         return fingerprint;
     }
 }

@@ -1,11 +1,12 @@
 package io.namesrv.server.snapshot;
 
 import io.namesrv.core.data.TopicQueueEntry;
-import io.namesrv.core.data.TopicQueueInterner;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.json.StringInterner;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,7 @@ final class TopicQueueParseCache {
     }
 
     private final @Nullable CachedQueue[] cache = new @Nullable CachedQueue[SLOTS];
-    private final TopicQueueInterner interner = new TopicQueueInterner();
+    private final Map<TopicQueueEntry, TopicQueueEntry> shared = new HashMap<>();
 
     /** Keeps a single instance of equal strings, such as the broker names that occur in every row. */
     final StringInterner names = new StringInterner();
@@ -60,6 +61,6 @@ final class TopicQueueParseCache {
 
     /** Returns the same instance for equal rows. */
     TopicQueueEntry intern(TopicQueueEntry queue) {
-        return interner.intern(queue);
+        return shared.computeIfAbsent(queue, first -> first);
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * NameServer 5.3.3.
  */
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class MinBrokerIdTrackerTest {
+class MinBrokerIdChangeTest {
     private final TestTables tables = new TestTables();
 
     private static RegistrationBuilder slaveTwo() {
