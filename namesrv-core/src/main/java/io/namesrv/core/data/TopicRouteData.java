@@ -16,4 +16,10 @@ public record TopicRouteData(
         List<QueueData> queueDatas,
         List<BrokerData> brokerDatas,
         Map<String, List<String>> filterServerTable,
-        SortedMap<String, TopicQueueMappingInfo> topicQueueMappingByBroker) {}
+        SortedMap<String, TopicQueueMappingInfo> topicQueueMappingByBroker) {
+    /**
+     * The prefix of the topics through which 5.x brokers find the members of their group. The routes of these topics
+     * contain only available members, with the ids and addresses that they registered.
+     */
+    public static final String SYNC_BROKER_MEMBER_PREFIX = "rmq_sys_SYNC_BROKER_MEMBER_";
+}

@@ -336,13 +336,12 @@ public final class RouteInfoManager {
      *     master. This applies only to groups whose brokers allow it.
      */
     public Optional<TopicRouteData> pickupTopicRouteData(String topic, boolean supportActingMaster) {
-        return tables.read(t -> TopicRouteQuery.find(t, topic, supportActingMaster));
+        return versionedRoute(topic, supportActingMaster).route();
     }
 
     /** Returns the route of a topic and its {@linkplain #topicVersion version}, both read in one atomic operation. */
     public VersionedRoute versionedRoute(String topic, boolean supportActingMaster) {
-        return tables.read(
-                t -> new VersionedRoute(version(t, topic), TopicRouteQuery.find(t, topic, supportActingMaster)));
+        return tables.read(t -> TopicRouteQuery.find(t, topic, version(t, topic), supportActingMaster));
     }
 
     /** Returns the version of a topic, or an empty result if a write operation holds the lock. Does not block. */

@@ -6,6 +6,8 @@ import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
+import io.namesrv.core.data.TopicVersion;
+import io.namesrv.core.data.VersionedRoute;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,24 +21,20 @@ import java.util.Optional;
  * so they need no correction when a master returns.
  */
 final class TopicRouteQuery {
-    /**
-     * The prefix of the topics through which 5.x brokers find the members of their group. The routes of these topics
-     * contain only available members, with the broker ids that they registered.
-     */
-    static final String SYNC_BROKER_MEMBER_PREFIX = "rmq_sys_SYNC_BROKER_MEMBER_";
 
     private TopicRouteQuery() {}
 
-    static Optional<TopicRouteData> find(RouteTables tables, String topic, boolean supportActingMaster) {
+    static VersionedRoute find(RouteTables tables, String topic, TopicVersion version, boolean supportActingMaster) {
         TopicEntry row = tables.topicQueueTable.get(topic);
         if (row == null) {
-            return Optional.empty();
+            return new VersionedRoute(version, Optional.empty(), Map.of());
         }
-        boolean forReplication = topic.startsWith(SYNC_BROKER_MEMBER_PREFIX);
+        boolean forReplication = topic.startsWith(TopicRouteData.SYNC_BROKER_MEMBER_PREFIX);
         boolean substitute = supportActingMaster && !forReplication;
         List<QueueData> queueDatas = new ArrayList<>(row.queues().size());
         List<BrokerData> brokerDatas = new ArrayList<>(row.queues().size());
         Map<String, List<String>> filterServers = new HashMap<>();
+        Map<String, Long> actingMasterIds = new HashMap<>();
         for (TopicQueueEntry queue : row.queues()) {
             BrokerGroupEntry group = tables.brokerAddrTable.get(queue.brokerName());
             if (group == null) {
@@ -49,14 +47,19 @@ final class TopicRouteQuery {
             BrokerData data = visible.get();
             boolean masterAway = data.enableActingMaster() && !data.hasMaster();
             queueDatas.add(toQueueData(queue, masterAway || tables.writeWithheld.contains(queue.brokerName())));
-            brokerDatas.add(substitute && masterAway ? data.withMinimumAsMaster() : data);
+            if (substitute && masterAway) {
+                actingMasterIds.put(data.brokerName(), data.minBrokerId());
+                data = data.withMinimumAsMaster();
+            }
+            brokerDatas.add(data);
             addFilterServers(tables, data, filterServers);
         }
         if (queueDatas.isEmpty()) {
-            return Optional.empty();
+            return new VersionedRoute(version, Optional.empty(), Map.of());
         }
-        return Optional.of(new TopicRouteData(
-                List.copyOf(queueDatas), List.copyOf(brokerDatas), Map.copyOf(filterServers), tables.mappings(topic)));
+        TopicRouteData route = new TopicRouteData(
+                List.copyOf(queueDatas), List.copyOf(brokerDatas), Map.copyOf(filterServers), tables.mappings(topic));
+        return new VersionedRoute(version, Optional.of(route), Map.copyOf(actingMasterIds));
     }
 
     private static QueueData toQueueData(TopicQueueEntry queue, boolean withheld) {

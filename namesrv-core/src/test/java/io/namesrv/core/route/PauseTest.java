@@ -18,6 +18,7 @@ import io.namesrv.core.PauseAwareClock;
 import io.namesrv.core.data.BrokerRemovalResult;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.RouteTableLimits;
+import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that a pause of this process does not remove live brokers. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class PauseTest {
-    private static final String MEMBERS_TOPIC = TopicRouteQuery.SYNC_BROKER_MEMBER_PREFIX + BROKER;
+    private static final String MEMBERS_TOPIC = TopicRouteData.SYNC_BROKER_MEMBER_PREFIX + BROKER;
 
     private final FakeMonotonicClock ticker = new FakeMonotonicClock();
     private final PauseAwareClock clock = new PauseAwareClock(ticker);

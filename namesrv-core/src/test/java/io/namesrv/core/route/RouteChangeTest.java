@@ -40,6 +40,7 @@ import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.route.Fixtures.RegistrationBuilder;
 import io.namesrv.core.route.Fixtures.TestTables;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -261,9 +262,9 @@ class RouteChangeTest {
 
         assertThat(tables.routes.versionedRoute("orders", false))
                 .isEqualTo(new VersionedRoute(
-                        new TopicVersion(2, 2), tables.routes.pickupTopicRouteData("orders", false)));
+                        new TopicVersion(2, 2), tables.routes.pickupTopicRouteData("orders", false), Map.of()));
         assertThat(tables.routes.versionedRoute("unknown", false))
-                .isEqualTo(new VersionedRoute(new TopicVersion(-3, 2), Optional.empty()));
+                .isEqualTo(new VersionedRoute(new TopicVersion(-3, 2), Optional.empty(), Map.of()));
         assertThat(tables.routes.brokersOfTopic("orders")).containsExactly(BROKER);
         assertThat(tables.routes.brokersOfTopic("unknown")).isEmpty();
     }

@@ -372,7 +372,7 @@ class RouteInfoManagerPropertyTest {
                 assertSame("route of " + topic + " at version " + current.version(), known.assertSame(current), true);
                 // Routes for replication exclude provisional members, so their changes cannot be derived from the
                 // route.
-                boolean hasAllMembers = !topic.startsWith(TopicRouteQuery.SYNC_BROKER_MEMBER_PREFIX);
+                boolean hasAllMembers = !topic.startsWith(TopicRouteData.SYNC_BROKER_MEMBER_PREFIX);
                 if (hasAllMembers && current.plain().isPresent() && then.plain().isPresent()) {
                     boolean isAffected = edits.stream().anyMatch(edit -> concerns(edit, topic, groupsOf(topic)));
                     assertSame("version of " + topic + " increased", current.version() > then.version(), isAffected);
