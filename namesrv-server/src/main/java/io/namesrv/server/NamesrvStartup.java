@@ -1,6 +1,7 @@
 package io.namesrv.server;
 
 import io.namesrv.core.MonotonicClock;
+import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.protocol.SerializeType;
@@ -15,7 +16,6 @@ import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.ConfigValidator;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.config.MemoryBudget;
-import io.namesrv.server.config.MissingHomeException;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.TlsOptionsLoader;
 import io.namesrv.server.logging.LogDirectory;
@@ -90,15 +90,17 @@ public final class NamesrvStartup {
             return;
         }
         errors.forEach(System.err::println);
-        boolean homeMissing = checked.loaded()
-                .filter(loaded ->
-                        loaded.config().get(ConfigKeys.ROCKETMQ_HOME).toString().isEmpty())
-                .isPresent();
-        System.exit(homeMissing ? NO_HOME : START_FAILED);
+        System.exit(exitCode(errors));
+    }
+
+    private static int exitCode(List<String> configErrors) {
+        return configErrors.contains(ConfigLoader.HOME_MISSING) ? NO_HOME : START_FAILED;
     }
 
     private void run(Optional<Path> file, Optional<String> logError) {
-        Thread.setDefaultUncaughtExceptionHandler(new UncaughtExceptionLogger());
+        LogRateLimiter limiter = new LogRateLimiter(10, Duration.ofSeconds(10));
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, e) -> limiter.error(log, "uncaught exception thread=\"{}\"", thread.getName(), e));
         logError.ifPresent(log::error);
         try {
             LoadedConfig loaded = load(file);
@@ -108,17 +110,15 @@ public final class NamesrvStartup {
             Thread.currentThread().interrupt();
         } catch (InitializationException e) {
             fail(e, NOT_INITIALIZED, PreflightCheck.errors(file));
-        } catch (MissingHomeException e) {
-            fail(e, NO_HOME, PreflightCheck.errors(file));
         } catch (ConfigException e) {
-            fail(e, START_FAILED, PreflightCheck.errors(file));
+            fail(e, exitCode(e.getMessage().lines().toList()), PreflightCheck.errors(file));
         } catch (IOException | RuntimeException e) {
             fail(e, START_FAILED, List.of());
         }
     }
 
     private static LoadedConfig load(Optional<Path> file) throws ConfigException {
-        ConfigLoader loader = ConfigLoader.ofProcess();
+        ConfigLoader loader = new ConfigLoader(ConfigLoader.systemProperties(), System.getenv());
         return file.isPresent() ? loader.load(file.get()) : loader.load();
     }
 
@@ -168,7 +168,7 @@ public final class NamesrvStartup {
         log.info("{} home={}", BuildInfo.describe(), loaded.config().get(ConfigKeys.ROCKETMQ_HOME));
         loaded.configValues().changed().forEach(line -> log.info("setting {}", line));
         loaded.warnings().forEach(log::warn);
-        fitted.messages().forEach(log::info);
+        log.info(fitted.summary());
         NamesrvController controller =
                 new NamesrvController(loaded, tls, MonotonicClock.system(), serializeType, ProcessExit::halt);
         controller.keepEvents();

@@ -1,9 +1,9 @@
 package io.namesrv.server;
 
 import ch.qos.logback.classic.LoggerContext;
+import io.namesrv.server.monitor.JobScheduler;
 import io.namesrv.server.process.SystemdNotifier;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,17 +58,8 @@ final class ProcessExit {
 
     /** Exits after the given time, even if the shutdown hangs. */
     static void haltAfter(Duration limit, int exitCode) {
-        Thread deadline = new Thread(
-                () -> {
-                    try {
-                        TimeUnit.MILLISECONDS.sleep(limit.toMillis());
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                    Runtime.getRuntime().halt(exitCode);
-                },
-                "namesrv-deadline");
-        deadline.setDaemon(true);
-        deadline.start();
+        new JobScheduler("namesrv-deadline")
+                .scheduleWithFixedDelay(
+                        limit, "exit", () -> Runtime.getRuntime().halt(exitCode));
     }
 }

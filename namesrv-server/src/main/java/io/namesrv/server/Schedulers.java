@@ -12,10 +12,7 @@ import java.util.Map;
  */
 record Schedulers(JobScheduler timers, JobScheduler files, JobScheduler snapshots) {
     Schedulers() {
-        this(
-                new JobScheduler("namesrv-tick-0"),
-                new JobScheduler("namesrv-watch-0"),
-                new JobScheduler("namesrv-snapshot-0"));
+        this(new JobScheduler("namesrv-tick"), new JobScheduler("namesrv-watch"), new JobScheduler("namesrv-snapshot"));
     }
 
     /** Returns the number of failed runs for each scheduler. */

@@ -116,7 +116,7 @@ public final class PeerComparisonJob implements AutoCloseable {
             log.warn("comparison disabled: comparePeers contains only this name server");
             return;
         }
-        JobScheduler jobScheduler = new JobScheduler("namesrv-compare-0");
+        JobScheduler jobScheduler = new JobScheduler("namesrv-compare");
         scheduler = Optional.of(jobScheduler);
         jobScheduler.submit("priority of comparisons", PeerComparisonJob::lowerPriority);
         jobScheduler.scheduleWithFixedDelay(interval, "comparison with peers", this::compare);

@@ -1,21 +1,18 @@
 package io.namesrv.server.config;
 
 /** Thrown if settings are unusable. The message tells the operator what was found, where, and what was expected. */
-public sealed class ConfigException extends Exception permits MissingHomeException {
-    private final String message;
+public final class ConfigException extends Exception {
 
     ConfigException(String message) {
         super(message);
-        this.message = message;
     }
 
     ConfigException(String message, Throwable cause) {
         super(message, cause);
-        this.message = message;
     }
 
     @Override
     public String getMessage() {
-        return message;
+        return String.valueOf(super.getMessage());
     }
 }

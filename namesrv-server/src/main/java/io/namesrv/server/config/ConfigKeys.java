@@ -52,7 +52,7 @@ public final class ConfigKeys {
 
     // Home and files
     public static final ConfigKey<Path> ROCKETMQ_HOME = key(FILES, "rocketmqHome", PATH_OR_EMPTY, "")
-            .defaultFrom(ConfigLayer.HOME_PROPERTY)
+            .defaultFrom("rocketmq.home.dir")
             .doc("Installation directory. The default is the system property rocketmq.home.dir, else the "
                     + "environment variable ROCKETMQ_HOME. If the directory is not set in any of these ways, "
                     + "the server does not start.");

@@ -1,20 +1,18 @@
 package io.namesrv.server.config;
 
+import io.namesrv.server.config.ConfigSource.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
- * Loads all settings at startup.
+ * Loads all settings at startup. Each loader can be used once.
  *
  * <p>A setting can have several sources. They have the following priority, highest first: system property {@code
  * namesrv.<key>}, environment variable {@code NAMESRV_CONF_<KEY>}, saved run-time changes, properties file, default.
@@ -23,39 +21,36 @@ import java.util.TreeSet;
  * configStorePath} is another file, only the settings that can change at run time are read from it.
  */
 public final class ConfigLoader {
+
+    /** The error for which the process exits with code 254 (-2), as Apache's NameServer does. */
+    public static final String HOME_MISSING =
+            "rocketmqHome is not set: set ROCKETMQ_HOME or -Drocketmq.home.dir to the installation directory";
+
+    static final String HOME_VARIABLE = "ROCKETMQ_HOME";
+
     private static final String DEFAULT_FILE = "conf/namesrv.properties";
 
     /** The minimum of {@code defaultThreadPoolNums} if its value is derived from {@code serverWorkerThreads}. */
     private static final int MIN_DERIVED_THREADS = 16;
 
+    private final ConfigProblems problems = new ConfigProblems();
     private final Map<String, String> systemProperties;
     private final Map<String, String> environment;
     private final PathVariables pathVariables;
-    private final boolean readOnly;
 
-    /**
-     * Creates a loader that reads the given system properties and environment variables. The system properties must
-     * contain {@code user.home}.
-     */
+    // The sources, highest priority first.
+    private final RawSettings variables;
+    private final RawSettings files;
+    private final RawSettings defaults;
+
+    /** Creates a loader for these system properties, which must contain {@code user.home}, and this environment. */
     public ConfigLoader(Map<String, String> systemProperties, Map<String, String> environment) {
-        this(systemProperties, environment, false);
-    }
-
-    private ConfigLoader(Map<String, String> systemProperties, Map<String, String> environment, boolean readOnly) {
         this.systemProperties = Map.copyOf(systemProperties);
         this.environment = Map.copyOf(environment);
         this.pathVariables = new PathVariables(systemProperties, environment);
-        this.readOnly = readOnly;
-    }
-
-    /** Returns a loader that changes no files. At a start, the loader renames a damaged file with saved changes. */
-    public ConfigLoader readOnly() {
-        return new ConfigLoader(systemProperties, environment, true);
-    }
-
-    /** Creates a loader for the system properties and the environment of this process. */
-    public static ConfigLoader ofProcess() {
-        return new ConfigLoader(systemProperties(), System.getenv());
+        this.variables = new RawSettings(pathVariables, problems);
+        this.files = new RawSettings(pathVariables, problems);
+        this.defaults = new RawSettings(pathVariables, problems);
     }
 
     /** Returns a copy of the system properties of this process. */
@@ -70,7 +65,6 @@ public final class ConfigLoader {
      * Loads the settings. The properties file is {@code conf/namesrv.properties} in {@code rocketmqHome}; it can be
      * missing.
      *
-     * @throws MissingHomeException if {@code rocketmqHome} is not set
      * @throws ConfigException if a file cannot be read or values are invalid; the message has a line for each of them
      */
     public LoadedConfig load() throws ConfigException {
@@ -82,101 +76,92 @@ public final class ConfigLoader {
         return load(Optional.of(file));
     }
 
-    /** Like {@link #load()}, but with the properties file of the option {@code -c}, if there is one. */
-    LoadedConfig load(Optional<Path> commandLineFile) throws ConfigException {
-        ConfigProblems problems = new ConfigProblems();
-        LoadedConfig loaded = load(commandLineFile, problems);
-        String errors = String.join("\n", problems.errors());
-        if (problems.errors().contains(MissingHomeException.REASON)) {
-            throw new MissingHomeException(errors);
-        }
-        if (!errors.isEmpty()) {
-            throw new ConfigException(errors);
-        }
+    private LoadedConfig load(Optional<Path> commandLineFile) throws ConfigException {
+        LoadedConfig loaded = read(commandLineFile, true);
+        problems.throwErrors();
         return loaded;
     }
 
     /**
-     * Loads the settings with defaults instead of invalid values.
+     * Loads the settings with defaults instead of invalid values, which {@link #problems} lists.
      *
-     * @param problems collects the invalid values
+     * @param repairs whether a damaged file with saved changes is renamed, as at a start
      * @throws ConfigException if a file cannot be read
      */
-    LoadedConfig load(Optional<Path> commandLineFile, ConfigProblems problems) throws ConfigException {
-        ConfigLayer process = ConfigLayer.merge(
-                ConfigLayer.ofSystemProperties(systemProperties), ConfigLayer.ofEnvironment(environment));
-        ConfigLayer defaults = ConfigLayer.defaults(systemProperties, environment);
-        Optional<Path> file = commandLineFile.isPresent()
-                ? commandLineFile
-                : defaultFile(ConfigLayer.merge(process, defaults), problems);
-        PropertiesFile.Content content =
-                file.isPresent() ? new PropertiesFile(file.get()).readStrictly() : PropertiesFile.Content.EMPTY;
+    LoadedConfig read(Optional<Path> commandLineFile, boolean repairs) throws ConfigException {
+        ConfigKeys.ALL.forEach(this::readVariables);
+        Optional<Path> file = commandLineFile.isPresent() ? commandLineFile : defaultFile();
+        PropertiesFile content = file.isPresent() ? PropertiesFile.read(file.get()) : PropertiesFile.EMPTY;
         ConfigSource source = file.map(ConfigSource::file).orElse(ConfigSource.DEFAULT);
-        ConfigLayer fileLayer = ConfigLayer.ofFile(content.entries(), source);
-        ConfigLayer commandLine = commandLineFile
-                .map(path -> ConfigLayer.of(
-                        ConfigKeys.CONFIG_STORE_PATH,
-                        path.toString(),
-                        new ConfigSource(ConfigSource.Kind.COMMAND_LINE, "-c")))
-                .orElse(ConfigLayer.EMPTY);
-        ConfigLayer configured = ConfigLayer.merge(process, commandLine, fileLayer, defaults);
-        pathVariables.setRocketmqHome(
-                setting(ConfigKeys.ROCKETMQ_HOME, configured, problems).text());
-        ConfigLayer saved = savedChanges(configured, file, problems);
-        ConfigLayer effective =
-                ConfigLayer.merge(process, saved, derivedValues(process, fileLayer, problems), configured);
+        files.putAll(content.entries(), source, key -> true);
+        commandLineFile.ifPresent(path ->
+                files.put(ConfigKeys.CONFIG_STORE_PATH, path.toString(), new ConfigSource(Kind.COMMAND_LINE, "-c")));
+        pathVariables.setRocketmqHome(parse(ConfigKeys.ROCKETMQ_HOME).text());
+        Path savedFile = parse(ConfigKeys.CONFIG_STORE_PATH).value();
+        if (file.isEmpty() || !isSame(savedFile, file.get())) {
+            readSavedChanges(savedFile, repairs);
+        }
+        deriveThreads();
 
         new EntryChecker(source, problems).check(content.entries());
-        ConfigWarnings.reportOverridden(process, ConfigLayer.merge(saved, fileLayer), problems);
-        ConfigWarnings.reportUnknown(systemProperties, environment, problems);
-        NamesrvConfig config = new NamesrvConfig(parse(effective, problems), unknownValues(content.values()));
-        checkCombinations(config, problems);
-        ConfigWarnings.report(config, problems);
+        ConfigChecks.checkOverridden(variables, files, problems);
+        UnknownKeys.reportVariables(systemProperties, environment, problems);
+        Map<String, ConfigValue<?>> settings = new HashMap<>();
+        Map<String, String> unknown = new HashMap<>(content.values());
+        for (ConfigKey<?> key : ConfigKeys.ALL) {
+            settings.put(key.name(), parse(key));
+            unknown.remove(key.name());
+        }
+        NamesrvConfig config = new NamesrvConfig(settings, unknown);
+        ConfigChecks.check(config, problems);
         return new LoadedConfig(config, file, problems.warnings());
     }
 
-    private Optional<Path> defaultFile(ConfigLayer layer, ConfigProblems problems) throws ConfigException {
-        String home = setting(ConfigKeys.ROCKETMQ_HOME, layer, problems).text();
-        if (home.isBlank()) {
-            return Optional.empty();
-        }
-        return Optional.of(Path.of(home, DEFAULT_FILE)).filter(Files::exists);
+    ConfigProblems problems() {
+        return problems;
     }
 
-    /** Returns the saved run-time changes, or an empty layer if they are saved in the properties file itself. */
-    private ConfigLayer savedChanges(ConfigLayer configured, Optional<Path> file, ConfigProblems problems)
-            throws ConfigException {
-        Path savedFile = value(ConfigKeys.CONFIG_STORE_PATH, configured, problems);
-        if (file.isPresent() && isSame(savedFile, file.get())) {
-            return ConfigLayer.EMPTY;
+    private <T> ConfigValue<T> parse(ConfigKey<T> key) throws ConfigException {
+        if (variables.contains(key)) {
+            return variables.parse(key);
         }
-        Set<String> updatableKeys = new TreeSet<>();
-        for (ConfigKey<?> key : ConfigKeys.ALL) {
-            if (key.updatable()) {
-                updatableKeys.add(key.name());
-            }
-        }
-        updatableKeys.removeAll(DynamicConfig.blackList(value(ConfigKeys.CONFIG_BLACK_LIST, configured, problems)));
-        PropertiesFile.Content saved = new PropertiesFile(savedFile).readSaved(!readOnly, problems::warning);
-        for (PropertiesEditor.Entry entry : saved.entries()) {
-            ConfigKeys.find(entry.key())
-                    .filter(key -> !key.updatable()
-                            && UnknownKeys.isRestriction(key.name())
-                            && !entry.value().equals(key.defaultText()))
-                    .ifPresent(key ->
-                            problems.warning(key.name() + ": has no effect in " + savedFile + ":" + entry.lineNumber()
-                                    + ", which contains only run-time changes; move it to the file for -c"));
-        }
-        return ConfigLayer.ofFile(saved.entries(), ConfigSource.saved(savedFile))
-                .retainKeys(updatableKeys);
+        return files.contains(key) ? files.parse(key) : defaults.parse(key);
+    }
+
+    /**
+     * Reads the environment variables and system properties of a setting. The system properties of Apache's NameServer,
+     * {@code ROCKETMQ_HOME} and the variables {@code NAMESRV_DEFAULT_*} only replace the default.
+     */
+    private void readVariables(ConfigKey<?> key) {
+        String defaultVariable = key.equals(ConfigKeys.ROCKETMQ_HOME) ? HOME_VARIABLE : key.defaultVariable();
+        readVariable(defaults, key, Kind.ENVIRONMENT, defaultVariable);
+        key.defaultProperty().ifPresent(name -> readVariable(defaults, key, Kind.SYSTEM_PROPERTY, name));
+        readVariable(variables, key, Kind.ENVIRONMENT, key.environmentName());
+        readVariable(variables, key, Kind.SYSTEM_PROPERTY, ConfigSource.PROPERTY_PREFIX + key.name());
+    }
+
+    private void readVariable(RawSettings target, ConfigKey<?> key, Kind kind, String name) {
+        Map<String, String> texts = kind == Kind.ENVIRONMENT ? environment : systemProperties;
+        target.put(key, texts.get(name), new ConfigSource(kind, name));
+    }
+
+    private Optional<Path> defaultFile() throws ConfigException {
+        String home = parse(ConfigKeys.ROCKETMQ_HOME).text();
+        Path file = Path.of(home, DEFAULT_FILE);
+        return !home.isBlank() && Files.exists(file) ? Optional.of(file) : Optional.empty();
+    }
+
+    private void readSavedChanges(Path file, boolean repairs) throws ConfigException {
+        Set<String> blackList = parse(ConfigKeys.CONFIG_BLACK_LIST).value();
+        List<PropertiesEditor.Entry> entries =
+                PropertiesFile.readSaved(file, repairs, problems).entries();
+        ConfigChecks.checkSaved(file, entries, problems);
+        files.putAll(entries, ConfigSource.saved(file), key -> key.updatable() && !blackList.contains(key.name()));
     }
 
     private static boolean isSame(Path first, Path second) {
         try {
-            return first.toAbsolutePath()
-                            .normalize()
-                            .equals(second.toAbsolutePath().normalize())
-                    || Files.isSameFile(first, second);
+            return Files.isSameFile(first, second);
         } catch (IOException ignored) {
             return false;
         }
@@ -186,93 +171,12 @@ public final class ConfigLoader {
      * Derives {@code defaultThreadPoolNums} from {@code serverWorkerThreads}. Configuration files of RocketMQ 4.9 set
      * the number of request threads with {@code serverWorkerThreads}.
      */
-    private ConfigLayer derivedValues(ConfigLayer process, ConfigLayer fileLayer, ConfigProblems problems)
-            throws ConfigException {
-        if (fileLayer.find(ConfigKeys.SERVER_WORKER_THREADS).isEmpty()
-                || ConfigLayer.merge(process, fileLayer)
-                        .find(ConfigKeys.DEFAULT_THREAD_POOL_NUMS)
-                        .isPresent()) {
-            return ConfigLayer.EMPTY;
-        }
-        int threads = value(ConfigKeys.SERVER_WORKER_THREADS, fileLayer, problems);
-        return ConfigLayer.of(
-                ConfigKeys.DEFAULT_THREAD_POOL_NUMS,
-                Integer.toString(Math.max(MIN_DERIVED_THREADS, threads)),
-                new ConfigSource(ConfigSource.Kind.DERIVED, ConfigKeys.SERVER_WORKER_THREADS.name()));
-    }
-
-    private Map<String, ConfigValue<?>> parse(ConfigLayer layer, ConfigProblems problems) throws ConfigException {
-        SortedMap<String, ConfigValue<?>> settings = new TreeMap<>();
-        for (ConfigKey<?> key : ConfigKeys.ALL) {
-            settings.put(key.name(), setting(key, layer, problems));
-        }
-        return settings;
-    }
-
-    private <T> T value(ConfigKey<T> key, ConfigLayer layer, ConfigProblems problems) throws ConfigException {
-        return setting(key, layer, problems).value();
-    }
-
-    /** Returns the value of a setting. Reports an invalid value, and returns the default instead. */
-    private <T> ConfigValue<T> setting(ConfigKey<T> key, ConfigLayer layer, ConfigProblems problems)
-            throws ConfigException {
-        ConfigLayer.RawValue rawValue =
-                layer.find(key).orElseThrow(() -> new IllegalStateException("setting has no default: " + key.name()));
-        if (rawValue.source().kind() == ConfigSource.Kind.COMMAND_LINE) {
-            return new ConfigValue<>(key, rawValue.text(), rawValue.source());
-        }
-        try {
-            String text = key.normalize(rawValue.text(), path -> resolvePath(key, rawValue, path, problems));
-            return new ConfigValue<>(key, text, rawValue.source());
-        } catch (ConfigException e) {
-            problems.error(e.getMessage() + ", from " + rawValue.source().location());
-            return new ConfigValue<>(
-                    key, key.normalize(key.defaultText(), pathVariables::resolve), ConfigSource.DEFAULT);
-        }
-    }
-
-    /**
-     * Resolves the variables in a path. Earlier versions used the text of the setting as it was, for example with a
-     * blank at the end, and can have stored data there. If only that file exists, it stays in use.
-     */
-    private String resolvePath(ConfigKey<?> key, ConfigLayer.RawValue rawValue, String path, ConfigProblems problems)
-            throws ConfigException {
-        String resolved = pathVariables.resolve(path);
-        String unresolved = rawValue.text().replace("${user.home}", systemProperties.getOrDefault("user.home", ""));
-        if (unresolved.equals(resolved) || !exists(unresolved)) {
-            return resolved;
-        }
-        boolean both = exists(resolved);
-        problems.warning(key.name() + ": there is a file with the unusual name \"" + unresolved + "\"; "
-                + (both ? "it is not used, delete it or merge it into " : "it is used, rename it to ") + resolved
-                + ", from " + rawValue.source().location());
-        return both ? resolved : unresolved;
-    }
-
-    private static boolean exists(String path) {
-        try {
-            return Files.exists(Path.of(path));
-        } catch (InvalidPathException ignored) {
-            return false;
-        }
-    }
-
-    private static Map<String, String> unknownValues(Map<String, String> values) {
-        Map<String, String> unknown = new TreeMap<>(values);
-        ConfigKeys.ALL.forEach(key -> unknown.remove(key.name()));
-        return unknown;
-    }
-
-    private static void checkCombinations(NamesrvConfig config, ConfigProblems problems) {
-        if (config.text(ConfigKeys.ROCKETMQ_HOME).isBlank()) {
-            problems.error(MissingHomeException.REASON);
-        }
-        int high = config.get(ConfigKeys.WRITE_BUFFER_HIGH_WATER_MARK);
-        int low = config.get(ConfigKeys.WRITE_BUFFER_LOW_WATER_MARK);
-        if (high > 0 && low > high) {
-            problems.error(ConfigKeys.WRITE_BUFFER_LOW_WATER_MARK.name() + ": " + low + " (expected: at most "
-                    + ConfigKeys.WRITE_BUFFER_HIGH_WATER_MARK.name() + ", which is " + high + "), from "
-                    + config.source(ConfigKeys.WRITE_BUFFER_LOW_WATER_MARK).location());
+    private void deriveThreads() throws ConfigException {
+        ConfigKey<Integer> workers = ConfigKeys.SERVER_WORKER_THREADS;
+        ConfigKey<Integer> pool = ConfigKeys.DEFAULT_THREAD_POOL_NUMS;
+        if (files.contains(workers) && !files.contains(pool) && !variables.contains(pool)) {
+            int threads = Math.max(MIN_DERIVED_THREADS, files.get(workers));
+            files.put(pool, Integer.toString(threads), new ConfigSource(Kind.DERIVED, workers.name()));
         }
     }
 }

@@ -14,9 +14,24 @@ final class ConfigProblems {
         errors.add(text);
     }
 
+    void error(String text, ConfigSource source) {
+        error(text + ", from " + source.location());
+    }
+
     /** Adds a probable mistake. */
     void warning(String text) {
         warnings.add(text);
+    }
+
+    void warning(String text, ConfigSource source) {
+        warning(text + ", from " + source.location());
+    }
+
+    /** Throws an exception with one line for each error, if there are errors. */
+    void throwErrors() throws ConfigException {
+        if (!errors.isEmpty()) {
+            throw new ConfigException(String.join("\n", errors));
+        }
     }
 
     List<String> errors() {

@@ -2,11 +2,11 @@ package io.namesrv.server.config;
 
 import io.namesrv.remoting.protocol.UntrustedText;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Checks the settings without starting the server. The check finds the same mistakes as a start, and changes no files.
@@ -23,11 +23,7 @@ public final class ConfigValidator {
 
         /** Returns the prefix of a printed finding, such as {@code error}. */
         public String label() {
-            return switch (this) {
-                case ERROR -> "error";
-                case WARNING -> "warning";
-                case NOTE -> "note";
-            };
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 
@@ -41,8 +37,6 @@ public final class ConfigValidator {
      */
     public record Result(Optional<LoadedConfig> loaded, List<Finding> findings) {}
 
-    private final Set<Finding> findings = new LinkedHashSet<>();
-
     private ConfigValidator() {}
 
     /**
@@ -52,30 +46,22 @@ public final class ConfigValidator {
      */
     public static Result check(
             Map<String, String> systemProperties, Map<String, String> environment, Optional<Path> file) {
-        ConfigValidator validator = new ConfigValidator();
-        Optional<LoadedConfig> loaded = validator.load(systemProperties, environment, file);
-        loaded.ifPresent(validator::validate);
-        return new Result(loaded, List.copyOf(validator.findings));
-    }
-
-    private Optional<LoadedConfig> load(
-            Map<String, String> systemProperties, Map<String, String> environment, Optional<Path> file) {
-        ConfigProblems problems = new ConfigProblems();
+        ConfigLoader loader = new ConfigLoader(systemProperties, environment);
+        Optional<LoadedConfig> loaded = Optional.empty();
         try {
-            LoadedConfig loaded =
-                    new ConfigLoader(systemProperties, environment).readOnly().load(file, problems);
-            return Optional.of(loaded);
+            loaded = Optional.of(loader.read(file, false));
         } catch (ConfigException e) {
-            problems.error(e.getMessage());
-            return Optional.empty();
-        } finally {
-            problems.errors().forEach(text -> findings.add(new Finding(Level.ERROR, text)));
-            problems.warnings().forEach(text -> findings.add(new Finding(Level.WARNING, text)));
+            loader.problems().error(e.getMessage());
         }
+        List<Finding> findings = new ArrayList<>();
+        loader.problems().errors().forEach(text -> findings.add(new Finding(Level.ERROR, text)));
+        loader.problems().warnings().forEach(text -> findings.add(new Finding(Level.WARNING, text)));
+        loaded.ifPresent(result -> addNotes(result.config(), findings));
+        return new Result(loaded, List.copyOf(findings));
     }
 
-    private void validate(LoadedConfig loaded) {
-        for (String name : loaded.config().unknown().keySet()) {
+    private static void addNotes(NamesrvConfig config, List<Finding> findings) {
+        for (String name : config.unknown().keySet()) {
             if (UnknownKeys.isForeignKey(name)) {
                 findings.add(new Finding(
                         Level.NOTE,
@@ -83,19 +69,14 @@ public final class ConfigValidator {
                                 + ": not used here, it belongs to a client, the controller or JRaft"));
             }
         }
-        ConfigKeys.ALL.forEach(key -> reportSavedChange(loaded.config(), key));
-    }
-
-    /**
-     * Adds a note if the value of this setting is a saved run-time change. Operators may not expect this value, because
-     * Apache's NameServer ignores saved changes when it is restarted without {@code -c}.
-     */
-    private void reportSavedChange(NamesrvConfig config, ConfigKey<?> key) {
-        ConfigSource source = config.source(key);
-        String value = config.text(key);
-        if (source.kind() == ConfigSource.Kind.SAVED && !value.equals(key.defaultText())) {
-            findings.add(new Finding(
-                    Level.NOTE, key.name() + ": " + UntrustedText.sanitizeForLog(value) + ", from " + source));
+        // Operators may not expect saved changes, because Apache's NameServer ignores them after a start without -c.
+        for (ConfigKey<?> key : ConfigKeys.ALL) {
+            ConfigSource source = config.source(key);
+            String value = config.text(key);
+            if (source.kind() == ConfigSource.Kind.SAVED && !value.equals(key.defaultText())) {
+                findings.add(new Finding(
+                        Level.NOTE, key.name() + ": " + UntrustedText.sanitizeForLog(value) + ", from " + source));
+            }
         }
     }
 

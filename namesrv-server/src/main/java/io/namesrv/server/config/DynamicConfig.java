@@ -2,6 +2,7 @@ package io.namesrv.server.config;
 
 import io.namesrv.core.Listeners;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.DataFileLock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -46,7 +47,7 @@ public final class DynamicConfig implements AutoCloseable {
     }
 
     private final DataFileLock lock;
-    private final PropertiesFile file;
+    private final Path file;
     private final Set<String> blackList;
     private final NamesrvConfig startupValues;
     private final Listeners<Listener> listeners = new Listeners<>();
@@ -55,9 +56,9 @@ public final class DynamicConfig implements AutoCloseable {
     public DynamicConfig(LoadedConfig loaded) {
         this.current = loaded.config();
         this.startupValues = loaded.config();
-        Path path = loaded.config().get(ConfigKeys.CONFIG_STORE_PATH);
-        this.lock = DataFileLock.ofUnlocked(path, "configStorePath", "settings cannot be changed");
-        this.file = new PropertiesFile(path, lock);
+        this.file = loaded.config().get(ConfigKeys.CONFIG_STORE_PATH);
+        this.lock = DataFileLock.ofUnlocked(file, "configStorePath", "settings cannot be changed");
+
         this.blackList = blackList(loaded.config().get(ConfigKeys.CONFIG_BLACK_LIST));
     }
 
@@ -97,7 +98,7 @@ public final class DynamicConfig implements AutoCloseable {
             return update(PropertiesEditor.parse(decode(body)));
         } catch (CharacterCodingException ignored) {
             return new ConfigUpdateResult.Failed("the body is not UTF-8");
-        } catch (PropertiesEditor.MalformedException ignored) {
+        } catch (BadContentException ignored) {
             return new ConfigUpdateResult.Failed(MALFORMED_BODY);
         }
     }
@@ -106,7 +107,7 @@ public final class DynamicConfig implements AutoCloseable {
     public synchronized ConfigUpdateResult update(SortedMap<String, String> requested) {
         try {
             Optional<ConfigUpdateResult.Forbidden> forbidden = findForbidden(requested);
-            return forbidden.isPresent() ? forbidden.get() : apply(rejectOverridden(parse(requested)));
+            return forbidden.isPresent() ? forbidden.get() : apply(parse(requested));
         } catch (ConfigException e) {
             return new ConfigUpdateResult.Failed(e.getMessage());
         }
@@ -134,30 +135,21 @@ public final class DynamicConfig implements AutoCloseable {
         return Optional.empty();
     }
 
-    private static Map<String, ConfigValue<?>> parse(SortedMap<String, String> requested) throws ConfigException {
-        for (Map.Entry<String, String> entry : requested.entrySet()) {
-            if (hasControl(entry.getValue())) {
-                throw new ConfigException(
-                        entry.getKey() + ": the value must not contain line breaks or control characters");
-            }
-        }
+    private Map<String, ConfigValue<?>> parse(SortedMap<String, String> requested) throws ConfigException {
         Map<String, ConfigValue<?>> changes = new HashMap<>();
         for (Map.Entry<String, String> entry : requested.entrySet()) {
             ConfigKey<?> key = ConfigKeys.find(entry.getKey()).orElseThrow();
-            changes.put(key.name(), ConfigValue.parse(key, entry.getValue(), ConfigSource.RUN_TIME));
-        }
-        return changes;
-    }
-
-    /** Rejects changes that would be lost at the next start, because another source has priority over saved changes. */
-    private Map<String, ConfigValue<?>> rejectOverridden(Map<String, ConfigValue<?>> changes) throws ConfigException {
-        for (ConfigValue<?> change : new TreeMap<>(changes).values()) {
-            ConfigKey<?> key = change.key();
+            if (hasControl(entry.getValue())) {
+                throw new ConfigException(
+                        key.name() + ": the value must not contain line breaks or control characters");
+            }
+            ConfigValue<?> change = ConfigValue.parse(key, entry.getValue(), ConfigSource.RUN_TIME);
             ConfigSource source = startupValues.source(key);
             if (source.overridesSavedChanges() && !startupValues.text(key).equals(change.text())) {
                 throw new ConfigException(key.name() + ": the change would be lost at the next start, because " + source
                         + " has priority; change or remove it, and restart the name server");
             }
+            changes.put(key.name(), change);
         }
         return changes;
     }
@@ -175,7 +167,8 @@ public final class DynamicConfig implements AutoCloseable {
         SortedMap<String, String> texts = new TreeMap<>();
         changes.forEach((name, setting) -> texts.put(name, setting.text()));
         try {
-            file.save(texts);
+            lock.requireWritable();
+            PropertiesFile.save(file, texts);
         } catch (IOException e) {
             return new ConfigUpdateResult.Failed(
                     "the settings could not be saved, nothing was changed: " + e.getMessage());

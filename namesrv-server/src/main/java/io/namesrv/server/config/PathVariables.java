@@ -23,10 +23,14 @@ final class PathVariables {
         values.putIfAbsent("HOME", systemProperties.getOrDefault(USER_HOME, ""));
     }
 
+    String userHome() {
+        return values.getOrDefault(USER_HOME, "");
+    }
+
     /** Adds the installation directory, which other paths can contain. */
     void setRocketmqHome(String home) {
         values.put(ConfigKeys.ROCKETMQ_HOME.name(), home);
-        values.putIfAbsent(ConfigLayer.HOME_VARIABLE, home);
+        values.putIfAbsent(ConfigLoader.HOME_VARIABLE, home);
     }
 
     /**
@@ -35,7 +39,7 @@ final class PathVariables {
      * @throws ConfigException if the path cannot be used as written; the message is only the reason
      */
     String resolve(String path) throws ConfigException {
-        String home = Matcher.quoteReplacement(values.getOrDefault(USER_HOME, ""));
+        String home = Matcher.quoteReplacement(userHome());
         Matcher variable = VARIABLE.matcher(HOME.matcher(path).replaceFirst(home));
         StringBuilder resolved = new StringBuilder();
         while (variable.find()) {

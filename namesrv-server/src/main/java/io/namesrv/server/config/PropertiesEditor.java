@@ -1,5 +1,6 @@
 package io.namesrv.server.config;
 
+import io.namesrv.server.file.AtomicFile.BadContentException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -21,12 +22,6 @@ import java.util.regex.Pattern;
  * NameServer read properties as ISO 8859-1.
  */
 final class PropertiesEditor {
-    /** Thrown for malformed text. The only possible cause is an invalid {@code \}{@code uXXXX}. */
-    static final class MalformedException extends Exception {
-        MalformedException(String message) {
-            super(message);
-        }
-    }
 
     /**
      * An entry of a file.
@@ -64,13 +59,17 @@ final class PropertiesEditor {
 
     private PropertiesEditor() {}
 
-    /** Returns the values sorted by key. If a key occurs more than once, the last value is used. */
-    static SortedMap<String, String> parse(String text) throws MalformedException {
+    /**
+     * Returns the values sorted by key. If a key occurs more than once, the last value is used.
+     *
+     * @throws BadContentException if the text contains an invalid {@code \}{@code uXXXX}
+     */
+    static SortedMap<String, String> parse(String text) throws BadContentException {
         Properties properties = new Properties();
         try {
             properties.load(new StringReader(text));
         } catch (IllegalArgumentException ignored) {
-            throw new MalformedException(describeMalformedLine(text));
+            throw new BadContentException(describeMalformedLine(text));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -82,7 +81,7 @@ final class PropertiesEditor {
     }
 
     /** Returns the entries in the order of the file. A key can occur more than once. */
-    static List<Entry> entries(String text) throws MalformedException {
+    static List<Entry> entries(String text) throws BadContentException {
         List<Entry> entries = new ArrayList<>();
         int lineNumber = 1;
         for (String line : logicalLines(text)) {
@@ -133,7 +132,7 @@ final class PropertiesEditor {
      * Returns the text with the given changes. Existing keys are replaced in place and new keys are appended. All other
      * lines, including comments, remain unchanged.
      */
-    static String edit(String text, Map<String, String> changes) throws MalformedException {
+    static String edit(String text, Map<String, String> changes) throws BadContentException {
         SortedMap<String, String> remaining = new TreeMap<>(changes);
         StringBuilder out = new StringBuilder();
         for (String line : logicalLines(text)) {
@@ -155,7 +154,7 @@ final class PropertiesEditor {
     }
 
     /** Returns the logical lines with their line ends. A line that ends with a backslash includes the next line. */
-    private static List<String> logicalLines(String text) throws MalformedException {
+    private static List<String> logicalLines(String text) throws BadContentException {
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder();
         Matcher natural = NATURAL_LINE.matcher(text);

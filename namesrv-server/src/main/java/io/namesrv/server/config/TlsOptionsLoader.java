@@ -5,11 +5,9 @@ import io.namesrv.remoting.tls.TlsMode;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.remoting.tls.TlsOptions.ClientAuth;
 import io.namesrv.remoting.tls.TlsOptions.Identity;
-import io.namesrv.server.config.ConfigLayer.RawValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,12 +31,11 @@ public final class TlsOptionsLoader {
     /** Matches for example {@code tsl.} and {@code TLS_}, but not the beginning of {@code app.config.file}. */
     private static final Pattern MISSPELT_PREFIX = Pattern.compile("t[ls]{1,3}[._-]", Pattern.CASE_INSENSITIVE);
 
-    private final PathVariables pathVariables;
-    private final Map<String, RawValue> values = new HashMap<>();
+    private final RawSettings values;
     private final ConfigProblems problems = new ConfigProblems();
 
     private TlsOptionsLoader(PathVariables pathVariables) {
-        this.pathVariables = pathVariables;
+        this.values = new RawSettings(pathVariables, problems);
     }
 
     /** Loads the TLS options of this process, and logs probable mistakes. */
@@ -68,22 +65,20 @@ public final class TlsOptionsLoader {
     private TlsOptions load(Map<String, String> systemProperties) throws ConfigException {
         new TreeMap<>(systemProperties)
                 .forEach((name, value) -> add(name, value, new ConfigSource(ConfigSource.Kind.SYSTEM_PROPERTY, name)));
-        readFile(value(TlsKeys.CONFIG_FILE));
+        readFile(values.get(TlsKeys.CONFIG_FILE));
         TlsOptions options = options();
         reportIneffective(options);
-        if (!problems.errors().isEmpty()) {
-            throw new ConfigException(String.join("\n", problems.errors()));
-        }
+        problems.throwErrors();
         return options;
     }
 
     private void readFile(Path file) throws ConfigException {
-        if (!values.containsKey(TlsKeys.CONFIG_FILE.name()) && Files.notExists(file)) {
+        if (!values.contains(TlsKeys.CONFIG_FILE) && Files.notExists(file)) {
             return;
         }
         List<PropertiesEditor.Entry> entries;
         try {
-            entries = new PropertiesFile(file).readStrictly().entries();
+            entries = PropertiesFile.read(file).entries();
         } catch (ConfigException e) {
             throw new ConfigException(TlsKeys.CONFIG_FILE.name() + ": " + e.getMessage(), e);
         }
@@ -92,12 +87,12 @@ public final class TlsOptionsLoader {
             TlsKeys.find(entry.key()).ifPresent(key -> checker.check(key, entry));
             ConfigSource source = ConfigSource.file(file).atLine(entry.lineNumber());
             if (TlsKeys.PROPERTIES_ONLY.stream().anyMatch(key -> key.name().equals(entry.key()))) {
-                problems.warning(entry.key() + " has no effect in a file; set the system property, JAVA_OPT_EXT=-D"
-                        + entry.key() + "=" + UntrustedText.sanitizeForLog(entry.value()) + ", from "
-                        + source.location());
-            } else if (!add(entry.key(), entry.value(), source)) {
                 problems.warning(
-                        "unknown setting " + UntrustedText.sanitizeForLog(entry.key()) + ", from " + source.location());
+                        entry.key() + " has no effect in a file; set the system property, JAVA_OPT_EXT=-D" + entry.key()
+                                + "=" + UntrustedText.sanitizeForLog(entry.value()),
+                        source);
+            } else if (!add(entry.key(), entry.value(), source)) {
+                problems.warning("unknown setting " + UntrustedText.sanitizeForLog(entry.key()), source);
             }
         }
     }
@@ -106,9 +101,7 @@ public final class TlsOptionsLoader {
     private boolean add(String name, String value, ConfigSource source) {
         Optional<ConfigKey<?>> known = TlsKeys.find(name);
         if (known.isPresent()) {
-            if (!known.get().isUnset(value)) {
-                values.put(name, new RawValue(value, source));
-            }
+            values.put(known.get(), value, source);
             return true;
         }
         Optional<String> suggestion = SpellingSuggestion.among(TlsKeys.NAMES, name);
@@ -116,54 +109,43 @@ public final class TlsOptionsLoader {
                 && (suggestion.isEmpty() || !MISSPELT_PREFIX.matcher(name).lookingAt())) {
             return false;
         }
-        problems.error("unknown setting " + UntrustedText.sanitizeForLog(name)
-                + suggestion.map(key -> " (did you mean " + key + "?)").orElse("") + ", from " + source.location());
+        problems.error(
+                "unknown setting " + UntrustedText.sanitizeForLog(name)
+                        + suggestion.map(key -> " (did you mean " + key + "?)").orElse(""),
+                source);
         return true;
     }
 
     private TlsOptions options() throws ConfigException {
         return new TlsOptions(
-                value(TlsKeys.MODE),
-                value(TlsKeys.TEST_MODE),
-                value(TlsKeys.CLIENT_AUTH),
+                values.get(TlsKeys.MODE),
+                values.get(TlsKeys.TEST_MODE),
+                values.get(TlsKeys.CLIENT_AUTH),
                 new Identity(
-                        value(TlsKeys.SERVER_KEY),
-                        value(TlsKeys.SERVER_PASSWORD),
-                        value(TlsKeys.SERVER_CERTIFICATE),
-                        value(TlsKeys.VERIFY_CLIENT),
-                        value(TlsKeys.SERVER_TRUST)),
-                value(TlsKeys.ENABLE),
+                        values.get(TlsKeys.SERVER_KEY),
+                        values.get(TlsKeys.SERVER_PASSWORD),
+                        values.get(TlsKeys.SERVER_CERTIFICATE),
+                        values.get(TlsKeys.VERIFY_CLIENT),
+                        values.get(TlsKeys.SERVER_TRUST)),
+                values.get(TlsKeys.ENABLE),
                 new Identity(
-                        value(TlsKeys.CLIENT_KEY),
-                        value(TlsKeys.CLIENT_PASSWORD),
-                        value(TlsKeys.CLIENT_CERTIFICATE),
-                        value(TlsKeys.VERIFY_SERVER),
-                        value(TlsKeys.CLIENT_TRUST)),
-                value(TlsKeys.PROTOCOLS),
-                value(TlsKeys.CIPHERS));
-    }
-
-    /** Returns the value of a setting. Reports an invalid value, and returns the default instead. */
-    private <T> T value(ConfigKey<T> key) throws ConfigException {
-        RawValue rawValue = values.get(key.name());
-        if (rawValue != null) {
-            try {
-                return key.type().converter().apply(key.normalize(rawValue.text(), pathVariables::resolve));
-            } catch (ConfigException e) {
-                problems.error(e.getMessage() + ", from " + rawValue.source().location());
-            }
-        }
-        return key.type().converter().apply(key.defaultText());
+                        values.get(TlsKeys.CLIENT_KEY),
+                        values.get(TlsKeys.CLIENT_PASSWORD),
+                        values.get(TlsKeys.CLIENT_CERTIFICATE),
+                        values.get(TlsKeys.VERIFY_SERVER),
+                        values.get(TlsKeys.CLIENT_TRUST)),
+                values.get(TlsKeys.PROTOCOLS),
+                values.get(TlsKeys.CIPHERS));
     }
 
     /** Warns about restrictions that other settings make ineffective. */
-    private void reportIneffective(TlsOptions options) throws ConfigException {
+    private void reportIneffective(TlsOptions options) {
         if (options.mode() == TlsMode.DISABLED) {
             return;
         }
         if (options.testMode()) {
             List<String> ignored = TlsKeys.IGNORED_IN_TEST_MODE.stream()
-                    .filter(key -> values.containsKey(key.name()))
+                    .filter(values::contains)
                     .map(ConfigKey::name)
                     .toList();
             if (!ignored.isEmpty()) {

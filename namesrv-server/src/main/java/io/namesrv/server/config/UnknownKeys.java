@@ -1,11 +1,15 @@
 package io.namesrv.server.config;
 
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.config.ConfigSource.Kind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -75,6 +79,9 @@ final class UnknownKeys {
 
     private static final Set<String> OFF = Set.of("", "false", "off", "no", "none", "disabled", "permissive", "0");
 
+    /** A property of the start script, by which scripts for Apache's NameServer find the process. */
+    private static final String COMPATIBILITY_PROPERTY = "namesrv.compat";
+
     private UnknownKeys() {}
 
     /**
@@ -110,21 +117,28 @@ final class UnknownKeys {
                 problems);
     }
 
-    /** Reports an unknown environment variable or system property that begins with the prefix of the settings. */
-    static void report(String name, String value, ConfigSource source, ConfigProblems problems) {
-        String hint = suggest(name)
-                .flatMap(ConfigKeys::find)
-                .map(known -> " (did you mean "
-                        + (source.kind() == ConfigSource.Kind.ENVIRONMENT
-                                ? known.environmentName()
-                                : ConfigSource.PROPERTY_PREFIX + known.name())
-                        + "?)")
-                .orElse("");
-        report(
-                name,
-                value,
-                "unknown setting, from " + UntrustedText.sanitizeForLog(source.toString()) + hint,
-                problems);
+    /** Reports environment variables and system properties that begin like settings but are unknown. */
+    static void reportVariables(
+            Map<String, String> systemProperties, Map<String, String> environment, ConfigProblems problems) {
+        reportVariables(environment, Kind.ENVIRONMENT, ConfigSource.ENVIRONMENT_PREFIX, problems);
+        reportVariables(systemProperties, Kind.SYSTEM_PROPERTY, ConfigSource.PROPERTY_PREFIX, problems);
+    }
+
+    private static void reportVariables(Map<String, String> values, Kind kind, String prefix, ConfigProblems problems) {
+        Function<ConfigKey<?>, String> variable =
+                key -> kind == Kind.ENVIRONMENT ? key.environmentName() : prefix + key.name();
+        SortedMap<String, String> unknown = new TreeMap<>(values);
+        unknown.keySet().removeIf(name -> !name.regionMatches(true, 0, prefix, 0, prefix.length()));
+        unknown.remove(COMPATIBILITY_PROPERTY);
+        ConfigKeys.ALL.forEach(key -> unknown.remove(variable.apply(key)));
+        unknown.forEach((name, value) -> {
+            String source = UntrustedText.sanitizeForLog(new ConfigSource(kind, name).toString());
+            String hint = suggest(name)
+                    .flatMap(ConfigKeys::find)
+                    .map(key -> " (did you mean " + variable.apply(key) + "?)")
+                    .orElse("");
+            report(name, value, "unknown setting, from " + source + hint, problems);
+        });
     }
 
     private static void report(String name, String value, String message, ConfigProblems problems) {

@@ -1,5 +1,6 @@
 package io.namesrv.server.monitor;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -19,13 +20,9 @@ public final class JobScheduler implements AutoCloseable {
     private final ScheduledExecutorService scheduler;
     private final AtomicLong failures = new AtomicLong();
 
-    /** Creates a scheduler with the given name for its thread. */
+    /** Creates a scheduler whose thread has a name with this prefix. */
     public JobScheduler(String threadName) {
-        scheduler = Executors.newSingleThreadScheduledExecutor(work -> {
-            Thread thread = new Thread(work, threadName);
-            thread.setDaemon(true);
-            return thread;
-        });
+        scheduler = Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory(threadName, true));
     }
 
     /**

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class ScannerWatchdog implements Runnable, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ScannerWatchdog.class);
 
+    private static final String THREAD_NAME = "namesrv-scan";
     private static final int MAX_MISSED_SCANS = 6;
 
     /** The watchdog ignores delays up to this number of milliseconds, because they can occur on a busy machine. */
@@ -25,7 +26,7 @@ public final class ScannerWatchdog implements Runnable, AutoCloseable {
     private final MonotonicClock clock;
     private final Consumer<String> onFatalError;
     private JobScheduler jobScheduler;
-    private int restarts;
+    private boolean restarted;
     private boolean closed;
 
     /** The time of the last complete scan or of the last start of the scanner, whichever was later. */
@@ -46,7 +47,7 @@ public final class ScannerWatchdog implements Runnable, AutoCloseable {
         this.interval = interval;
         this.clock = clock;
         this.onFatalError = onFatalError;
-        this.jobScheduler = new JobScheduler("namesrv-scan-0");
+        this.jobScheduler = new JobScheduler(THREAD_NAME);
         this.lastProgress = clock.millis();
     }
 
@@ -68,10 +69,6 @@ public final class ScannerWatchdog implements Runnable, AutoCloseable {
         return clock.millis() - lastProgress;
     }
 
-    public synchronized int restarts() {
-        return restarts;
-    }
-
     /**
      * Restarts the scanner if no scan has completed for too long. Must be called at shorter intervals than the scan
      * interval.
@@ -82,15 +79,15 @@ public final class ScannerWatchdog implements Runnable, AutoCloseable {
         if (closed || age <= Math.max(MAX_MISSED_SCANS * interval.toMillis(), MIN_LATE_MILLIS)) {
             return;
         }
-        if (restarts > 0 && !completedSinceStart) {
+        if (restarted && !completedSinceStart) {
             closed = true;
             onFatalError.accept("expired broker scanner");
             return;
         }
         log.error("scanner for expired brokers stalled, restarting it ageMs={}", age);
-        restarts++;
+        restarted = true;
         jobScheduler.shutdownNow();
-        jobScheduler = new JobScheduler("namesrv-scan-" + restarts);
+        jobScheduler = new JobScheduler(THREAD_NAME);
         start();
     }
 

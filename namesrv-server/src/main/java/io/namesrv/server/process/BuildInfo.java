@@ -15,20 +15,20 @@ public final class BuildInfo {
      * The properties of this build by name, such as the version. They are read only once, because the status stream
      * requests them every second.
      */
-    private static final Map<String, String> FACTS = read();
+    private static final Map<String, String> PROPERTIES = read();
 
     private BuildInfo() {}
 
     /** Returns the version, the commit and the Java version in one line. */
     public static String describe() {
-        Map<String, String> facts = properties();
-        return "namesrv " + facts.get("version") + " (commit " + facts.get("commit") + ", java " + facts.get("java")
-                + ")";
+
+        return "namesrv " + PROPERTIES.get("version") + " (commit " + PROPERTIES.get("commit") + ", java "
+                + PROPERTIES.get("java") + ")";
     }
 
     /** Returns the values by name: {@code version}, {@code commit} and {@code java}. */
     public static Map<String, String> properties() {
-        return FACTS;
+        return PROPERTIES;
     }
 
     private static Map<String, String> read() {

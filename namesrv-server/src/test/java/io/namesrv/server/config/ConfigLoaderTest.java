@@ -232,9 +232,9 @@ class ConfigLoaderTest {
                         .config()
                         .get(ConfigKeys.ROCKETMQ_HOME))
                 .isEqualTo(Path.of("/from/property"));
-        assertThatExceptionOfType(MissingHomeException.class)
+        assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> new ConfigLoader(userHome, Map.of()).load())
-                .withMessageContaining("ROCKETMQ_HOME");
+                .withMessage(ConfigLoader.HOME_MISSING);
     }
 
     @Test

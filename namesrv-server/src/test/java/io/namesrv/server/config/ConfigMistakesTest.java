@@ -377,7 +377,7 @@ final class ConfigMistakesTest {
         Path saved = file(home, "namesrv/namesrv.properties", "orderMessageEnable=\\u12");
         file(home, "namesrv/namesrv.properties.prev", "orderMessageEnable=true");
 
-        LoadedConfig loaded = loader(home).readOnly().load();
+        LoadedConfig loaded = loader(home).read(Optional.empty(), false);
 
         assertThat(loaded.config().get(ConfigKeys.ORDER_MESSAGE_ENABLE)).isTrue();
         assertThat(Files.readString(saved, StandardCharsets.UTF_8)).isEqualTo("orderMessageEnable=\\u12\n");

@@ -30,9 +30,7 @@ class MemoryBudgetTest {
 
         assertThat(fitted.loaded().config().settings())
                 .isEqualTo(loaded.config().settings());
-        assertThat(fitted.messages())
-                .singleElement()
-                .asString()
+        assertThat(fitted.summary())
                 .startsWith("maximum memory use in MiB: heap 1568 of 4096 (base 104, connectionsMax 59, ")
                 .contains("; direct memory 583 of 1024 (base 32, ");
     }
@@ -42,8 +40,7 @@ class MemoryBudgetTest {
     void defaults_are_reduced_until_the_total_fits(int mebibytes) throws Exception {
         MemoryBudget.FittedConfig fitted = MemoryBudget.fit(loaded(home), mebibytes * MIB, mebibytes * MIB);
 
-        assertThat(fitted.messages()).hasSize(1);
-        String total = fitted.messages().get(0);
+        String total = fitted.summary();
         Matcher heap = HEAP.matcher(total);
         assertThat(heap.find()).as(total).isTrue();
         assertThat(Integer.parseInt(heap.group(1))).isLessThanOrEqualTo(Integer.parseInt(heap.group(2)));
@@ -103,6 +100,6 @@ class MemoryBudgetTest {
         MemoryBudget.FittedConfig fitted = MemoryBudget.fit(loaded(home, "routeTablesMax=0"), 512 * MIB, 512 * MIB);
 
         assertThat(fitted.loaded().config().routeTableLimits().bytes()).isEqualTo(Long.MAX_VALUE);
-        assertThat(fitted.messages().get(fitted.messages().size() - 1)).contains("routeTablesMax unlimited");
+        assertThat(fitted.summary()).contains("routeTablesMax unlimited");
     }
 }

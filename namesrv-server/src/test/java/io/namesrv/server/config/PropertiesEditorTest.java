@@ -3,6 +3,7 @@ package io.namesrv.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.namesrv.server.file.AtomicFile.BadContentException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +81,7 @@ class PropertiesEditorTest {
             Map<String, String> previous;
             try {
                 previous = PropertiesEditor.parse(text);
-            } catch (PropertiesEditor.MalformedException ignored) {
+            } catch (BadContentException ignored) {
                 continue;
             }
             Map<String, String> changes = randomValues(random);
@@ -116,8 +117,7 @@ class PropertiesEditorTest {
 
     @Test
     void malformed_escape_is_rejected() {
-        assertThatExceptionOfType(PropertiesEditor.MalformedException.class)
-                .isThrownBy(() -> PropertiesEditor.parse("a=\\u12\n"));
+        assertThatExceptionOfType(BadContentException.class).isThrownBy(() -> PropertiesEditor.parse("a=\\u12\n"));
     }
 
     private static Map<String, String> readAsLatin1(String text) throws IOException {

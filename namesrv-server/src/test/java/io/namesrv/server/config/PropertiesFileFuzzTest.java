@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.namesrv.core.testing.ResourceAssertions;
-import io.namesrv.server.config.PropertiesEditor.MalformedException;
-import io.namesrv.server.config.PropertiesFile.Content;
+import io.namesrv.server.file.AtomicFile.BadContentException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,9 +12,9 @@ import java.util.TreeMap;
 /** Reads random bytes as a properties file. If they are valid, a change must keep all other values. */
 class PropertiesFileFuzzTest {
     @FuzzTest
-    void files(byte[] bytes) throws MalformedException {
+    void files(byte[] bytes) throws BadContentException {
         ResourceAssertions.assertCheap(bytes.length, () -> read(bytes));
-        Optional<Content> file = read(bytes);
+        Optional<PropertiesFile> file = read(bytes);
         if (file.isPresent()) {
             assertCanBeChanged(file.get(), Map.of("listenPort", " 9876\u00e9\n"));
             for (String key : file.get().values().keySet()) {
@@ -26,18 +25,19 @@ class PropertiesFileFuzzTest {
         }
     }
 
-    private static Optional<Content> read(byte[] bytes) {
+    private static Optional<PropertiesFile> read(byte[] bytes) {
         try {
-            return Optional.of(Content.of(bytes));
-        } catch (MalformedException ignored) {
+            return Optional.of(PropertiesFile.parse(bytes));
+        } catch (BadContentException ignored) {
             return Optional.empty();
         }
     }
 
-    private static void assertCanBeChanged(Content file, Map<String, String> changes) throws MalformedException {
+    private static void assertCanBeChanged(PropertiesFile file, Map<String, String> changes)
+            throws BadContentException {
         Map<String, String> expected = new TreeMap<>(file.values());
         expected.putAll(changes);
 
-        assertThat(Content.of(file.with(changes)).values()).isEqualTo(expected);
+        assertThat(PropertiesFile.parse(file.with(changes)).values()).isEqualTo(expected);
     }
 }

@@ -94,7 +94,7 @@ class PeerComparisonDaemonTest {
             await().atMost(Duration.ofSeconds(30)).until(() -> differences(job).equals(Optional.of(0L)));
             assertThat(job.latest().orElseThrow().equal()).isTrue();
             assertThat(Thread.getAllStackTraces().keySet())
-                    .filteredOn(thread -> thread.getName().equals("namesrv-compare-0"))
+                    .filteredOn(thread -> thread.getName().startsWith("namesrv-compare-"))
                     .anyMatch(thread -> thread.getPriority() == Thread.MIN_PRIORITY);
         }
     }

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,10 +25,12 @@ final class ScannerWatchdogTest {
     private final AtomicInteger scans = new AtomicInteger();
     private final AtomicInteger hanging = new AtomicInteger();
     private final List<String> fatalErrors = new CopyOnWriteArrayList<>();
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private volatile Runnable scan = () -> {};
 
     private final ScannerWatchdog watchdog = new ScannerWatchdog(
             () -> {
+                threads.add(Thread.currentThread());
                 scans.incrementAndGet();
                 scan.run();
             },
@@ -49,7 +53,7 @@ final class ScannerWatchdogTest {
             watchdog.run();
         }
 
-        assertThat(watchdog.restarts()).isZero();
+        assertThat(restarts()).isZero();
         assertThat(fatalErrors).isEmpty();
     }
 
@@ -66,7 +70,7 @@ final class ScannerWatchdogTest {
         watchdog.run();
 
         awaitScans(3);
-        assertThat(watchdog.restarts()).isEqualTo(1);
+        assertThat(restarts()).isEqualTo(1);
         assertThat(watchdog.ageMillis()).isZero();
         assertThat(fatalErrors).isEmpty();
     }
@@ -103,7 +107,7 @@ final class ScannerWatchdogTest {
             now.addAndGet(LATE);
             watchdog.run();
             awaitScans(3);
-            assertThat(watchdog.restarts()).isEqualTo(i);
+            assertThat(restarts()).isEqualTo(i);
         }
 
         assertThat(fatalErrors).isEmpty();
@@ -111,17 +115,22 @@ final class ScannerWatchdogTest {
 
     @Test
     void scanner_is_late_after_more_than_six_intervals() {
-        ScannerWatchdog slowWatchdog = new ScannerWatchdog(() -> {}, Duration.ofSeconds(5), now::get, fatalErrors::add);
+        ScannerWatchdog slowWatchdog = new ScannerWatchdog(() -> {}, Duration.ofMinutes(5), now::get, fatalErrors::add);
         slowWatchdog.start();
 
-        now.addAndGet(30_000);
+        now.addAndGet(1_800_000);
         slowWatchdog.run();
-        assertThat(slowWatchdog.restarts()).isZero();
+        assertThat(slowWatchdog.ageMillis()).isEqualTo(1_800_000);
         now.addAndGet(1);
         slowWatchdog.run();
 
-        assertThat(slowWatchdog.restarts()).isEqualTo(1);
+        assertThat(slowWatchdog.ageMillis()).isZero();
         slowWatchdog.close();
+    }
+
+    /** Returns the number of restarts, each of which moves the scans to a new thread. */
+    private int restarts() {
+        return threads.size() - 1;
     }
 
     private void awaitScans(int more) {

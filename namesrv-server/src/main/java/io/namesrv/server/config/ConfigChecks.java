@@ -1,0 +1,81 @@
+package io.namesrv.server.config;
+
+import io.namesrv.remoting.protocol.UntrustedText;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Finds mistakes that the type of a single setting does not reveal. */
+final class ConfigChecks {
+    /**
+     * The minimum idle timeout that causes no warning. Brokers send a heartbeat only every 30 seconds, so a shorter
+     * timeout would disconnect healthy brokers.
+     */
+    private static final int MIN_IDLE_SECONDS = 35;
+
+    private ConfigChecks() {}
+
+    /** Reports values that prevent a start or are probably mistakes. */
+    static void check(NamesrvConfig config, ConfigProblems problems) {
+        if (config.text(ConfigKeys.ROCKETMQ_HOME).isBlank()) {
+            problems.error(ConfigLoader.HOME_MISSING);
+        }
+        int high = config.get(ConfigKeys.WRITE_BUFFER_HIGH_WATER_MARK);
+        int low = config.get(ConfigKeys.WRITE_BUFFER_LOW_WATER_MARK);
+        if (high > 0 && low > high) {
+            problems.error(
+                    "writeBufferLowWaterMark: " + low + " (expected: at most writeBufferHighWaterMark, which is " + high
+                            + ")",
+                    config.source(ConfigKeys.WRITE_BUFFER_LOW_WATER_MARK));
+        }
+        long idle = config.get(ConfigKeys.SERVER_CHANNEL_MAX_IDLE_TIME_SECONDS).toSeconds();
+        String idleName = ConfigKeys.SERVER_CHANNEL_MAX_IDLE_TIME_SECONDS.name();
+        if (idle == 0) {
+            problems.warning(idleName + ": 0 disables this limit");
+        } else if (idle < MIN_IDLE_SECONDS) {
+            problems.warning(idleName + ": " + idle
+                    + " disconnects healthy brokers, because they send only every 30 seconds (expected: "
+                    + MIN_IDLE_SECONDS + " or more)");
+        }
+        for (String name : config.get(ConfigKeys.CONFIG_BLACK_LIST)) {
+            if (ConfigKeys.find(name).isEmpty()) {
+                UnknownKeys.suggest(name)
+                        .ifPresent(known -> problems.warning(ConfigKeys.CONFIG_BLACK_LIST.name() + ": unknown setting "
+                                + UntrustedText.sanitizeForLog(name) + " (did you mean " + known + "?)"));
+            }
+        }
+        for (ConfigKey<?> limit : LimitKeys.ALL) {
+            if (config.text(limit).equals("0")) {
+                problems.warning(limit.name() + ": 0 disables this limit");
+            }
+        }
+    }
+
+    /**
+     * Reports values of files that have no effect because of a variable, if they can be changes that were made at run
+     * time.
+     */
+    static void checkOverridden(RawSettings variables, RawSettings files, ConfigProblems problems) {
+        for (ConfigKey<?> key : ConfigKeys.ALL) {
+            RawSettings.RawValue variable = variables.raw(key);
+            RawSettings.RawValue saved = files.raw(key);
+            boolean overridden = key.updatable() && variables.contains(key) && files.contains(key);
+            if (overridden
+                    && !variable.text().strip().equalsIgnoreCase(saved.text().strip())) {
+                problems.warning(key.name() + ": the value from "
+                        + saved.source().location() + " has no effect, because " + variable.source() + " has priority");
+            }
+        }
+    }
+
+    /** Reports restrictions of access in the file with the run-time changes, from which they are not read. */
+    static void checkSaved(Path file, List<PropertiesEditor.Entry> entries, ConfigProblems problems) {
+        for (PropertiesEditor.Entry entry : entries) {
+            ConfigKeys.find(entry.key())
+                    .filter(key -> !key.updatable() && UnknownKeys.isRestriction(key.name()))
+                    .filter(key -> !entry.value().equals(key.defaultText()))
+                    .ifPresent(
+                            key -> problems.warning(key.name() + ": has no effect in " + file + ":" + entry.lineNumber()
+                                    + ", which contains only run-time changes; move it to the file for -c"));
+        }
+    }
+}
