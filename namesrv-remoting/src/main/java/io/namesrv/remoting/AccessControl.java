@@ -1,50 +1,23 @@
 package io.namesrv.remoting;
 
-import io.namesrv.remoting.protocol.FastHeaderParser;
-import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
-import org.jspecify.annotations.Nullable;
+import io.namesrv.remoting.protocol.RequestHeader;
 
-/**
- * Decides which requests a peer may send. Every request is checked, including requests that are answered from a cache.
- */
+/** Decides which requests a peer may send. Every request passes both checks, even if its response is cached. */
 public interface AccessControl {
-    /** Allows everything. */
-    AccessControl OPEN = new AccessControl() {
-        @Override
-        public @Nullable RemotingCommandException denialReason(Connection connection, RemotingCommand request) {
-            return null;
-        }
-
-        @Override
-        public boolean permitsFastPath(Connection connection, FastHeaderParser request) {
-            return true;
-        }
-
-        @Override
-        public void check(RequestContext context, RemotingCommand request) {
-            // allowed
-        }
-    };
-
     /**
-     * Returns an error if this peer may not send requests of this code, even with valid credentials. Returns null if
-     * {@link #check} makes the decision. Called on the I/O thread before a request is queued, so that rejected requests
-     * cost little. Must return quickly.
+     * Checks whether the peer may send this request at all, regardless of its credentials. Called on the I/O thread
+     * before a request is queued, so that denied requests cost little.
+     *
+     * @throws RemotingCommandException if the request is denied
      */
-    @Nullable
-    RemotingCommandException denialReason(Connection connection, RemotingCommand request);
+    void checkAddress(Connection connection, RequestHeader request) throws RemotingCommandException;
 
     /**
-     * Returns whether a request without a body may be answered immediately on the I/O thread. If not, the request is
-     * dispatched, and {@link #denialReason} and {@link #check} decide whether it is rejected.
-     */
-    boolean permitsFastPath(Connection connection, FastHeaderParser request);
-
-    /**
-     * Checks the credentials of a request, on the thread that is about to process it.
+     * Checks the credentials of a request right before it is processed. Must not block, because requests that may take
+     * the fast path are checked on the I/O thread. These requests have a short header and no body.
      *
      * @throws RemotingCommandException if the sender lacks the permission
      */
-    void check(RequestContext context, RemotingCommand request) throws RemotingCommandException;
+    void checkCredentials(Connection connection, RequestHeader request) throws RemotingCommandException;
 }

@@ -27,6 +27,9 @@ public interface Connection {
     /** Returns the listening port that accepted this connection. A PROXY header does not change it. */
     int localPort();
 
+    /** Returns the type of the peer, derived from its requests so far, including the current one. */
+    PeerType peerType();
+
     /** Returns the attached object of exactly this class, or null if there is none. Needs no lock or allocation. */
     <T> @Nullable T attachment(Class<T> type);
 

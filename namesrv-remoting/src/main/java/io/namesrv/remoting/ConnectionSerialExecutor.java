@@ -59,7 +59,7 @@ public final class ConnectionSerialExecutor {
      * Stops accepting requests, and runs {@code finalTask} after all accepted requests. Only the first call has an
      * effect.
      */
-    void close(Runnable finalTask) {
+    public void close(Runnable finalTask) {
         add(
                 () -> {
                     finalTask.run();

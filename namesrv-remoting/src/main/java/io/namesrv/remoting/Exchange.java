@@ -3,54 +3,62 @@ package io.namesrv.remoting;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.ResponseCode;
-import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A request and its single response. Only the first response is sent; any further response is dropped. */
+/**
+ * A pending request and its single response. This is the only place where exceptions become response codes. Used by one
+ * thread at a time.
+ *
+ * <p>Every response has the serialize type and opaque of its request. (Apache's server sends some responses with a
+ * different serialize type.) The response also states the language and version of this server. Of the flag bits, only
+ * the response flag is set.
+ */
 final class Exchange {
     private static final Logger log = LoggerFactory.getLogger(RequestDispatcher.class);
 
-    /** The state that all exchanges of a dispatcher share. */
-    record SharedState(
-            RequestObserver observer, int protocolVersion, LongSupplier nanoTime, LogRateLimiter errorLogLimiter) {
-        SharedState(RequestObserver observer, int protocolVersion, LongSupplier nanoTime) {
-            this(observer, protocolVersion, nanoTime, new LogRateLimiter(20, Duration.ofSeconds(10)));
-        }
-    }
+    /** Whether the credentials were already checked on the I/O thread. */
+    boolean authenticated;
 
-    private final SharedState shared;
-    private final RequestContext context;
-    private volatile RemotingCommand request;
+    private final RequestDispatcher dispatcher;
+    private final Responder responder;
     private final String lane;
-    private final ResponseCallback callback;
-    private final AtomicBoolean completed = new AtomicBoolean();
-    private volatile long startedNanos;
-    private volatile boolean started;
-    private volatile long deferredNanos;
-    private volatile boolean deferred;
+    private final int frameBytes;
+    private final long arrivedNanos;
+    private RemotingCommand request;
+
+    /** The age of the request when its processor was called; negative until then. */
+    private long startedAge = -1;
+
+    /** The age of the request when its response was deferred; negative if the response is not deferred. */
+    private long deferredAge = -1;
 
     Exchange(
-            SharedState shared,
-            RequestContext context,
-            RemotingCommand request,
+            RequestDispatcher dispatcher,
+            Responder responder,
+            RequestHeader request,
             String lane,
-            ResponseCallback callback) {
-        this.shared = shared;
-        this.context = context;
-        this.request = request;
+            int frameBytes,
+            long arrivedNanos) {
+        this.dispatcher = dispatcher;
+        this.responder = responder;
+        this.request = request.toCommand();
         this.lane = lane;
-        this.callback = callback;
+        this.frameBytes = frameBytes;
+        this.arrivedNanos = arrivedNanos;
+        responder.begin();
+    }
+
+    Connection connection() {
+        return responder.connection();
     }
 
     RequestContext context() {
-        return context;
+        return new RequestContext(connection(), arrivedNanos);
     }
 
     RemotingCommand request() {
@@ -59,25 +67,28 @@ final class Exchange {
 
     /** Returns the nanoseconds since the request arrived. */
     long ageNanos() {
-        return shared.nanoTime.getAsLong() - context.arrivedNanos();
+        return Math.max(0, dispatcher.nanoTime.getAsLong() - arrivedNanos);
     }
 
     /** Records that the processor is about to be called. */
     void markStarted() {
-        startedNanos = shared.nanoTime.getAsLong();
-        started = true;
+        startedAge = ageNanos();
     }
 
     /** Records that the response is deferred, and drops the content of the request. */
     void defer() {
-        deferredNanos = shared.nanoTime.getAsLong();
-        deferred = true;
+        deferredAge = ageNanos();
         request = request.withoutContent();
-        callback.onDeferred();
+        responder.finish(null, frameBytes);
     }
 
-    void succeed(@Nullable RemotingCommand response) {
-        complete(Objects.requireNonNull(response, "processor returned null"));
+    /** Completes the exchange with the result of the processor. */
+    void complete(@Nullable RemotingCommand response, @Nullable Throwable failure) {
+        if (response != null) {
+            respond(response, response.code());
+        } else {
+            fail(failure != null ? failure : new NullPointerException("processor returned null"));
+        }
     }
 
     /**
@@ -85,39 +96,19 @@ final class Exchange {
      * RejectionPolicy} of the request determines the response.
      */
     void reject(int code, String remark) {
-        complete(RejectionPolicy.of(request).response(code, remark).orElse(null), code);
+        respond(RejectionPolicy.of(request).response(code, remark).orElse(null), code);
     }
 
     void fail(Throwable cause) {
         Throwable failure = cause instanceof CompletionException && cause.getCause() != null ? cause.getCause() : cause;
-        if (failure instanceof RemotingCommandException e) {
-            if (e.code() == ResponseCode.SYSTEM_BUSY || e.code() == ResponseCode.NO_PERMISSION) {
-                reject(e.code(), e.remark());
-            } else {
-                complete(RemotingCommand.error(e.code(), e.remark()));
-            }
-            return;
-        }
-        int suppressed = shared.errorLogLimiter.tryAcquire();
-        if (suppressed >= 0) {
-            log.error(
-                    "request failed code={} from={}{}",
-                    RequestCode.name(request.code()),
-                    context,
-                    LogRateLimiter.suppressedField(suppressed),
-                    failure);
-        }
-        reject(ResponseCode.SYSTEM_ERROR, describe(failure));
-    }
-
-    /** Completes the exchange with the result of a {@link java.util.concurrent.CompletionStage}. */
-    void complete(@Nullable RemotingCommand response, @Nullable Throwable failure) {
-        if (failure != null) {
-            fail(failure);
-        } else if (response == null) {
-            fail(new NullPointerException("processor returned null"));
+        if (!(failure instanceof RemotingCommandException e)) {
+            dispatcher.failureLog.error(
+                    log, "request failed code={} from={}", RequestCode.name(request.code()), connection(), failure);
+            reject(ResponseCode.SYSTEM_ERROR, describe(failure));
+        } else if (e.code() == ResponseCode.SYSTEM_BUSY || e.code() == ResponseCode.NO_PERMISSION) {
+            reject(e.code(), e.remark());
         } else {
-            complete(response);
+            respond(RemotingCommand.error(e.code(), e.remark()), e.code());
         }
     }
 
@@ -128,65 +119,37 @@ final class Exchange {
                 : "the name server failed to process the request";
     }
 
-    private void complete(RemotingCommand response) {
-        complete(response, response.code());
-    }
-
     /**
-     * Completes the exchange.
+     * Sends the response and notifies the observer.
      *
-     * @param response the response; if it is null, the connection is closed
+     * @param response the response; if it is null, the connection of a two-way request is closed
      * @param result the response code for the observer
      */
-    private void complete(@Nullable RemotingCommand response, int result) {
-        if (!completed.compareAndSet(false, true)) {
-            log.warn("duplicate response dropped code={} from={}", request.code(), context);
-            release(response);
-            return;
+    private void respond(@Nullable RemotingCommand response, int result) {
+        boolean oneway = request.isOneway();
+        RemotingCommand sent =
+                oneway || response == null ? null : response.asResponseTo(request, dispatcher.protocolVersion());
+        if (deferredAge < 0) {
+            responder.finish(sent, frameBytes);
+        } else if (sent != null) {
+            responder.sendDeferred(sent);
         }
-        if (!request.isOneway() && response != null) {
-            callback.onResponse(response.asResponseTo(request, shared.protocolVersion));
-        } else {
-            release(response);
-            callback.onNoResponse();
-            if (!request.isOneway()) {
-                closeConnection(result);
-            }
+        if (!oneway && response == null && connection().isOpen()) {
+            closeConnection(result);
         }
-        observe(result);
-    }
-
-    private static void release(@Nullable RemotingCommand response) {
-        if (response != null) {
-            response.release();
-        }
+        long totalNanos = deferredAge < 0 ? ageNanos() : deferredAge;
+        long queuedNanos = startedAge < 0 ? totalNanos : startedAge;
+        dispatcher.observe(new RequestOutcome(
+                connection(), request.code(), lane, queuedNanos, totalNanos - queuedNanos, result, oneway, 1, false));
     }
 
     private void closeConnection(int result) {
-        if (!context.isOpen()) {
-            return;
-        }
-        int suppressed = shared.errorLogLimiter.tryAcquire();
-        if (suppressed >= 0) {
-            log.warn(
-                    "closing connection, the broker would read an error as an empty group code={} result={} from={}{}",
-                    RequestCode.name(request.code()),
-                    ResponseCode.name(result),
-                    context,
-                    LogRateLimiter.suppressedField(suppressed));
-        }
-        context.connection().close(CloseReason.ERROR);
-    }
-
-    private void observe(int result) {
-        long now = shared.nanoTime.getAsLong();
-        long queuedNanos = (started ? startedNanos : now) - context.arrivedNanos();
-        long runNanos = started ? (deferred ? deferredNanos : now) - startedNanos : 0;
-        try {
-            shared.observer.onCompleted(new RequestOutcome(
-                    context, request.code(), lane, queuedNanos, runNanos, result, request.isOneway()));
-        } catch (RuntimeException e) {
-            log.error("request observer failed", e);
-        }
+        dispatcher.failureLog.warn(
+                log,
+                "closing connection, the broker would read an error as an empty group code={} result={} from={}",
+                RequestCode.name(request.code()),
+                ResponseCode.name(result),
+                connection());
+        connection().close(CloseReason.ERROR);
     }
 }

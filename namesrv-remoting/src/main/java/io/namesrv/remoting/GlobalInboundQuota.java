@@ -2,16 +2,11 @@ package io.namesrv.remoting;
 
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongFieldUpdater;
-import java.util.concurrent.atomic.LongAdder;
 
 /**
  * An inbound quota that all connections share. The limit applies to each of two totals: the received bytes that are not
@@ -23,23 +18,10 @@ import java.util.concurrent.atomic.LongAdder;
  * cannot hold this memory while it is still sending, because memory for decoding is reserved only after the whole
  * request has been received. Thread-safe.
  */
-public final class GlobalInboundQuota implements InboundQuota {
-    private static final AtomicLongFieldUpdater<ConnectionUsage> BYTES =
-            AtomicLongFieldUpdater.newUpdater(ConnectionUsage.class, "bytes");
-
+public final class GlobalInboundQuota {
     private final long limit;
-    private final ConnectionShedder shedder;
-
-    /** Received bytes that are not released yet, including the bytes of closed connections. */
-    private final AtomicLong receivedBytes = new AtomicLong();
-
+    private final BufferQuota received;
     private final AtomicLong reservedBytes = new AtomicLong();
-
-    /** Bytes received since the start. */
-    private final LongAdder totalReceived = new LongAdder();
-
-    /** The usage of open connections, and of closed connections whose bytes are not released yet. */
-    private final Set<ConnectionUsage> usages = ConcurrentHashMap.newKeySet();
 
     /**
      * Requests that wait for memory, sorted by size. The smallest request comes first, so that a very large request
@@ -61,24 +43,22 @@ public final class GlobalInboundQuota implements InboundQuota {
      */
     public GlobalInboundQuota(long limit, String limitSetting) {
         this.limit = limit == 0 ? Long.MAX_VALUE : limit;
-        this.shedder = new ConnectionShedder("inbound", this.limit, limitSetting, CloseReason.LIMIT);
+        this.received = new BufferQuota("inbound", this.limit, limitSetting, CloseReason.LIMIT);
     }
 
     /** Returns the total number of reserved bytes, for received data and for decoding. */
     public long total() {
-        return receivedBytes.get() + reservedBytes.get();
+        return received.heldBytes() + reservedBytes.get();
     }
 
     /** Returns the number of bytes received since the start. */
     public long totalBytesReceived() {
-        return totalReceived.sum();
+        return received.totalBytes();
     }
 
-    @Override
-    public Account open(Connection connection) {
-        ConnectionUsage usage = new ConnectionUsage(connection);
-        usages.add(usage);
-        return usage;
+    /** Starts to count the bytes that a new connection holds in unfinished frames and unanswered requests. */
+    public BufferQuota.Account open(Connection connection) {
+        return received.open(connection);
     }
 
     /** Creates an empty reservation for decoding one request. */
@@ -114,64 +94,6 @@ public final class GlobalInboundQuota implements InboundQuota {
             }
             if (request.available().complete(true)) {
                 remaining -= request.bytes();
-            }
-        }
-    }
-
-    private List<ConnectionShedder.Usage> usages() {
-        return usages.stream()
-                .map(usage -> new ConnectionShedder.Usage(usage.connection, usage.bytes))
-                .toList();
-    }
-
-    private void releaseReceived(long byteCount) {
-        receivedBytes.addAndGet(-byteCount);
-        shedder.onReleased(byteCount);
-    }
-
-    /**
-     * The bytes that one connection holds. The counter is a plain field instead of an object, to save memory when there
-     * are tens of thousands of connections.
-     */
-    private final class ConnectionUsage implements Account {
-        private final Connection connection;
-        private volatile long bytes;
-        private volatile boolean closed;
-
-        ConnectionUsage(Connection connection) {
-            this.connection = connection;
-        }
-
-        @Override
-        public boolean reserve(int byteCount) {
-            if (shedder.isExceeded(receivedBytes.addAndGet(byteCount))
-                    && !(byteCount <= limit
-                            && shedder.shed(receivedBytes::get, GlobalInboundQuota.this::usages, connection))) {
-                releaseReceived(byteCount);
-                return false;
-            }
-            BYTES.addAndGet(this, byteCount);
-            totalReceived.add(byteCount);
-            return true;
-        }
-
-        @Override
-        public void release(int byteCount) {
-            releaseReceived(byteCount);
-            if (BYTES.addAndGet(this, -byteCount) == 0 && closed) {
-                usages.remove(this);
-            }
-        }
-
-        /**
-         * Marks the connection as closed. The remaining bytes of the connection are released when its requests have
-         * been processed.
-         */
-        @Override
-        public void close() {
-            closed = true;
-            if (bytes == 0) {
-                usages.remove(this);
             }
         }
     }

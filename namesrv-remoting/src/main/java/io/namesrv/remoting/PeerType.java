@@ -3,7 +3,7 @@ package io.namesrv.remoting;
 import io.namesrv.remoting.protocol.RequestCode;
 
 /**
- * The type of a peer, derived from its requests. Informational only: no decision depends on it.
+ * The type of a peer, derived from its requests. A peer can claim any type, so no permission depends on it.
  *
  * <p>The type of a peer can only change to a constant that is declared later in this enum. For example, a broker that
  * sends a typical client request remains a broker.
@@ -23,30 +23,11 @@ public enum PeerType {
 
     /** Returns the type that a single request of this code suggests. */
     static PeerType of(int requestCode) {
-        return switch (requestCode) {
-            case RequestCode.GET_ROUTEINFO_BY_TOPIC, RequestCode.GET_KV_CONFIG -> CLIENT;
-            case RequestCode.REGISTER_BROKER,
-                    RequestCode.UNREGISTER_BROKER,
-                    RequestCode.REGISTER_TOPIC_IN_NAMESRV,
-                    RequestCode.QUERY_DATA_VERSION,
-                    RequestCode.GET_BROKER_MEMBER_GROUP,
-                    RequestCode.BROKER_HEARTBEAT -> BROKER;
-            case RequestCode.PUT_KV_CONFIG,
-                    RequestCode.DELETE_KV_CONFIG,
-                    RequestCode.GET_KVLIST_BY_NAMESPACE,
-                    RequestCode.GET_BROKER_CLUSTER_INFO,
-                    RequestCode.WIPE_WRITE_PERM_OF_BROKER,
-                    RequestCode.ADD_WRITE_PERM_OF_BROKER,
-                    RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER,
-                    RequestCode.DELETE_TOPIC_IN_NAMESRV,
-                    RequestCode.GET_TOPICS_BY_CLUSTER,
-                    RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS,
-                    RequestCode.GET_UNIT_TOPIC_LIST,
-                    RequestCode.GET_HAS_UNIT_SUB_TOPIC_LIST,
-                    RequestCode.GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST,
-                    RequestCode.UPDATE_NAMESRV_CONFIG,
-                    RequestCode.GET_NAMESRV_CONFIG -> ADMIN;
-            default -> UNKNOWN;
+        return switch (RequestCode.kind(requestCode)) {
+            case CLIENT_QUERY -> CLIENT;
+            case REGISTRATION, BROKER_QUERY -> BROKER;
+            case TOOL_QUERY, ADMINISTRATION -> ADMIN;
+            case UNKNOWN -> UNKNOWN;
         };
     }
 }

@@ -1,177 +1,112 @@
 package io.namesrv.remoting;
 
 import io.namesrv.remoting.protocol.RequestCode;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import io.netty.util.collection.IntObjectHashMap;
+import io.netty.util.collection.IntObjectMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** Maps request codes to processors and executors. Immutable; built once at startup. */
+/**
+ * Assigns processors and executors to request codes. Filled at startup, before the {@link RequestDispatcher} is created.
+ * The methods throw an {@link IllegalStateException} if a request code is registered twice, or if it is configured
+ * before it is registered.
+ */
 public final class ProcessorTable {
-    private final Map<Integer, Entry> entries;
-    private final RequestExecutor orderedExecutor;
+    private final IntObjectMap<Entry> entries = new IntObjectHashMap<>();
+    private @Nullable RequestExecutor orderedExecutor;
 
-    /** The entries with a fast path. The list is short, so a linear search is fast. */
-    private final List<Entry> fastPathEntries;
+    /** The processing rules of one request code. */
+    static final class Entry {
+        final AsyncRequestProcessor processor;
+        final RequestExecutor executor;
+        boolean ordered;
 
-    private ProcessorTable(Map<Integer, Entry> entries, RequestExecutor orderedExecutor) {
-        this.entries = Map.copyOf(entries);
-        this.orderedExecutor = orderedExecutor;
-        this.fastPathEntries = entries.values().stream()
-                .filter(entry -> entry.fastPath != null)
-                .toList();
+        @Nullable
+        FastPathHandler fastPath;
+
+        @Nullable
+        Semaphore queueSlots;
+
+        String queueFullRemark = "";
+
+        private Entry(AsyncRequestProcessor processor, RequestExecutor executor) {
+            this.processor = processor;
+            this.executor = executor;
+        }
     }
 
-    public static Builder builder() {
-        return new Builder();
+    /** Registers a processor whose requests run in any order. */
+    public ProcessorTable register(int code, RequestProcessor processor, RequestExecutor executor) {
+        return async(
+                code,
+                (context, request) -> CompletableFuture.completedFuture(processor.process(context, request)),
+                executor);
     }
 
-    /** Returns the entry of a request code; empty if the code is not supported. */
-    Optional<Entry> find(int code) {
-        return Optional.ofNullable(entries.get(code));
+    /** Registers an asynchronous processor whose requests run in any order. */
+    public ProcessorTable async(int code, AsyncRequestProcessor processor, RequestExecutor executor) {
+        if (entries.putIfAbsent(code, new Entry(processor, executor)) != null) {
+            throw new IllegalStateException("duplicate processor for code " + RequestCode.name(code));
+        }
+        return this;
+    }
+
+    /** Registers a processor for ordered requests. All ordered request codes must use the same executor. */
+    public ProcessorTable ordered(int code, RequestProcessor processor, RequestExecutor executor) {
+        return register(code, processor, executor).markOrdered(code);
     }
 
     /**
-     * Returns the fast path of a request code, or null if the code has no fast path or its executor is rejecting
-     * requests.
+     * Registers an asynchronous processor for ordered requests. The next ordered request of the same connection is
+     * processed after the response is complete.
      */
-    @Nullable
-    FastPathHandler fastPathHandler(int code) {
-        for (int i = 0; i < fastPathEntries.size(); i++) {
-            Entry entry = fastPathEntries.get(i);
-            if (entry.code == code) {
-                return entry.requestExecutor.isShedding() ? null : entry.fastPath;
-            }
-        }
-        return null;
+    public ProcessorTable orderedAsync(int code, AsyncRequestProcessor processor, RequestExecutor executor) {
+        return async(code, processor, executor).markOrdered(code);
     }
 
-    /** Returns the executors of all request codes. */
-    Set<RequestExecutor> requestExecutors() {
-        return entries.values().stream().map(Entry::requestExecutor).collect(Collectors.toSet());
+    private ProcessorTable markOrdered(int code) {
+        Entry entry = existing(code);
+        if (orderedExecutor != null && orderedExecutor != entry.executor) {
+            throw new IllegalStateException("ordered requests use two executors: " + orderedExecutor + " and "
+                    + entry.executor + " (expected: one)");
+        }
+        orderedExecutor = entry.executor;
+        entry.ordered = true;
+        return this;
+    }
+
+    /** Adds a fast path to a registered request code. */
+    public ProcessorTable fastPath(int code, FastPathHandler handler) {
+        existing(code).fastPath = handler;
+        return this;
+    }
+
+    /**
+     * Limits how many requests of a registered code are queued at a time, for all connections together. Further
+     * requests are rejected with code 1 and the given remark.
+     */
+    public ProcessorTable maxQueued(int code, int limit, String remark) {
+        Entry entry = existing(code);
+        entry.queueSlots = new Semaphore(limit);
+        entry.queueFullRemark = remark;
+        return this;
+    }
+
+    private Entry existing(int code) {
+        Entry entry = entries.get(code);
+        if (entry == null) {
+            throw new IllegalStateException("no processor for code " + RequestCode.name(code));
+        }
+        return entry;
+    }
+
+    IntObjectMap<Entry> entries() {
+        return entries;
     }
 
     /** Returns the executor that runs all ordered requests and the close events of connections. */
     RequestExecutor orderedExecutor() {
-        return orderedExecutor;
-    }
-
-    /**
-     * The processing rules of one request code.
-     *
-     * @param code request code
-     * @param processor synchronous processor; null if {@code asyncProcessor} is set
-     * @param asyncProcessor asynchronous processor; null if {@code processor} is set
-     * @param requestExecutor executor that runs the processor
-     * @param ordered whether the requests of a connection are processed in their order of arrival
-     * @param fastPath handler that is tried first on the I/O thread
-     * @param queueLimit limit for queued requests of this code
-     */
-    record Entry(
-            int code,
-            @Nullable RequestProcessor processor,
-            @Nullable AsyncRequestProcessor asyncProcessor,
-            RequestExecutor requestExecutor,
-            boolean ordered,
-            @Nullable FastPathHandler fastPath,
-            @Nullable QueuedRequestLimit queueLimit) {}
-
-    /**
-     * Builds a table. The methods throw an {@link IllegalStateException} if a request code is registered twice, or if
-     * it is configured before it is registered.
-     */
-    public static final class Builder {
-        private final Map<Integer, Entry> entries = new HashMap<>();
-
-        private Builder() {}
-
-        /** Registers a processor whose requests run in any order. */
-        public Builder register(int code, RequestProcessor processor, RequestExecutor requestExecutor) {
-            return add(new Entry(code, processor, null, requestExecutor, false, null, null));
-        }
-
-        /** Registers an asynchronous processor whose requests run in any order. */
-        public Builder async(int code, AsyncRequestProcessor processor, RequestExecutor requestExecutor) {
-            return add(new Entry(code, null, processor, requestExecutor, false, null, null));
-        }
-
-        /** Registers a processor for ordered requests. All ordered request codes must use the same executor. */
-        public Builder ordered(int code, RequestProcessor processor, RequestExecutor requestExecutor) {
-            return add(new Entry(code, processor, null, requestExecutor, true, null, null));
-        }
-
-        /**
-         * Registers an asynchronous processor for ordered requests. The next ordered request of the same connection is
-         * processed after the response is complete.
-         */
-        public Builder orderedAsync(int code, AsyncRequestProcessor processor, RequestExecutor requestExecutor) {
-            return add(new Entry(code, null, processor, requestExecutor, true, null, null));
-        }
-
-        /** Adds a fast path to a registered request code. */
-        public Builder fastPath(int code, FastPathHandler handler) {
-            Entry entry = existing(code);
-            entries.put(
-                    code,
-                    new Entry(
-                            code,
-                            entry.processor,
-                            entry.asyncProcessor,
-                            entry.requestExecutor,
-                            entry.ordered,
-                            handler,
-                            entry.queueLimit));
-            return this;
-        }
-
-        /**
-         * Limits how many requests of a registered code are queued at a time, for all connections together. Further
-         * requests are rejected with code 1 and the given remark.
-         */
-        public Builder maxQueued(int code, int limit, String remark) {
-            Entry entry = existing(code);
-            entries.put(
-                    code,
-                    new Entry(
-                            code,
-                            entry.processor,
-                            entry.asyncProcessor,
-                            entry.requestExecutor,
-                            entry.ordered,
-                            entry.fastPath,
-                            new QueuedRequestLimit(limit, remark)));
-            return this;
-        }
-
-        public ProcessorTable build() {
-            RequestExecutor requestExecutor = null;
-            for (Entry entry : entries.values()) {
-                if (entry.ordered && requestExecutor != null && requestExecutor != entry.requestExecutor) {
-                    throw new IllegalStateException("ordered requests use two executors: " + requestExecutor + " and "
-                            + entry.requestExecutor + " (expected: one)");
-                }
-                requestExecutor = entry.ordered ? entry.requestExecutor : requestExecutor;
-            }
-            return new ProcessorTable(
-                    entries, requestExecutor == null ? RequestExecutor.inline("inline") : requestExecutor);
-        }
-
-        private Builder add(Entry entry) {
-            if (entries.putIfAbsent(entry.code, entry) != null) {
-                throw new IllegalStateException("duplicate processor for code " + RequestCode.name(entry.code));
-            }
-            return this;
-        }
-
-        private Entry existing(int code) {
-            Entry entry = entries.get(code);
-            if (entry == null) {
-                throw new IllegalStateException("no processor for code " + RequestCode.name(code));
-            }
-            return entry;
-        }
+        return orderedExecutor == null ? RequestExecutor.inline("inline") : orderedExecutor;
     }
 }

@@ -2,6 +2,8 @@ package io.namesrv.remoting;
 
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.remoting.protocol.RequestHeader;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -44,7 +46,7 @@ public enum RejectionPolicy {
     }
 
     /** Returns the policy for a request. */
-    public static RejectionPolicy of(RemotingCommand request) {
+    public static RejectionPolicy of(RequestHeader request) {
         return switch (request.code()) {
             case RequestCode.GET_KV_CONFIG -> ERROR_ONLY_IF_DENIED;
             case RequestCode.QUERY_DATA_VERSION -> REQUEST_REGISTRATION;
@@ -53,10 +55,11 @@ public enum RejectionPolicy {
     }
 
     /** Returns whether this is a request with which a broker finds the members of its own group. */
-    public static boolean isGroupQuery(RemotingCommand request) {
+    public static boolean isGroupQuery(RequestHeader request) {
         return request.code() == RequestCode.GET_BROKER_MEMBER_GROUP
                 || (request.code() == RequestCode.GET_ROUTEINFO_BY_TOPIC
-                        && request.extFields().getOrDefault("topic", "").startsWith(SYNC_BROKER_MEMBER_PREFIX));
+                        && Objects.requireNonNullElse(request.extField("topic"), "")
+                                .startsWith(SYNC_BROKER_MEMBER_PREFIX));
     }
 
     /** Returns whether the server may reject the request to reduce its load. */

@@ -5,9 +5,12 @@ import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
+import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.ResponseCode;
-import java.util.Objects;
+import io.netty.util.collection.IntObjectMap;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes each request to its processor, and ensures that each two-way request gets exactly one response. This is the
- * only place where exceptions become response codes.
- *
- * <p>Every response has the serialize type and opaque of its request. (Apache's server sends some responses with a
- * different serialize type.) The response also states the language and version of this server. Of the flag bits, only
- * the response flag is set. Responses from peers are ignored, because this server sends no two-way requests.
- *
- * <p>{@link #dispatch} is called on the I/O thread, in the order of arrival within a connection, and never blocks.
+ * The path of every request: checks the address of the sender, the state of the server and the credentials, and then
+ * responds on the fast path or passes the request to its processor. Each two-way request gets exactly one response.
+ * Responses from peers are ignored, because this server sends no two-way requests.
  */
 public final class RequestDispatcher {
     private static final Logger log = LoggerFactory.getLogger(RequestDispatcher.class);
@@ -31,20 +29,21 @@ public final class RequestDispatcher {
     private static final String OVERLOAD = "[OVERLOAD]system busy, start flow control for a while";
 
     private static final String QUEUED_TOO_LONG = "[OVERLOAD]system busy, the request waited too long";
-
     private static final String SHEDDING =
             "[OVERLOAD]system busy, requests of this type are rejected because memory is low";
-
     private static final String STOPPING = "[OVERLOAD]system busy, the name server is stopping";
 
-    private final ProcessorTable table;
+    final LongSupplier nanoTime;
+    final LogRateLimiter failureLog = new LogRateLimiter(20, Duration.ofSeconds(10));
+    private final IntObjectMap<Entry> entries;
+    private final RequestExecutor orderedExecutor;
     private final AccessControl accessControl;
-    private final Exchange.SharedState shared;
+    private final RequestObserver observer;
+    private final int protocolVersion;
 
     /**
-     * @param table processors by request code
-     * @param accessControl decides which requests are allowed
-     * @param observer notified of every completed request
+     * Creates a dispatcher.
+     *
      * @param protocolVersion version number that responses state, for example 479 for 5.3.3
      */
     public RequestDispatcher(
@@ -58,130 +57,120 @@ public final class RequestDispatcher {
             RequestObserver observer,
             int protocolVersion,
             LongSupplier nanoTime) {
-        this.table = table;
+        this.entries = table.entries();
+        this.orderedExecutor = table.orderedExecutor();
         this.accessControl = accessControl;
-        this.shared = new Exchange.SharedState(observer, protocolVersion, nanoTime);
-    }
-
-    /** Creates the executor for the ordered requests of a new connection. */
-    public ConnectionSerialExecutor newSerialExecutor() {
-        return new ConnectionSerialExecutor(table.orderedExecutor());
+        this.observer = observer;
+        this.protocolVersion = protocolVersion;
+        this.nanoTime = nanoTime;
     }
 
     /**
-     * Rejects all requests that have not started yet. Called during shutdown if the remaining time is too short to
-     * process them.
-     */
-    public void rejectQueued() {
-        table.requestExecutors().forEach(RequestExecutor::rejectQueued);
-    }
-
-    /**
-     * Queues a request for its processor, or rejects it.
+     * Responds to a request, rejects it, or queues it for its processor. Called on the I/O thread, in the order of
+     * arrival within a connection. Never blocks.
      *
-     * @param serialExecutor executor for the ordered requests of the connection
-     * @param callback receives the outcome, possibly before this method returns
+     * @param frameBytes size of the request in the inbound quota
+     * @param arrivedNanos {@link System#nanoTime()} when the last byte of the request was read
+     * @return true if the request was never pending, so that the caller must release its inbound quota
      */
-    public void dispatch(
-            RequestContext context,
-            RemotingCommand request,
-            ConnectionSerialExecutor serialExecutor,
-            ResponseCallback callback) {
+    public boolean dispatch(Responder responder, RequestHeader request, int frameBytes, long arrivedNanos) {
         if (request.isResponse()) {
-            callback.onNoResponse();
-            return;
+            return true;
         }
-        Entry entry = table.find(request.code()).orElse(null);
-        String lane = entry == null ? "" : entry.requestExecutor().name();
-        Exchange exchange = new Exchange(shared, context, request, lane, callback);
-        RemotingCommandException denial =
-                entry == null ? null : accessControl.denialReason(context.connection(), request);
-        if (request.defect().isPresent()) {
-            exchange.fail(request.defect().get());
-        } else if (entry == null) {
-            exchange.reject(
-                    ResponseCode.REQUEST_CODE_NOT_SUPPORTED, " request type " + request.code() + " not supported");
-        } else if (denial != null) {
-            exchange.fail(denial);
-        } else if (admit(entry, exchange)) {
-            enqueue(entry, exchange, serialExecutor);
-        }
-    }
-
-    /**
-     * Returns the response to a request that can be answered immediately on the I/O thread, or null if the request must
-     * be {@linkplain #dispatch dispatched}. If this method returns a response, the caller must notify the {@link
-     * #observer} of the request.
-     */
-    public @Nullable PreparedResponse tryFastPath(Connection connection, FastHeaderParser request) {
-        FastPathHandler handler = table.fastPathHandler(request.code());
-        if (handler == null || request.flag() != 0) {
-            return null;
-        }
+        Connection connection = responder.connection();
+        Entry entry = entries.get(request.code());
+        boolean authenticated = false;
         try {
-            return accessControl.permitsFastPath(connection, request) ? handler.find(connection, request) : null;
-        } catch (RuntimeException e) {
-            log.error("fast path failed code={}", request.code(), e);
-            return null;
+            checkValid(entry, request);
+            accessControl.checkAddress(connection, request);
+            checkAvailable(entry.executor, request, 0);
+            if (entry.fastPath != null
+                    && request instanceof FastHeaderParser header
+                    && header.flag() == 0
+                    && connection.isWritable()) {
+                accessControl.checkCredentials(connection, request);
+                authenticated = true;
+                PreparedResponse response = findResponse(entry.fastPath, connection, header);
+                if (response != null && responder.tryRespond(header, response)) {
+                    return true;
+                }
+            }
+        } catch (Throwable e) {
+            String lane = entry == null ? "" : entry.executor.name();
+            new Exchange(this, responder, request, lane, frameBytes, arrivedNanos).fail(e);
+            return false;
+        }
+        Exchange exchange = new Exchange(this, responder, request, entry.executor.name(), frameBytes, arrivedNanos);
+        exchange.authenticated = authenticated;
+        enqueue(entry, exchange, responder.serialExecutor());
+        return false;
+    }
+
+    private static void checkValid(@Nullable Entry entry, RequestHeader request) throws RemotingCommandException {
+        if (request instanceof RemotingCommand command && command.defect().isPresent()) {
+            throw command.defect().get();
+        }
+        if (entry == null) {
+            throw new RemotingCommandException(
+                    ResponseCode.REQUEST_CODE_NOT_SUPPORTED, " request type " + request.code() + " not supported");
         }
     }
 
-    public RequestObserver observer() {
-        return shared.observer();
-    }
-
-    /** Returns the version number that responses state. */
-    public int protocolVersion() {
-        return shared.protocolVersion();
-    }
-
     /**
-     * Notifies a listener that a connection has closed, after the connection's ordered requests have been processed.
+     * Rejects a request as busy if the server is stopping, memory is low, or the request is too old. Every request
+     * passes this check when it arrives, and again when it leaves the queue.
      */
-    public void notifyClosed(
-            ConnectionSerialExecutor serialExecutor,
-            ConnectionListener listener,
-            Connection connection,
-            CloseReason reason) {
-        serialExecutor.close(() -> {
-            try {
-                listener.closed(connection, reason);
-            } catch (RuntimeException e) {
-                log.error("connection listener failed from={}", connection.remote(), e);
-            }
-        });
+    private static void checkAvailable(RequestExecutor executor, RequestHeader request, long ageNanos)
+            throws RemotingCommandException {
+        if (executor.isRejecting()) {
+            throw new RemotingCommandException(ResponseCode.SYSTEM_BUSY, STOPPING);
+        }
+        boolean shedding = executor.isShedding();
+        if ((shedding || executor.isExpired(ageNanos))
+                && RejectionPolicy.of(request).isSheddable()) {
+            throw new RemotingCommandException(ResponseCode.SYSTEM_BUSY, shedding ? SHEDDING : QUEUED_TOO_LONG);
+        }
+    }
+
+    private @Nullable PreparedResponse findResponse(
+            FastPathHandler fastPath, Connection connection, FastHeaderParser request) {
+        try {
+            return fastPath.find(connection, request);
+        } catch (RuntimeException e) {
+            failureLog.error(log, "fast path failed code={}", request.code(), e);
+            return null;
+        }
     }
 
     private void enqueue(Entry entry, Exchange exchange, ConnectionSerialExecutor serialExecutor) {
-        QueuedRequestLimit queueLimit = entry.queueLimit();
-        if (queueLimit != null && !queueLimit.tryAcquire()) {
-            exchange.reject(ResponseCode.SYSTEM_ERROR, queueLimit.remark());
+        if (entry.queueSlots != null && !entry.queueSlots.tryAcquire()) {
+            exchange.reject(ResponseCode.SYSTEM_ERROR, entry.queueFullRemark);
             return;
         }
         Runnable task = () -> {
-            releaseSlot(queueLimit);
+            releaseSlot(entry);
             runWhenWritable(entry, exchange);
         };
-        boolean queued = entry.ordered()
+        boolean queued = entry.ordered
                 ? serialExecutor.offer(() -> {
-                    releaseSlot(queueLimit);
+                    releaseSlot(entry);
                     return run(entry, exchange);
                 })
-                : entry.requestExecutor().offer(task);
+                : entry.executor.offer(task);
         if (queued) {
             return;
         }
-        if (!entry.ordered() && !RejectionPolicy.of(exchange.request()).isSheddable()) {
-            entry.requestExecutor().execute(task);
+        if (!entry.ordered && !RejectionPolicy.of(exchange.request()).isSheddable()) {
+            entry.executor.execute(task);
             return;
         }
-        releaseSlot(queueLimit);
+        releaseSlot(entry);
         exchange.reject(ResponseCode.SYSTEM_BUSY, OVERLOAD);
     }
 
-    private static void releaseSlot(@Nullable QueuedRequestLimit queueLimit) {
-        if (queueLimit != null) {
-            queueLimit.release();
+    private static void releaseSlot(Entry entry) {
+        if (entry.queueSlots != null) {
+            entry.queueSlots.release();
         }
     }
 
@@ -191,56 +180,62 @@ public final class RequestDispatcher {
      * postponed.
      */
     private void runWhenWritable(Entry entry, Exchange exchange) {
-        Connection connection = exchange.context().connection();
+        Connection connection = exchange.connection();
         if (exchange.request().isOneway() || connection.isWritable()) {
             run(entry, exchange);
         } else if (connection.isOpen()) {
-            connection.onWritable(() -> entry.requestExecutor().execute(() -> runWhenWritable(entry, exchange)));
+            connection.onWritable(() -> entry.executor.execute(() -> runWhenWritable(entry, exchange)));
         } else {
             exchange.reject(ResponseCode.SYSTEM_ERROR, "the connection is closed");
         }
     }
 
-    /**
-     * Rejects the request as busy if its executor accepts no requests now or if the request is too old. Every request
-     * passes this check when it arrives, and again when it starts to run.
-     */
-    private static boolean admit(Entry entry, Exchange exchange) {
-        RequestExecutor requestExecutor = entry.requestExecutor();
-        if (requestExecutor.isRejecting()) {
-            exchange.reject(ResponseCode.SYSTEM_BUSY, STOPPING);
-            return false;
-        }
-        boolean shedding = requestExecutor.isShedding();
-        if ((shedding || requestExecutor.isExpired(exchange.ageNanos()))
-                && RejectionPolicy.of(exchange.request()).isSheddable()) {
-            exchange.reject(ResponseCode.SYSTEM_BUSY, shedding ? SHEDDING : QUEUED_TOO_LONG);
-            return false;
-        }
-        return true;
-    }
-
-    /** Runs a request that has left the queue, and returns the pending response if the processor is asynchronous. */
+    /** Runs a request that has left the queue. Returns the pending response, or empty if the request is complete. */
     private Optional<CompletionStage<?>> run(Entry entry, Exchange exchange) {
-        if (!admit(entry, exchange)) {
-            return Optional.empty();
-        }
+        RemotingCommand request = exchange.request();
+        CompletableFuture<RemotingCommand> response;
         try {
+            checkAvailable(entry.executor, request, exchange.ageNanos());
             exchange.markStarted();
-            accessControl.check(exchange.context(), exchange.request());
-            if (entry.processor() != null) {
-                exchange.succeed(entry.processor().process(exchange.context(), exchange.request()));
-                return Optional.empty();
+            if (!exchange.authenticated) {
+                accessControl.checkCredentials(exchange.connection(), request);
             }
-            CompletionStage<RemotingCommand> response =
-                    Objects.requireNonNull(entry.asyncProcessor()).process(exchange.context(), exchange.request());
-            if (response instanceof DeferredResponse) {
-                exchange.defer();
-            }
-            return Optional.of(response.whenComplete(exchange::complete));
+            response = entry.processor.process(exchange.context(), request).toCompletableFuture();
         } catch (Throwable e) {
             exchange.fail(e);
             return Optional.empty();
         }
+        if (response instanceof DeferredResponse) {
+            exchange.defer();
+        }
+        CompletableFuture<?> completion = response.whenComplete(exchange::complete);
+        return completion.isDone() ? Optional.empty() : Optional.of(completion);
+    }
+
+    /** Notifies the observer. An observer that throws does not affect the caller. */
+    public void observe(RequestOutcome outcome) {
+        try {
+            observer.onCompleted(outcome);
+        } catch (RuntimeException | Error e) {
+            failureLog.error(log, "request observer failed", e);
+        }
+    }
+
+    /** Returns the version number that responses state. */
+    public int protocolVersion() {
+        return protocolVersion;
+    }
+
+    /** Creates the executor for the ordered requests of a new connection. */
+    public ConnectionSerialExecutor newSerialExecutor() {
+        return new ConnectionSerialExecutor(orderedExecutor);
+    }
+
+    /**
+     * Rejects all requests that have not started yet. Called during shutdown if the remaining time is too short to
+     * process them.
+     */
+    public void rejectQueued() {
+        entries.values().forEach(entry -> entry.executor.rejectQueued());
     }
 }

@@ -1,9 +1,11 @@
 package io.namesrv.remoting;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -49,14 +51,10 @@ public final class RequestExecutor {
      * @param maxQueuedTime maximum time that a request may wait in the queue; zero for no limit
      */
     public static RequestExecutor pooled(String name, int threads, int queueCapacity, Duration maxQueuedTime) {
-        AtomicInteger threadNumber = new AtomicInteger();
+        ThreadFactory threadFactory = new DefaultThreadFactory("namesrv-" + name, true);
         // Holds at most one task per queue slot, plus one task per connection for its ordered requests.
-        ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(threads, threads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "namesrv-" + name + "-" + threadNumber.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads, threads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threadFactory);
         return new RequestExecutor(name, queueCapacity, maxQueuedTime, pool, pool);
     }
 

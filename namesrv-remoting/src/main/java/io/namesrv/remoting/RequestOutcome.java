@@ -1,16 +1,26 @@
 package io.namesrv.remoting;
 
 /**
- * The outcome of a request.
+ * The outcome of a request, or of consecutive requests with the same code and result on the fast path.
  *
- * @param context origin of the request
+ * @param connection origin of the request
  * @param code request code, supported or not
- * @param lane name of the executor, which metrics report as {@code lane}; empty for an unsupported code
+ * @param lane name of the executor, which metrics report as {@code lane}; empty if no executor was involved
  * @param queuedNanos nanoseconds from arrival until processing started or the request was rejected
  * @param runNanos nanoseconds from the start of processing until the response was ready or was deferred; 0 if the
  *     request was not processed
  * @param result response code; for a one-way request, the code that the response would have had
  * @param oneway whether the request was one-way and got no response
+ * @param count number of requests; {@code runNanos} is their total
+ * @param isFastPath whether a {@link FastPathHandler} provided the responses
  */
 public record RequestOutcome(
-        RequestContext context, int code, String lane, long queuedNanos, long runNanos, int result, boolean oneway) {}
+        Connection connection,
+        int code,
+        String lane,
+        long queuedNanos,
+        long runNanos,
+        int result,
+        boolean oneway,
+        int count,
+        boolean isFastPath) {}

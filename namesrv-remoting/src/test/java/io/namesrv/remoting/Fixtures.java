@@ -1,6 +1,11 @@
 package io.namesrv.remoting;
 
+import io.namesrv.remoting.protocol.FastHeaderParser;
+import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RemotingCommandException;
+import io.namesrv.remoting.protocol.RequestHeader;
+import io.namesrv.remoting.protocol.ResponseCode;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -11,11 +16,33 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Fake connections and callers that need no network. */
 public final class Fixtures {
+    public static final AccessControl OPEN_ACCESS = new FakeAccess(false, false);
+
     private Fixtures() {}
+
+    /** Denies all requests by their address, by their credentials, or not at all. */
+    record FakeAccess(boolean deniesAddress, boolean deniesCredentials) implements AccessControl {
+        @Override
+        public void checkAddress(Connection connection, RequestHeader request) throws RemotingCommandException {
+            denyIf(deniesAddress);
+        }
+
+        @Override
+        public void checkCredentials(Connection connection, RequestHeader request) throws RemotingCommandException {
+            denyIf(deniesCredentials);
+        }
+
+        private static void denyIf(boolean denied) throws RemotingCommandException {
+            if (denied) {
+                throw new RemotingCommandException(ResponseCode.NO_PERMISSION, "no");
+            }
+        }
+    }
 
     /** Returns a connection that is open until it is closed. */
     public static FakeConnection connection(long id) {
@@ -65,6 +92,16 @@ public final class Fixtures {
         @Override
         public int localPort() {
             return 9876;
+        }
+
+        @Override
+        public PeerType peerType() {
+            return PeerType.UNKNOWN;
+        }
+
+        @Override
+        public String toString() {
+            return remote() + "#" + id;
         }
 
         @Override
@@ -122,24 +159,53 @@ public final class Fixtures {
     }
 
     /** Records the outcome of one request. */
-    static final class Caller implements ResponseCallback {
+    static final class Caller implements Responder {
         final List<RemotingCommand> responses = Collections.synchronizedList(new ArrayList<>());
         volatile int missingResponses;
-        volatile int deferrals;
+        volatile int pending;
+        final List<RemotingCommand> deferredResponses = new CopyOnWriteArrayList<>();
+        final List<PreparedResponse> fastResponses = new ArrayList<>();
+        private final Connection connection;
+        private final ConnectionSerialExecutor serialExecutor;
 
-        @Override
-        public synchronized void onResponse(RemotingCommand response) {
-            responses.add(response);
+        Caller(Connection connection, ConnectionSerialExecutor serialExecutor) {
+            this.connection = connection;
+            this.serialExecutor = serialExecutor;
         }
 
         @Override
-        public synchronized void onDeferred() {
-            deferrals++;
+        public Connection connection() {
+            return connection;
         }
 
         @Override
-        public synchronized void onNoResponse() {
-            missingResponses++;
+        public ConnectionSerialExecutor serialExecutor() {
+            return serialExecutor;
+        }
+
+        @Override
+        public boolean tryRespond(FastHeaderParser request, PreparedResponse response) {
+            return fastResponses.add(response);
+        }
+
+        @Override
+        public synchronized void begin() {
+            pending++;
+        }
+
+        @Override
+        public synchronized void finish(@Nullable RemotingCommand response, int frameBytes) {
+            pending--;
+            if (response == null) {
+                missingResponses++;
+            } else {
+                responses.add(response);
+            }
+        }
+
+        @Override
+        public void sendDeferred(RemotingCommand response) {
+            deferredResponses.add(response);
         }
 
         /** Returns how often the request was completed; correct is 1. */
@@ -148,7 +214,7 @@ public final class Fixtures {
         }
 
         RemotingCommand onlyResponse() {
-            if (responses.size() != 1 || missingResponses != 0) {
+            if (responses.size() != 1 || missingResponses != 0 || pending != 0 || !fastResponses.isEmpty()) {
                 throw new AssertionError(responses + " and " + missingResponses + " times no response");
             }
             return responses.get(0);

@@ -14,8 +14,8 @@ class GlobalInboundQuotaTest {
     @Test
     void connections_share_the_limit() {
         GlobalInboundQuota quota = new GlobalInboundQuota(100, "registrationInFlightMax");
-        InboundQuota.Account first = quota.open(Fixtures.connection(1));
-        InboundQuota.Account second = quota.open(Fixtures.connection(2));
+        BufferQuota.Account first = quota.open(Fixtures.connection(1));
+        BufferQuota.Account second = quota.open(Fixtures.connection(2));
 
         assertThat(first.reserve(60)).isTrue();
         assertThat(first.reserve(41)).isFalse();
@@ -31,8 +31,8 @@ class GlobalInboundQuotaTest {
         GlobalInboundQuota quota = new GlobalInboundQuota(100, "key");
         FakeConnection small = Fixtures.connection(1);
         FakeConnection large = Fixtures.connection(2);
-        InboundQuota.Account ofSmall = quota.open(small);
-        InboundQuota.Account ofLarge = quota.open(large);
+        BufferQuota.Account ofSmall = quota.open(small);
+        BufferQuota.Account ofLarge = quota.open(large);
         ofSmall.reserve(10);
         ofLarge.reserve(80);
 
@@ -52,7 +52,7 @@ class GlobalInboundQuotaTest {
     @Test
     void closing_a_reservation_releases_its_bytes() {
         GlobalInboundQuota quota = new GlobalInboundQuota(100, "key");
-        InboundQuota.Account account = quota.open(Fixtures.connection(1));
+        BufferQuota.Account account = quota.open(Fixtures.connection(1));
         account.reserve(40);
         try (GlobalInboundQuota.DecodeReservation reservation = quota.newReservation()) {
             assertThat(reservation.tryReserve(60)).isTrue();
@@ -66,7 +66,7 @@ class GlobalInboundQuotaTest {
     @Test
     void received_bytes_do_not_count_for_reservations() {
         GlobalInboundQuota quota = new GlobalInboundQuota(100, "key");
-        InboundQuota.Account idle = quota.open(Fixtures.connection(1));
+        BufferQuota.Account idle = quota.open(Fixtures.connection(1));
         idle.reserve(100);
 
         try (GlobalInboundQuota.DecodeReservation reservation = quota.newReservation()) {
@@ -81,8 +81,8 @@ class GlobalInboundQuotaTest {
         GlobalInboundQuota quota = new GlobalInboundQuota(100, "key");
         FakeConnection ended = Fixtures.connection(1);
         FakeConnection other = Fixtures.connection(2);
-        InboundQuota.Account ofEnded = quota.open(ended);
-        InboundQuota.Account ofOther = quota.open(other);
+        BufferQuota.Account ofEnded = quota.open(ended);
+        BufferQuota.Account ofOther = quota.open(other);
         ofEnded.reserve(95);
         ended.close(CloseReason.PEER);
         ofEnded.close();
@@ -121,7 +121,7 @@ class GlobalInboundQuotaTest {
     @Test
     void limit_0_accepts_everything() {
         GlobalInboundQuota quota = new GlobalInboundQuota(0, "registrationInFlightMax");
-        InboundQuota.Account account = quota.open(Fixtures.connection(1));
+        BufferQuota.Account account = quota.open(Fixtures.connection(1));
 
         assertThat(account.reserve(Integer.MAX_VALUE)).isTrue();
         assertThat(account.reserve(Integer.MAX_VALUE)).isTrue();

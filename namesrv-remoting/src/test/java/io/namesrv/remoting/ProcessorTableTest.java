@@ -18,49 +18,40 @@ class ProcessorTableTest {
     @Test
     void duplicate_processor_is_rejected() {
         assertThatIllegalStateException()
-                .isThrownBy(
-                        () -> ProcessorTable.builder().register(105, OK, one).ordered(105, OK, two))
+                .isThrownBy(() -> new ProcessorTable().register(105, OK, one).ordered(105, OK, two))
                 .withMessage("duplicate processor for code GET_ROUTEINFO_BY_TOPIC");
     }
 
     @Test
     void option_for_unregistered_code_is_rejected() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> ProcessorTable.builder().fastPath(105, (connection, request) -> null))
+                .isThrownBy(() -> new ProcessorTable().fastPath(105, (connection, request) -> null))
                 .withMessage("no processor for code GET_ROUTEINFO_BY_TOPIC");
         assertThatIllegalStateException()
-                .isThrownBy(() -> ProcessorTable.builder().maxQueued(9999, 1, ""))
+                .isThrownBy(() -> new ProcessorTable().maxQueued(9999, 1, ""))
                 .withMessage("no processor for code 9999");
     }
 
     @Test
     void ordered_requests_must_share_an_executor() {
-        ProcessorTable.Builder table = ProcessorTable.builder()
-                .register(1, OK, one)
-                .ordered(103, OK, two)
-                .ordered(104, OK, two);
-        assertThat(table.build().orderedExecutor()).isSameAs(two);
+        ProcessorTable table =
+                new ProcessorTable().register(1, OK, one).ordered(103, OK, two).ordered(104, OK, two);
+        assertThat(table.orderedExecutor()).isSameAs(two);
 
-        assertThatIllegalStateException()
-                .isThrownBy(() -> table.ordered(322, OK, one).build());
+        assertThatIllegalStateException().isThrownBy(() -> table.ordered(322, OK, one));
     }
 
     @Test
     void registered_processors_are_found() {
-        ProcessorTable table = ProcessorTable.builder()
+        ProcessorTable table = new ProcessorTable()
                 .register(1, OK, one)
                 .ordered(103, OK, two)
-                .fastPath(1, (connection, request) -> null)
-                .build();
+                .fastPath(1, (connection, request) -> null);
 
-        assertThat(table.find(1)).hasValueSatisfying(entry -> {
-            assertThat(entry.processor()).isSameAs(OK);
-            assertThat(entry.requestExecutor()).isSameAs(one);
-            assertThat(entry.ordered()).isFalse();
-            assertThat(entry.fastPath()).isNotNull();
-        });
-        assertThat(table.find(103))
-                .hasValueSatisfying(entry -> assertThat(entry.ordered()).isTrue());
-        assertThat(table.find(2)).isEmpty();
+        assertThat(table.entries()).containsOnlyKeys(1, 103);
+        assertThat(table.entries().get(1).executor).isSameAs(one);
+        assertThat(table.entries().get(1).ordered).isFalse();
+        assertThat(table.entries().get(1).fastPath).isNotNull();
+        assertThat(table.entries().get(103).ordered).isTrue();
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.remoting.Fixtures.Caller;
 import io.namesrv.remoting.Fixtures.FakeConnection;
-import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.RequestCode;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,42 +109,13 @@ class RejectionPolicyTest {
             return PROCESSED;
         };
         RequestDispatcher dispatcher = new RequestDispatcher(
-                ProcessorTable.builder()
-                        .register(request.code(), processor, executor)
-                        .build(),
-                new Denial(state),
-                RequestObserver.NONE,
+                new ProcessorTable().register(request.code(), processor, executor),
+                new Fixtures.FakeAccess(state == State.ADDRESS_DENIED, state == State.ACCOUNT_DENIED),
+                outcome -> {},
                 479);
-        Caller caller = new Caller();
-        dispatcher.dispatch(
-                new RequestContext(connection, System.nanoTime() - 1_000_000),
-                request,
-                dispatcher.newSerialExecutor(),
-                caller);
+        Caller caller = new Caller(connection, dispatcher.newSerialExecutor());
+        dispatcher.dispatch(caller, request, 100, System.nanoTime() - 1_000_000);
         assertThat(executor.close(Duration.ofSeconds(20))).isTrue();
         return caller;
-    }
-
-    private record Denial(State state) implements AccessControl {
-        private static RemotingCommandException denial() {
-            return new RemotingCommandException(ResponseCode.NO_PERMISSION, "access denied");
-        }
-
-        @Override
-        public @Nullable RemotingCommandException denialReason(Connection connection, RemotingCommand request) {
-            return state == State.ADDRESS_DENIED ? denial() : null;
-        }
-
-        @Override
-        public boolean permitsFastPath(Connection connection, FastHeaderParser request) {
-            return false;
-        }
-
-        @Override
-        public void check(RequestContext context, RemotingCommand request) throws RemotingCommandException {
-            if (state == State.ACCOUNT_DENIED) {
-                throw denial();
-            }
-        }
     }
 }

@@ -14,10 +14,9 @@ import io.namesrv.remoting.protocol.HeaderLimits;
 import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
+import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.SerializeType;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,21 +66,21 @@ class RequestDispatcherTest {
         log.detachAppender(logged);
     }
 
-    private RequestDispatcher dispatcher(ProcessorTable.Builder table) {
-        return new RequestDispatcher(table.build(), AccessControl.OPEN, outcomes::add, 479, nanos::get);
+    private RequestDispatcher dispatcher(ProcessorTable table) {
+        return new RequestDispatcher(table, Fixtures.OPEN_ACCESS, outcomes::add, 479, nanos::get);
     }
 
     private RequestDispatcher serving(RequestProcessor processor) {
-        return dispatcher(ProcessorTable.builder().register(CODE, processor, inline));
+        return dispatcher(new ProcessorTable().register(CODE, processor, inline));
     }
 
     private RequestDispatcher servingAsync(AsyncRequestProcessor processor) {
-        return dispatcher(ProcessorTable.builder().async(CODE, processor, inline));
+        return dispatcher(new ProcessorTable().async(CODE, processor, inline));
     }
 
-    private Caller dispatch(RequestDispatcher dispatcher, RemotingCommand request) {
-        Caller caller = new Caller();
-        dispatcher.dispatch(new RequestContext(connection, 400), request, dispatcher.newSerialExecutor(), caller);
+    private Caller dispatch(RequestDispatcher dispatcher, RequestHeader request) {
+        Caller caller = new Caller(connection, dispatcher.newSerialExecutor());
+        dispatcher.dispatch(caller, request, 100, 400);
         return caller;
     }
 
@@ -95,43 +94,20 @@ class RequestDispatcherTest {
         assertThat(response.remark()).isEqualTo(Optional.ofNullable(remark));
     }
 
-    /** Denies all requests, either by address or by credentials. */
-    private record DenyAll(boolean byAddress) implements AccessControl {
-        private static RemotingCommandException denial() {
-            return new RemotingCommandException(ResponseCode.NO_PERMISSION, "no");
-        }
-
-        @Override
-        public @Nullable RemotingCommandException denialReason(Connection connection, RemotingCommand request) {
-            return byAddress ? denial() : null;
-        }
-
-        @Override
-        public boolean permitsFastPath(Connection connection, FastHeaderParser request) {
-            return false;
-        }
-
-        @Override
-        public void check(RequestContext context, RemotingCommand request) throws RemotingCommandException {
-            throw denial();
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void denied_request_is_not_processed(boolean byAddress) {
         AtomicInteger carriedOut = new AtomicInteger();
-        ProcessorTable table = ProcessorTable.builder()
+        ProcessorTable table = new ProcessorTable()
                 .register(
                         CODE,
                         (context, request) -> {
                             carriedOut.incrementAndGet();
                             return RemotingCommand.success();
                         },
-                        inline)
-                .build();
-        RequestDispatcher denying =
-                new RequestDispatcher(table, new DenyAll(byAddress), outcomes::add, 479, nanos::get);
+                        inline);
+        RequestDispatcher denying = new RequestDispatcher(
+                table, new Fixtures.FakeAccess(byAddress, !byAddress), outcomes::add, 479, nanos::get);
 
         assertResponse(dispatch(denying), ResponseCode.NO_PERMISSION, "no");
         Caller oneway = dispatch(denying, Fixtures.request(CODE).withFlag(RemotingCommand.FLAG_ONEWAY));
@@ -264,17 +240,19 @@ class RequestDispatcherTest {
                     return deferred;
                 }),
                 request);
-        assertThat(List.of(caller.deferrals, caller.completions())).containsExactly(1, 0);
+        assertThat(caller.pending).isZero();
+        assertThat(caller.deferredResponses).isEmpty();
         assertThat(outcomes).isEmpty();
         nanos.addAndGet(Duration.ofSeconds(30).toNanos());
 
         deferred.complete(RemotingCommand.success());
 
-        RemotingCommand response = caller.onlyResponse();
+        assertThat(caller.responses).isEmpty();
+        assertThat(caller.deferredResponses).hasSize(1);
+        RemotingCommand response = caller.deferredResponses.get(0);
         assertThat(List.of(response.opaque(), response.serializeType())).containsExactly(7, SerializeType.ROCKETMQ);
         assertThat(outcomes)
-                .containsExactly(
-                        new RequestOutcome(new RequestContext(connection, 400), CODE, "inline", 600, 20, 0, false));
+                .containsExactly(new RequestOutcome(connection, CODE, "inline", 600, 20, 0, false, 1, false));
         RemotingCommand kept = request.withoutContent();
         assertThat(kept.extFields()).isEmpty();
         assertThat(kept.bodyBytes()).isEmpty();
@@ -285,7 +263,9 @@ class RequestDispatcherTest {
         DeferredResponse deferred = new DeferredResponse();
         deferred.complete(RemotingCommand.success());
 
-        assertResponse(dispatch(servingAsync((context, request) -> deferred)), 0, null);
+        assertThat(dispatch(servingAsync((context, request) -> deferred)).deferredResponses)
+                .extracting(RemotingCommand::code)
+                .containsExactly(0);
     }
 
     @Test
@@ -316,7 +296,7 @@ class RequestDispatcherTest {
 
     @Test
     void oneway_request_gets_no_response() {
-        RequestDispatcher dispatcher = dispatcher(ProcessorTable.builder()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
                 .register(1, (context, request) -> RemotingCommand.success(), inline)
                 .register(
                         2,
@@ -349,17 +329,6 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void body_of_dropped_response_is_released() {
-        ByteBuf body = Unpooled.directBuffer(8).writeLong(1);
-        RequestDispatcher dispatcher = serving((context, request) -> RemotingCommand.success(body.retainedDuplicate()));
-
-        dispatch(dispatcher, Fixtures.request(CODE).withFlag(RemotingCommand.FLAG_ONEWAY));
-
-        assertThat(body.refCnt()).isEqualTo(1);
-        body.release();
-    }
-
-    @Test
     void response_from_peer_is_ignored() {
         List<RemotingCommand> processed = new ArrayList<>();
         RequestDispatcher dispatcher = serving((context, request) -> {
@@ -370,7 +339,7 @@ class RequestDispatcherTest {
         for (int flag : new int[] {1, 3}) {
             Caller caller = dispatch(dispatcher, Fixtures.request(CODE).withFlag(flag));
             assertThat(caller.responses).isEmpty();
-            assertThat(caller.missingResponses).isEqualTo(1);
+            assertThat(caller.pending).isZero();
         }
         assertThat(processed).isEmpty();
         assertThat(outcomes).isEmpty();
@@ -380,9 +349,9 @@ class RequestDispatcherTest {
     void full_queue_is_rejected_immediately() {
         RequestExecutor fullExecutor = fullExecutor();
         RequestDispatcher unordered = dispatcher(
-                ProcessorTable.builder().register(CODE, (context, request) -> RemotingCommand.success(), fullExecutor));
+                new ProcessorTable().register(CODE, (context, request) -> RemotingCommand.success(), fullExecutor));
         RequestDispatcher ordered = dispatcher(
-                ProcessorTable.builder().ordered(CODE, (context, request) -> RemotingCommand.success(), fullExecutor));
+                new ProcessorTable().ordered(CODE, (context, request) -> RemotingCommand.success(), fullExecutor));
 
         assertResponse(dispatch(unordered), 2, OVERLOAD);
         assertResponse(dispatch(ordered), 2, OVERLOAD);
@@ -392,7 +361,7 @@ class RequestDispatcherTest {
     void request_that_waited_too_long_is_not_processed() {
         RequestExecutor expiringExecutor = RequestExecutor.pooled("impatient", 1, 10, Duration.ofNanos(600));
         List<RemotingCommand> processed = new ArrayList<>();
-        RequestDispatcher dispatcher = dispatcher(ProcessorTable.builder()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
                 .register(
                         CODE,
                         (context, request) -> {
@@ -407,7 +376,7 @@ class RequestDispatcherTest {
 
         nanos.set(1_001);
         RequestExecutor otherExecutor = RequestExecutor.pooled("another", 1, 10, Duration.ofNanos(600));
-        Caller lateResponse = dispatch(dispatcher(ProcessorTable.builder()
+        Caller lateResponse = dispatch(dispatcher(new ProcessorTable()
                 .register(
                         CODE,
                         (context, request) -> {
@@ -422,7 +391,7 @@ class RequestDispatcherTest {
 
     @Test
     void request_code_may_have_its_own_queue_limit() {
-        RequestDispatcher dispatcher = dispatcher(ProcessorTable.builder()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
                 .register(CODE, (context, request) -> RemotingCommand.success(), inline)
                 .maxQueued(CODE, 0, "too many wait"));
 
@@ -431,7 +400,7 @@ class RequestDispatcherTest {
 
     @Test
     void queue_limit_slot_is_released_when_the_request_runs() {
-        RequestDispatcher dispatcher = dispatcher(ProcessorTable.builder()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
                 .register(CODE, (context, request) -> RemotingCommand.success(), inline)
                 .maxQueued(CODE, 1, "too many wait"));
 
@@ -442,7 +411,7 @@ class RequestDispatcherTest {
 
     @Test
     void fast_path_answers_two_way_requests_of_its_code() throws Exception {
-        RequestDispatcher dispatcher = dispatcher(ProcessorTable.builder()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
                 .register(CODE, (context, request) -> RemotingCommand.error(1, "the long way"), inline)
                 .fastPath(
                         CODE,
@@ -450,38 +419,82 @@ class RequestDispatcherTest {
                                 ? null
                                 : PreparedResponse.success(new byte[] {(byte) peer.id()})));
 
-        assertThat(dispatcher.tryFastPath(connection, parse(CODE, 0, 477)))
+        assertThat(fastResponse(dispatcher, parse(CODE, 0, 477)))
                 .extracting(PreparedResponse::body)
                 .isEqualTo(new byte[] {(byte) connection.id()});
-        assertThat(dispatcher.tryFastPath(connection, parse(CODE, 0, 300))).isNull();
-        assertThat(dispatcher.tryFastPath(connection, parse(CODE + 1, 0, 477))).isNull();
-        assertThat(dispatcher.tryFastPath(connection, parse(CODE, RemotingCommand.FLAG_ONEWAY, 477)))
+        assertThat(fastResponse(dispatcher, parse(CODE, 0, 300))).isNull();
+        assertThat(fastResponse(dispatcher, parse(CODE + 1, 0, 477))).isNull();
+        assertThat(fastResponse(dispatcher, parse(CODE, RemotingCommand.FLAG_ONEWAY, 477)))
                 .isNull();
-        assertThat(dispatcher.tryFastPath(connection, parse(CODE, RemotingCommand.FLAG_RESPONSE, 477)))
+        assertThat(fastResponse(dispatcher, parse(CODE, RemotingCommand.FLAG_RESPONSE, 477)))
                 .isNull();
     }
 
     @Test
     void fast_path_is_skipped_when_the_request_would_be_rejected() {
-        RequestDispatcher dispatcher = dispatcher(ProcessorTable.builder()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
                 .register(CODE, (context, request) -> RemotingCommand.success(), inline)
                 .fastPath(CODE, (peer, request) -> PreparedResponse.success(new byte[0])));
 
         inline.setShedding(true);
-        assertThat(dispatcher.tryFastPath(connection, parse(CODE, 0, 477))).isNull();
+        assertThat(fastResponse(dispatcher, parse(CODE, 0, 477))).isNull();
         inline.setShedding(false);
-        assertThat(dispatcher.tryFastPath(connection, parse(CODE, 0, 477))).isNotNull();
+        assertThat(fastResponse(dispatcher, parse(CODE, 0, 477))).isNotNull();
     }
 
     @Test
     void failing_fast_path_falls_back_to_dispatch() {
-        RequestDispatcher dispatcher = dispatcher(ProcessorTable.builder()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
                 .register(CODE, (context, request) -> RemotingCommand.success(), inline)
                 .fastPath(CODE, (peer, request) -> {
                     throw new IllegalStateException("broken");
                 }));
 
-        assertThat(dispatcher.tryFastPath(connection, parse(CODE, 0, 477))).isNull();
+        assertThat(fastResponse(dispatcher, parse(CODE, 0, 477))).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void denied_request_gets_no_cached_response(boolean byAddress) {
+        RequestDispatcher dispatcher = new RequestDispatcher(
+                cachingTable(), new Fixtures.FakeAccess(byAddress, !byAddress), outcomes::add, 479, nanos::get);
+
+        assertResponse(dispatch(dispatcher, parse(CODE, 0, 477)), 16, "no");
+        assertThat(outcomes)
+                .containsExactly(new RequestOutcome(connection, CODE, "inline", 600, 0, 16, false, 1, false));
+    }
+
+    @Test
+    void stopping_server_sends_no_cached_response() {
+        RequestDispatcher dispatcher = dispatcher(cachingTable());
+
+        dispatcher.rejectQueued();
+
+        assertResponse(
+                dispatch(dispatcher, parse(CODE, 0, 477)), 2, "[OVERLOAD]system busy, the name server is stopping");
+    }
+
+    @Test
+    void slow_reader_gets_no_cached_response_and_its_credentials_are_still_checked() {
+        connection.setWritable(false);
+        Caller caller = dispatch(
+                new RequestDispatcher(cachingTable(), new Fixtures.FakeAccess(false, true), outcomes::add, 479),
+                parse(CODE, 0, 477));
+        assertThat(caller.completions()).isZero();
+
+        connection.setWritable(true);
+
+        assertResponse(caller, 16, "no");
+    }
+
+    private ProcessorTable cachingTable() {
+        return new ProcessorTable()
+                .register(CODE, (context, request) -> RemotingCommand.success(), inline)
+                .fastPath(CODE, (peer, request) -> PreparedResponse.success(new byte[0]));
+    }
+
+    private @Nullable PreparedResponse fastResponse(RequestDispatcher dispatcher, FastHeaderParser request) {
+        return dispatch(dispatcher, request).fastResponses.stream().findFirst().orElse(null);
     }
 
     private static FastHeaderParser parse(int code, int flag, int version) {
@@ -497,7 +510,7 @@ class RequestDispatcherTest {
     void request_behind_a_slow_reader_passes_the_same_checks_when_it_runs() {
         RequestExecutor executor = RequestExecutor.pooled("routes", 1, 10, Duration.ofSeconds(1));
         RequestDispatcher dispatcher = dispatcher(
-                ProcessorTable.builder().register(CODE, (context, request) -> RemotingCommand.success(), executor));
+                new ProcessorTable().register(CODE, (context, request) -> RemotingCommand.success(), executor));
         connection.setWritable(false);
         Caller shed = dispatch(dispatcher);
         await().until(() -> connection.deferredTasks() == 1);
@@ -530,8 +543,7 @@ class RequestDispatcherTest {
 
         assertResponse(caller, 0, null);
         assertThat(outcomes)
-                .containsExactly(
-                        new RequestOutcome(new RequestContext(connection, 400), CODE, "inline", 2_600, 50, 0, false));
+                .containsExactly(new RequestOutcome(connection, CODE, "inline", 2_600, 50, 0, false, 1, false));
     }
 
     @Test
@@ -548,7 +560,7 @@ class RequestDispatcherTest {
     void queued_requests_get_a_response_when_the_executor_is_closed() {
         RequestExecutor executor = RequestExecutor.pooled("stuck", 1, 10, Duration.ZERO);
         CountDownLatch latch = new CountDownLatch(1);
-        RequestDispatcher dispatcher = dispatcher(ProcessorTable.builder()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
                 .ordered(
                         CODE,
                         (context, request) -> {
@@ -560,8 +572,8 @@ class RequestDispatcherTest {
         ConnectionSerialExecutor serialExecutor = dispatcher.newSerialExecutor();
         List<Caller> callers = new ArrayList<>();
         for (int code : new int[] {CODE, CODE, CODE + 1}) {
-            Caller caller = new Caller();
-            dispatcher.dispatch(new RequestContext(connection, 400), Fixtures.request(code), serialExecutor, caller);
+            Caller caller = new Caller(connection, serialExecutor);
+            dispatcher.dispatch(caller, Fixtures.request(code), 100, 400);
             callers.add(caller);
             await().until(() -> executor.activeThreads() == 1);
         }
@@ -588,20 +600,17 @@ class RequestDispatcherTest {
         dispatch(dispatcher);
         dispatch(dispatcher, Fixtures.request(9999).withFlag(RemotingCommand.FLAG_ONEWAY));
 
-        RequestContext context = new RequestContext(connection, 400);
         assertThat(outcomes)
                 .containsExactly(
-                        new RequestOutcome(context, CODE, "inline", 600, 50, 22, false),
-                        new RequestOutcome(context, 9999, "", 650, 0, 3, true));
+                        new RequestOutcome(connection, CODE, "inline", 600, 50, 22, false, 1, false),
+                        new RequestOutcome(connection, 9999, "", 650, 0, 3, true, 1, false));
     }
 
     @Test
     void failing_observer_does_not_affect_the_response() {
         RequestDispatcher dispatcher = new RequestDispatcher(
-                ProcessorTable.builder()
-                        .register(CODE, (context, request) -> RemotingCommand.success(), inline)
-                        .build(),
-                AccessControl.OPEN,
+                new ProcessorTable().register(CODE, (context, request) -> RemotingCommand.success(), inline),
+                Fixtures.OPEN_ACCESS,
                 outcome -> {
                     throw new IllegalStateException("blind");
                 },
@@ -611,22 +620,14 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void second_response_is_dropped_and_released() {
-        ByteBuf second = Unpooled.directBuffer(8).writeLong(1);
-        Caller caller = new Caller();
-        Exchange exchange = new Exchange(
-                new Exchange.SharedState(outcomes::add, 479, nanos::get),
-                new RequestContext(connection, 0),
-                Fixtures.request(CODE),
-                "lane",
-                caller);
+    void second_response_is_dropped() {
+        CompletableFuture<RemotingCommand> response = new CompletableFuture<>();
+        Caller caller = dispatch(servingAsync((context, request) -> response));
 
-        exchange.succeed(RemotingCommand.success());
-        exchange.succeed(RemotingCommand.success(second));
-        exchange.fail(new IllegalStateException("late"));
+        response.complete(RemotingCommand.success());
+        response.obtrudeException(new IllegalStateException("late"));
 
         assertResponse(caller, 0, null);
-        assertThat(second.refCnt()).isZero();
         assertThat(outcomes).hasSize(1);
     }
 
@@ -647,8 +648,8 @@ class RequestDispatcherTest {
         RequestExecutor requestExecutor = RequestExecutor.pooled("bulk", 1, 10, Duration.ZERO);
         CountDownLatch latch = new CountDownLatch(1);
         requestExecutor.offer(() -> awaitUninterruptibly(latch));
-        RequestDispatcher dispatcher = dispatcher(ProcessorTable.builder()
-                .register(CODE, (context, request) -> RemotingCommand.success(), requestExecutor));
+        RequestDispatcher dispatcher = dispatcher(
+                new ProcessorTable().register(CODE, (context, request) -> RemotingCommand.success(), requestExecutor));
         Caller caller = dispatch(dispatcher);
 
         requestExecutor.setShedding(true);

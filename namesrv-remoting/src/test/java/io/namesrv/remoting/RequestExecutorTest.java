@@ -56,7 +56,7 @@ class RequestExecutorTest {
         }
 
         assertThat(requestExecutor.close(LONG)).isTrue();
-        assertThat(names).containsExactlyInAnyOrder("namesrv-routes-1", "namesrv-routes-2", "namesrv-routes-3");
+        assertThat(names).hasSize(3).allMatch(name -> name.matches("namesrv-routes-[0-9]+-[123]"));
     }
 
     @Test

@@ -142,7 +142,7 @@ final class AdminModule {
         new EventEndpoint(eventLog).addTo(router);
         new EventStreamEndpoint(eventLog, status, tables, context.clock(), config.get(ConfigKeys.ADMIN_STREAMS_MAX))
                 .addTo(router);
-        new ActionEndpoints(NamesrvProcessors.operations(remoting.processorParts())).addTo(router);
+        new ActionEndpoints(remoting.operations()).addTo(router);
         new SnapshotEndpoints(state.snapshots(), context.schedulers().snapshots(), status).addTo(router);
         new ConfigEndpoints(config, kvConfig).addTo(router);
         new ComparisonEndpoint(peerComparison, Clock.systemUTC()).addTo(router);

@@ -4,7 +4,7 @@ import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
-import io.namesrv.remoting.netty.OnewaySender;
+import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.access.NamesrvAccessControl;
@@ -18,6 +18,7 @@ import io.namesrv.server.monitor.JobScheduler;
 import io.namesrv.server.process.BuildInfo;
 import io.namesrv.server.process.PidFile;
 import io.namesrv.server.query.RouteWatchers;
+import io.namesrv.server.route.MinBrokerIdNotifier;
 import io.namesrv.server.snapshot.RouteSnapshotManager;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -62,7 +63,7 @@ public final class NamesrvController implements AutoCloseable {
     private final ReloadingSslContexts tls;
     private final ServerContext serverContext;
     private final PersistentState persistentState;
-    private final OnewaySender sender;
+    private final RemotingClient sender;
     private final RouteModule routeModule;
     private final RemotingModule remotingModule;
     private final BackgroundMonitors backgroundMonitors;
@@ -94,9 +95,9 @@ public final class NamesrvController implements AutoCloseable {
         LogLevelUpdater.subscribe(serverContext.dynamicConfig());
         try {
             persistentState = PersistentState.open(serverContext, lifecycle);
-            sender = new OnewaySender(
-                    RemotingOptionsFactory.onewayOptions(serverContext.config(), serializeType), tls::client);
-            lifecycle.started("notifications", () -> sender.close(remainingStopTime()));
+            sender = new RemotingClient(
+                    MinBrokerIdNotifier.clientOptions(serverContext.config(), serializeType), tls::client);
+            lifecycle.started("notifications", sender);
             routeModule = RouteModule.create(persistentState, serverContext, sender);
             remotingModule = RemotingModule.create(persistentState, routeModule, serverContext, tls);
             remotingModule.server().onFatalError(onFatalError);

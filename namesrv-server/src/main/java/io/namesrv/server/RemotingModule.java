@@ -2,7 +2,6 @@ package io.namesrv.server;
 
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.RequestDispatcher;
-import io.namesrv.remoting.netty.HandshakeOptions;
 import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.access.AddressAllowlists;
@@ -12,26 +11,24 @@ import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.ConnectionLimitEventListener;
 import io.namesrv.server.metrics.ConnectionMetrics;
-import io.namesrv.server.metrics.RequestMetrics;
+import io.namesrv.server.operation.AdminOperations;
 import io.namesrv.server.query.StartupGate;
 import java.io.IOException;
-import java.time.Clock;
-import java.util.Optional;
+import java.util.List;
 
 /**
  * The server for brokers and clients, with access control, limits and request dispatching.
  *
  * @param inboundQuota the memory quota for received requests
  * @param startupGate rejects route queries for some time after the start, if {@code needWaitForService} is set
- * @param processorParts the components that the request processors use
+ * @param operations the operations that are also available on the admin server
  * @param disconnectListener removes the brokers of closed connections
  */
 record RemotingModule(
         NamesrvAccessControl access,
         GlobalInboundQuota inboundQuota,
         StartupGate startupGate,
-        NamesrvProcessors.Parts processorParts,
-        RequestDispatcher dispatcher,
+        AdminOperations operations,
         BrokerDisconnectListener disconnectListener,
         RemotingServer server) {
 
@@ -58,45 +55,22 @@ record RemotingModule(
                 tls.requiresTrustedClientCertificate(),
                 serverContext.eventLog());
         StartupGate startupGate = new StartupGate(serverContext.dynamicConfig(), serverContext.clock());
-        NamesrvProcessors.Parts processorParts = new NamesrvProcessors.Parts(
-                persistentState.routes(),
-                persistentState.kvConfig(),
-                routeModule.orderTopics(),
-                serverContext.dynamicConfig(),
-                routeModule.changePublisher(),
-                access,
-                serverContext.eventLog(),
-                RequestMetrics.registerRejections(serverContext.metrics()),
-                routeModule.queryService(),
-                routeModule.responseCache(),
-                routeModule.watchers(),
-                startupGate,
-                serverContext.readinessState()::port,
-                inboundQuota,
-                persistentState.fileWriter(),
-                persistentState.dataFileLock().whyReadOnly());
+        NamesrvProcessors processors =
+                new NamesrvProcessors(serverContext, persistentState, routeModule, access, inboundQuota, startupGate);
         RequestDispatcher dispatcher = new RequestDispatcher(
-                NamesrvProcessors.table(processorParts, serverContext.executors()),
-                access,
-                serverContext.requestStats(),
-                config.get(ConfigKeys.PROTOCOL_VERSION));
+                processors.table(), access, serverContext.requestStats(), config.get(ConfigKeys.PROTOCOL_VERSION));
         BrokerDisconnectListener disconnectListener =
                 new BrokerDisconnectListener(persistentState.routes(), routeModule.changePublisher());
         RemotingServer server = new RemotingServer(
-                RemotingOptionsFactory.socketOptions(config),
-                new HandshakeOptions(
-                        Optional.of(tls),
-                        config.get(ConfigKeys.PROXY_PROTOCOL_FROM),
-                        config.get(LimitKeys.HANDSHAKE_DEADLINE_MILLIS)),
-                RemotingOptionsFactory.connectionLimits(config),
+                RemotingSettings.of(config, tls),
                 dispatcher,
-                disconnectListener
-                        .andThen(routeModule.watchers())
-                        .andThen(new ConnectionMetrics(serverContext.metrics()))
-                        .andThen(new ConnectionLimitEventListener(serverContext.eventLog())),
-                inboundQuota,
-                Clock.systemUTC());
+                List.of(
+                        disconnectListener,
+                        routeModule.watchers(),
+                        new ConnectionMetrics(serverContext.metrics()),
+                        new ConnectionLimitEventListener(serverContext.eventLog())),
+                inboundQuota);
         return new RemotingModule(
-                access, inboundQuota, startupGate, processorParts, dispatcher, disconnectListener, server);
+                access, inboundQuota, startupGate, processors.operations(), disconnectListener, server);
     }
 }

@@ -2,7 +2,7 @@ package io.namesrv.server;
 
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
-import io.namesrv.remoting.netty.OnewaySender;
+import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.MemoryBudget;
 import io.namesrv.server.config.Strictness;
@@ -37,7 +37,7 @@ record RouteModule(
      *
      * @param sender sends notifications to brokers
      */
-    static RouteModule create(PersistentState persistentState, ServerContext serverContext, OnewaySender sender) {
+    static RouteModule create(PersistentState persistentState, ServerContext serverContext, RemotingClient sender) {
         RouteInfoManager routes = persistentState.routes();
         KVConfigManager kvConfig = persistentState.kvConfig();
         RouteEpoch epoch = new RouteEpoch(Clock.systemUTC());

@@ -30,13 +30,13 @@ record ServerContext(
         EventLog eventLog,
         RequestStats requestStats,
         NamesrvMetrics metrics,
-        NamesrvProcessors.RequestExecutors executors,
+        RequestExecutors executors,
         Schedulers schedulers) {
 
     static ServerContext of(LoadedConfig loaded, MonotonicClock monotonicClock) {
         NamesrvConfig config = loaded.config();
         DynamicConfig dynamicConfig = new DynamicConfig(loaded);
-        NamesrvProcessors.RequestExecutors executors = RemotingOptionsFactory.executors(config);
+        RequestExecutors executors = RequestExecutors.create(config);
         return new ServerContext(
                 config,
                 dynamicConfig,
@@ -53,7 +53,7 @@ record ServerContext(
         return all(executors);
     }
 
-    private static List<RequestExecutor> all(NamesrvProcessors.RequestExecutors executors) {
+    private static List<RequestExecutor> all(RequestExecutors executors) {
         return List.of(executors.liveness(), executors.routes(), executors.bulk());
     }
 }

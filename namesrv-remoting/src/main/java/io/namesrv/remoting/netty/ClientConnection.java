@@ -1,16 +1,18 @@
 package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.netty.NoResponseException.Reason;
+import io.namesrv.remoting.protocol.FrameEncoder;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.timeout.IdleStateEvent;
-import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,13 +26,12 @@ import org.slf4j.LoggerFactory;
  * A connection to a server, with its pending requests. The connection may not be established yet. When the connection
  * closes, all pending requests fail. Confined to the client's thread.
  */
-final class ClientConnection extends ChannelInboundHandlerAdapter {
+final class ClientConnection extends ChannelInboundHandlerAdapter implements FrameListener {
     private static final Logger log = LoggerFactory.getLogger(RemotingClient.class);
 
     private final EventLoop thread;
     private final Map<Integer, PendingRequest> pending = new LinkedHashMap<>();
     private @Nullable ChannelHandlerContext context;
-    private boolean tls;
     private boolean ready;
     private boolean closed;
     private int lastOpaque;
@@ -39,11 +40,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     ClientConnection(EventLoop thread) {
         this.thread = thread;
         this.lastReadNanos = thread.ticker().nanoTime();
-    }
-
-    /** Postpones the first request until the TLS handshake is complete. */
-    void expectTlsHandshake() {
-        tls = true;
     }
 
     /** Returns whether the connection is closed. A closed connection cannot send requests. */
@@ -55,22 +51,42 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     void send(PendingRequest pendingRequest) {
         int opaque = ++lastOpaque;
         pending.put(opaque, pendingRequest);
-        pendingRequest.setTimeoutTask(thread.schedule(
-                () -> onTimeout(opaque, pendingRequest),
-                pendingRequest.timeout().toMillis(),
-                TimeUnit.MILLISECONDS));
+        if (!pendingRequest.isOneway()) {
+            startTimeout(opaque, pendingRequest);
+        }
         if (ready && context != null) {
             send(context, opaque, pendingRequest);
         }
     }
 
+    /** Writes a request. A one-way request is complete when it is written, and its timeout limits only the writing. */
     private void send(ChannelHandlerContext ctx, int opaque, PendingRequest pendingRequest) {
         RemotingCommand request = pendingRequest.send(opaque, thread.ticker().nanoTime());
-        ctx.writeAndFlush(request).addListener(written -> {
+        if (request.isOneway()) {
+            startTimeout(opaque, pendingRequest);
+        }
+        write(ctx, request).addListener(written -> {
             if (!written.isSuccess() && pending.remove(opaque, pendingRequest)) {
                 pendingRequest.fail(Reason.NOT_SENT, String.valueOf(written.cause()));
+            } else if (request.isOneway() && pending.remove(opaque, pendingRequest)) {
+                pendingRequest.complete(
+                        RemotingCommand.success(), thread.ticker().nanoTime());
             }
         });
+    }
+
+    private static ChannelFuture write(ChannelHandlerContext ctx, RemotingCommand request) {
+        try {
+            return ctx.writeAndFlush(FrameEncoder.encode(request, ctx.alloc()));
+        } catch (RuntimeException e) {
+            return ctx.newFailedFuture(e);
+        }
+    }
+
+    private void startTimeout(int opaque, PendingRequest pendingRequest) {
+        long millis = pendingRequest.timeout().toMillis();
+        pendingRequest.setTimeoutTask(
+                thread.schedule(() -> onTimeout(opaque, pendingRequest), millis, TimeUnit.MILLISECONDS));
     }
 
     /**
@@ -84,7 +100,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         boolean noDataReceived = pendingRequest.isUnanswered(lastReadNanos);
         pendingRequest.fail(
                 Reason.TIMEOUT, "timed out after " + pendingRequest.timeout().toMillis() + " ms");
-        if (noDataReceived) {
+        if (noDataReceived || pendingRequest.isOneway()) {
             close(
                     Reason.ENDED,
                     "no data received for " + pendingRequest.timeout().toMillis() + " ms");
@@ -117,7 +133,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
-        if (!tls) {
+        if (ctx.pipeline().get(SslHandler.class) == null) {
             ready(ctx);
         }
     }
@@ -132,24 +148,20 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    @Override
-    public void channelRead(ChannelHandlerContext ctx, Object msg) {
-        if (msg instanceof InboundFrame frame) {
-            lastReadNanos = thread.ticker().nanoTime();
-            onResponse(frame.command());
-        } else {
-            ReferenceCountUtil.release(msg);
-        }
-    }
-
     /**
      * Completes the request that a response belongs to. If the request has already timed out, the response is ignored.
      */
-    private void onResponse(RemotingCommand response) {
-        PendingRequest pendingRequest = response.isResponse() ? pending.remove(response.opaque()) : null;
-        if (pendingRequest == null) {
+    @Override
+    public void onFrame(RequestHeader header, int frameBytes) {
+        RemotingCommand response = header.toCommand();
+        lastReadNanos = thread.ticker().nanoTime();
+        PendingRequest pendingRequest = response.isResponse() ? pending.get(response.opaque()) : null;
+        if (pendingRequest == null || pendingRequest.isOneway()) {
             log.debug("response without a pending request {}", response);
-        } else if (response.defect().isPresent()) {
+            return;
+        }
+        pending.remove(response.opaque());
+        if (response.defect().isPresent()) {
             pendingRequest.fail(Reason.INVALID_RESPONSE, response.defect().get().remark());
         } else {
             pendingRequest.complete(response, lastReadNanos);

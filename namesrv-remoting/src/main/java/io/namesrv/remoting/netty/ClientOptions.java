@@ -1,6 +1,7 @@
 package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.protocol.Credentials;
+import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.SerializeType;
 import java.time.Duration;
 import java.util.Optional;
@@ -110,5 +111,14 @@ public record ClientOptions(
                 protocolVersion,
                 nativeTransport,
                 newCredentials);
+    }
+
+    /** Returns a request as a client with these options sends it. */
+    RemotingCommand prepare(RemotingCommand request, int flag) {
+        RemotingCommand signed =
+                credentials.map(account -> account.sign(request)).orElse(request);
+        return signed.withSerializeType(serializeType)
+                .withVersion(protocolVersion)
+                .withFlag(flag);
     }
 }

@@ -1,7 +1,6 @@
 package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.CidrSet;
-import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.LogRateLimiter;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -25,13 +24,13 @@ final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
 
     private final ConnectionLimiter connectionLimiter;
     private final CidrSet proxies;
-    private final ConnectionListener listener;
+    private final OpenConnections openConnections;
     private final LogRateLimiter logLimiter = new LogRateLimiter(1, Duration.ofMinutes(1));
 
-    ConnectionLimitHandler(ConnectionLimiter connectionLimiter, CidrSet proxies, ConnectionListener listener) {
+    ConnectionLimitHandler(ConnectionLimiter connectionLimiter, CidrSet proxies, OpenConnections openConnections) {
         this.connectionLimiter = connectionLimiter;
         this.proxies = proxies;
-        this.listener = listener;
+        this.openConnections = openConnections;
     }
 
     @Override
@@ -72,16 +71,13 @@ final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
                 ? NetUtil.toSocketAddressString(address)
                 : "unknown";
         channel.unsafe().closeForcibly();
-        listener.rejected(peer, limitSetting);
-        int suppressed = logLimiter.tryAcquire();
-        if (suppressed >= 0) {
-            log.warn(
-                    "connection rejected from={} open={} rejected={} setting={}{}",
-                    peer,
-                    connectionLimiter.open(),
-                    connectionLimiter.rejected(),
-                    limitSetting,
-                    LogRateLimiter.suppressedField(suppressed));
-        }
+        openConnections.notifyListeners(listener -> listener.rejected(peer, limitSetting));
+        logLimiter.warn(
+                log,
+                "connection rejected from={} open={} rejected={} setting={}",
+                peer,
+                connectionLimiter.open(),
+                connectionLimiter.rejected(),
+                limitSetting);
     }
 }

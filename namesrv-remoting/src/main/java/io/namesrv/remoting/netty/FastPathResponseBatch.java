@@ -1,6 +1,7 @@
 package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.RequestDispatcher;
+import io.namesrv.remoting.RequestOutcome;
 import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.PreparedResponseEncoder;
@@ -8,44 +9,47 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers requests on the I/O thread if possible. Collects the responses to all requests that arrive in one read, and
- * writes them together. While a client does not read its responses, its requests are dispatched to their executors
- * instead.
+ * Collects the fast path responses to all requests that arrive in one read, and writes and reports them together.
+ * Confined to the I/O thread.
  */
-final class FastPathResponseBatch implements FastPath {
+final class FastPathResponseBatch {
     /** Maximum size of a buffer in bytes. */
     private static final int MAX_BYTES = 64 << 10;
 
     private final NettyConnection connection;
     private final RequestDispatcher dispatcher;
+    private final PreparedResponseEncoder encoder;
     private @Nullable ByteBuf frames;
     private int expectedBytes;
     private int code;
     private int result;
     private int count;
-    private long startNanos;
+    private long startNanos = Long.MIN_VALUE;
 
-    FastPathResponseBatch(NettyConnection connection, RequestDispatcher dispatcher) {
+    FastPathResponseBatch(NettyConnection connection, RequestDispatcher dispatcher, PreparedResponseEncoder encoder) {
         this.connection = connection;
         this.dispatcher = dispatcher;
+        this.encoder = encoder;
     }
 
-    @Override
-    public boolean tryRespond(FastHeaderParser request) {
-        if (!connection.isWritable()) {
-            return false;
-        }
-        PreparedResponse response = dispatcher.tryFastPath(connection, request);
-        if (response == null || response.body().length > MAX_BYTES) {
+    /** Adds a response. Returns false if the response is too large for a batch. */
+    boolean add(FastHeaderParser request, PreparedResponse response, long arrivedNanos) {
+        if (response.body().length > MAX_BYTES) {
             return false;
         }
         append(response, request);
-        count(request, response.code());
+        if (count > 0 && (request.code() != code || response.code() != result)) {
+            observe();
+        }
+        startNanos = Math.max(startNanos, arrivedNanos);
+        code = request.code();
+        result = response.code();
+        count++;
         return true;
     }
 
     private void append(PreparedResponse response, FastHeaderParser request) {
-        PreparedResponseEncoder encoder = EventLoopBuffers.get().responseEncoder(dispatcher.protocolVersion());
+
         int bytes = encoder.maxHeaderBytes() + response.body().length;
         ByteBuf buffer = frames;
         if (buffer != null && buffer.readableBytes() + bytes > MAX_BYTES) {
@@ -53,30 +57,13 @@ final class FastPathResponseBatch implements FastPath {
             buffer = null;
         }
         if (buffer == null) {
-            buffer = connection.responseWriter().buffer(Math.max(bytes, expectedBytes));
+            buffer = connection.channel.alloc().ioBuffer(Math.max(bytes, expectedBytes));
             frames = buffer;
         }
         encoder.write(response, request.serializeType(), request.opaque(), buffer);
     }
 
-    private void count(FastHeaderParser request, int resultCode) {
-        int requestCode = request.code();
-        if (count > 0 && (requestCode != code || resultCode != result)) {
-            observe();
-        }
-        if (count == 0) {
-            startNanos = System.nanoTime();
-            if (!connection.counters().isPeerIdentified()) {
-                connection.counters().identifyPeer(request.language(), request.version());
-            }
-        }
-        code = requestCode;
-        result = resultCode;
-        count++;
-    }
-
-    @Override
-    public void flush() {
+    void flush() {
         ByteBuf buffer = frames;
         if (buffer != null) {
             expectedBytes = Math.min(buffer.readableBytes(), MAX_BYTES);
@@ -89,12 +76,13 @@ final class FastPathResponseBatch implements FastPath {
 
     private void send(ByteBuf buffer) {
         frames = null;
-        connection.responseWriter().send(buffer);
+        connection.writer.send(buffer);
     }
 
     private void observe() {
-        connection.counters().recordRequests(code, count, startNanos);
-        dispatcher.observer().onFastPathCompleted(code, result, count, System.nanoTime() - startNanos);
+        long now = System.nanoTime();
+        dispatcher.observe(new RequestOutcome(connection, code, "", 0, now - startNanos, result, false, count, true));
+        startNanos = now;
         count = 0;
     }
 }

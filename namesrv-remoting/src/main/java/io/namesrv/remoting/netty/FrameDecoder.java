@@ -1,17 +1,20 @@
 package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.CloseReason;
-import io.namesrv.remoting.InboundQuota;
+import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.HeaderCodec;
+import io.namesrv.remoting.protocol.HeaderLimits;
 import io.namesrv.remoting.protocol.MalformedHeaderException;
-import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.util.concurrent.FastThreadLocal;
+import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,26 +33,26 @@ import org.jspecify.annotations.Nullable;
  * allocated for bytes that have not arrived yet. After an invalid frame, a {@link CloseConnectionEvent} is fired and
  * all further bytes are discarded.
  *
- * <p>This class reserves all received bytes in the connection's inbound quota. The receiver of an {@link InboundFrame}
- * must release the bytes of that frame. This class releases all other bytes.
- *
- * <p>While the {@link AutoReadController} pauses reading, buffered data is not decoded.
+ * <p>While reading is {@linkplain #setPaused paused}, buffered data is not decoded.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
     private static final int LENGTH_BYTES = 4;
     private static final int HEADER_WORD_BYTES = 4;
 
-    private final ConnectionLimits limits;
-    private final InboundQuota.Account account;
-    private final AutoReadController autoReadController;
-    private final InboundBytesListener inboundBytesListener;
+    private static final FastThreadLocal<FastHeaderParser> PARSER = new FastThreadLocal<>() {
+        @Override
+        protected FastHeaderParser initialValue() {
+            return new FastHeaderParser();
+        }
+    };
+
+    private final int frameMaxLength;
+    private final Duration frameDeadline;
+    private final HeaderLimits headerLimits;
+    private final FrameListener listener;
     private @Nullable FrameReadTimeout readTimeout;
-    private final FastPath fastPath;
     private int unfinishedBytes;
-
-    /** Size in bytes of the requests that the fast path has answered since the last flush. */
-    private int fastPathBytes;
-
+    private boolean paused;
     private boolean failed;
 
     /**
@@ -61,20 +64,36 @@ final class FrameDecoder extends ByteToMessageDecoder {
     /**
      * Creates a decoder.
      *
-     * @param inboundBytesListener notified of received bytes
-     * @param fastPath tries to answer requests before they are decoded to commands
+     * @param frameDeadline maximum time between the first and the last byte of a frame; zero for no limit
      */
-    FrameDecoder(
-            ConnectionLimits limits,
-            InboundQuota.Account account,
-            AutoReadController autoReadController,
-            InboundBytesListener inboundBytesListener,
-            FastPath fastPath) {
-        this.limits = limits;
-        this.account = account;
-        this.autoReadController = autoReadController;
-        this.inboundBytesListener = inboundBytesListener;
-        this.fastPath = fastPath;
+    FrameDecoder(int frameMaxLength, Duration frameDeadline, HeaderLimits headerLimits, FrameListener listener) {
+        this.frameMaxLength = frameMaxLength;
+        this.frameDeadline = frameDeadline;
+        this.headerLimits = headerLimits;
+        this.listener = listener;
+    }
+
+    /** Pauses or resumes reading. Reading resumes asynchronously, never within this call. */
+    void setPaused(Channel channel, boolean pause) {
+        if (pause) {
+            channel.config().setAutoRead(false);
+        } else if (paused) {
+            channel.eventLoop().execute(() -> resumeReading(channel));
+        }
+        paused = pause;
+    }
+
+    /** Decodes buffered data before reading resumes. Processing this data may pause reading again. */
+    private void resumeReading(Channel channel) {
+        ChannelHandlerContext ctx = channel.pipeline().context(this);
+        if (ctx != null && !paused) {
+            try {
+                channelRead(ctx, Unpooled.EMPTY_BUFFER);
+            } catch (Exception | Error e) {
+                ctx.fireExceptionCaught(e);
+            }
+            channel.config().setAutoRead(!paused);
+        }
     }
 
     @Override
@@ -84,12 +103,12 @@ final class FrameDecoder extends ByteToMessageDecoder {
             return;
         }
         int byteCount = bytes.readableBytes();
-        inboundBytesListener.onBytesRead(byteCount);
+
         if (failed) {
             bytes.release();
             return;
         }
-        if (!account.reserve(byteCount)) {
+        if (!listener.onBytesRead(byteCount)) {
             bytes.release();
             failConnection(
                     ctx,
@@ -101,7 +120,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         try {
             super.channelRead(ctx, largeFrame == null ? bytes : accumulateBody(ctx, largeFrame, bytes));
         } finally {
-            flushResponses();
+            listener.onReadComplete();
         }
         updateReadTimeout(ctx, unfinishedBytes > 0 && !failed);
     }
@@ -109,7 +128,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private void updateReadTimeout(ChannelHandlerContext ctx, boolean unfinished) {
         FrameReadTimeout timeout = readTimeout;
         if (timeout == null && unfinished) {
-            timeout = new FrameReadTimeout(limits.frameDeadline());
+            timeout = new FrameReadTimeout(frameDeadline);
             readTimeout = timeout;
         }
         if (timeout != null) {
@@ -117,28 +136,11 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
     }
 
-    private void flushResponses() {
-        if (fastPathBytes > 0) {
-            account.release(fastPathBytes);
-            fastPathBytes = 0;
-            fastPath.flush();
-        }
-    }
-
-    /** Does not request further reads, unlike the superclass. Only the {@link AutoReadController} controls reading. */
+    /** Does not request further reads, unlike the superclass. Only {@link #setPaused} controls reading. */
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         discardSomeReadBytes();
         ctx.fireChannelReadComplete();
-    }
-
-    @Override
-    public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
-        if (event == AutoReadController.READING_RESUMED) {
-            channelRead(ctx, Unpooled.EMPTY_BUFFER);
-        } else {
-            ctx.fireUserEventTriggered(event);
-        }
     }
 
     @Override
@@ -155,12 +157,12 @@ final class FrameDecoder extends ByteToMessageDecoder {
             in.skipBytes(in.readableBytes());
             return;
         }
-        if (!autoReadController.isReading() || largeFrame != null || in.readableBytes() < LENGTH_BYTES) {
+        if (paused || largeFrame != null || in.readableBytes() < LENGTH_BYTES) {
             return;
         }
         int start = in.readerIndex();
         int length = in.getInt(start);
-        if (length < HEADER_WORD_BYTES || length > limits.frameMaxLength() - LENGTH_BYTES) {
+        if (length < HEADER_WORD_BYTES || length > frameMaxLength - LENGTH_BYTES) {
             failConnection(ctx, in, "invalid frame length " + length + " (frameMaxLength)");
             return;
         }
@@ -171,27 +173,22 @@ final class FrameDecoder extends ByteToMessageDecoder {
         int headerLength = in.getUnsignedMedium(start + LENGTH_BYTES + 1);
         if (type > SerializeType.ROCKETMQ.code()) {
             failConnection(ctx, in, "unknown header type " + type);
-        } else if (headerLength > limits.header().headerMax()) {
+        } else if (headerLength > headerLimits.headerMax()) {
             failConnection(ctx, in, "header of " + headerLength + " bytes (headerMaxLength)");
         } else if (headerLength > length - HEADER_WORD_BYTES) {
             failConnection(ctx, in, "header of " + headerLength + " bytes in a frame of length " + length);
         } else {
             SerializeType serializeType =
                     type == SerializeType.JSON.code() ? SerializeType.JSON : SerializeType.ROCKETMQ;
-            decode(ctx, in, serializeType, headerLength, length - HEADER_WORD_BYTES - headerLength, out);
+            decode(ctx, in, serializeType, headerLength, length - HEADER_WORD_BYTES - headerLength);
         }
     }
 
     private void decode(
-            ChannelHandlerContext ctx,
-            ByteBuf in,
-            SerializeType serializeType,
-            int headerLength,
-            int bodyLength,
-            List<Object> out) {
+            ChannelHandlerContext ctx, ByteBuf in, SerializeType serializeType, int headerLength, int bodyLength) {
         int bodyOffset = LENGTH_BYTES + HEADER_WORD_BYTES + headerLength;
         if (in.readableBytes() - bodyOffset >= bodyLength) {
-            decodeFast(ctx, in, serializeType, headerLength, bodyLength, out);
+            decodeComplete(ctx, in, serializeType, headerLength, bodyLength);
         } else if (bodyLength >= FrameBodyAccumulator.MIN_BODY_BYTES && in.readableBytes() >= bodyOffset) {
             in.skipBytes(LENGTH_BYTES + HEADER_WORD_BYTES);
             FrameBodyAccumulator accumulator =
@@ -207,61 +204,48 @@ final class FrameDecoder extends ByteToMessageDecoder {
      */
     private ByteBuf accumulateBody(ChannelHandlerContext ctx, FrameBodyAccumulator frame, ByteBuf in) {
         ByteBuf remaining = frame.append(in);
-        if (frame.isComplete() && autoReadController.isReading()) {
+        if (frame.isComplete() && !paused) {
             largeFrame = null;
-            read(ctx, frame.serializeType(), frame.header(), frame.body(), ctx::fireChannelRead);
+            try {
+                decodeWithCodec(ctx, frame.serializeType(), frame.header(), frame.body());
+            } catch (RuntimeException | Error e) {
+                remaining.release();
+                throw e;
+            }
         }
         return remaining;
     }
 
-    /**
-     * Answers a complete request on the fast path if possible. Otherwise decodes it to a command, with the fast parser
-     * if it supports the header.
-     */
-    private void decodeFast(
-            ChannelHandlerContext ctx,
-            ByteBuf in,
-            SerializeType serializeType,
-            int headerLength,
-            int bodyLength,
-            List<Object> out) {
-        EventLoopBuffers buffers = EventLoopBuffers.get();
-        boolean plain = headerLength <= EventLoopBuffers.MAX_HEADER_BYTES;
-        if (plain) {
-            in.getBytes(in.readerIndex() + LENGTH_BYTES + HEADER_WORD_BYTES, buffers.header, 0, headerLength);
-            plain = buffers.headerParser.parse(serializeType, buffers.header, headerLength, limits.header());
-        }
-        int bytes = LENGTH_BYTES + HEADER_WORD_BYTES + headerLength + bodyLength;
-        if (plain && bodyLength == 0 && fastPath.tryRespond(buffers.headerParser)) {
-            in.skipBytes(bytes);
-            fastPathBytes += bytes;
-            onFrameComplete(bytes);
-        } else if (plain) {
-            in.skipBytes(bytes - bodyLength);
-            RemotingCommand command = buffers.headerParser.toCommand(Unpooled.wrappedBuffer(bytes(in, bodyLength)));
-            onFrameComplete(bytes);
-            out.add(new InboundFrame(command, bytes));
+    /** Decodes a frame that is completely in the buffer, with the fast parser if it supports the header. */
+    private void decodeComplete(
+            ChannelHandlerContext ctx, ByteBuf in, SerializeType serializeType, int headerLength, int bodyLength) {
+        FastHeaderParser parser = PARSER.get();
+        in.skipBytes(LENGTH_BYTES + HEADER_WORD_BYTES);
+        if (parser.parse(serializeType, in, headerLength, headerLimits)) {
+            in.skipBytes(headerLength);
+            RequestHeader header = bodyLength == 0 ? parser : parser.toCommand().withBody(bytes(in, bodyLength));
+            onFrameComplete(header, headerLength + bodyLength);
         } else {
-            in.skipBytes(LENGTH_BYTES + HEADER_WORD_BYTES);
-            read(ctx, serializeType, bytes(in, headerLength), bytes(in, bodyLength), out::add);
+            decodeWithCodec(ctx, serializeType, bytes(in, headerLength), bytes(in, bodyLength));
         }
     }
 
-    private void read(
-            ChannelHandlerContext ctx,
-            SerializeType serializeType,
-            byte[] header,
-            byte[] body,
-            Consumer<Object> frames) {
+    private void decodeWithCodec(ChannelHandlerContext ctx, SerializeType serializeType, byte[] header, byte[] body) {
         try {
-            RemotingCommand command =
-                    HeaderCodec.of(serializeType, limits.header()).decode(header, Unpooled.wrappedBuffer(body));
-            int bytes = LENGTH_BYTES + HEADER_WORD_BYTES + header.length + body.length;
-            onFrameComplete(bytes);
-            frames.accept(new InboundFrame(command, bytes));
+            onFrameComplete(
+                    HeaderCodec.of(serializeType, headerLimits).decode(header, body), header.length + body.length);
         } catch (MalformedHeaderException e) {
             failConnection(ctx, CloseReason.BAD_FRAME, String.valueOf(e.getMessage()));
         }
+    }
+
+    private void onFrameComplete(RequestHeader header, int contentBytes) {
+        int frameBytes = LENGTH_BYTES + HEADER_WORD_BYTES + contentBytes;
+        if (readTimeout != null) {
+            readTimeout.onFrameComplete();
+        }
+        unfinishedBytes -= frameBytes;
+        listener.onFrame(header, frameBytes);
     }
 
     private static byte[] bytes(ByteBuf in, int length) {
@@ -270,19 +254,10 @@ final class FrameDecoder extends ByteToMessageDecoder {
         return bytes;
     }
 
-    private void onFrameComplete(int bytes) {
-        unfinishedBytes -= bytes;
-        if (readTimeout != null) {
-            readTimeout.onFrameComplete();
-        }
-    }
-
     private void onReadTimeout(ChannelHandlerContext ctx) {
         if (!failed) {
             failConnection(
-                    ctx,
-                    CloseReason.LIMIT,
-                    "frame not complete within " + limits.frameDeadline() + " (frameDeadlineMillis)");
+                    ctx, CloseReason.LIMIT, "frame not complete within " + frameDeadline + " (frameDeadlineMillis)");
         }
     }
 
@@ -303,7 +278,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
             largeFrame.release();
             largeFrame = null;
         }
-        account.release(unfinishedBytes);
+        listener.onBytesDiscarded(unfinishedBytes);
         unfinishedBytes = 0;
     }
 }

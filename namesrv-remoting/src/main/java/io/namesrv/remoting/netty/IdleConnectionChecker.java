@@ -1,76 +1,125 @@
 package io.namesrv.remoting.netty;
 
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.EventLoop;
+import io.netty.handler.timeout.IdleStateEvent;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Periodically checks the connections of one event loop for idleness, with a single timer. The interval is an eighth of
- * the shorter limit (idle timeout or drain deadline), but at most one second. An idle connection is never reported too
- * early. The report may be late by up to two intervals plus {@link IdleStateTracker#RECHECK_DELAY}. Confined to the
- * event loop.
+ * Fires an {@link IdleStateEvent} if a connection is idle, or if its peer does not read the pending responses. Compares
+ * the byte counters of all connections of one event loop periodically. Unlike Netty's {@code IdleStateHandler}, this
+ * needs no timer per connection and no work per request, and tolerates pauses of the process. Confined to the event
+ * loop.
+ *
+ * <p>The interval is an eighth of the shorter limit, but at most one second. The event is fired only if a second check
+ * has the same result, because after a pause the I/O thread may not have read the data that arrived during the pause.
+ * The event is never early, but may be late by up to two intervals plus {@link #RECHECK_DELAY}.
  */
 final class IdleConnectionChecker {
+    /** The delay before the second check. In this time, the I/O thread can read data that has already arrived. */
+    static final Duration RECHECK_DELAY = Duration.ofMillis(500);
+
     private static final long MAX_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long MIN_INTERVAL_NANOS = Duration.ofMillis(10).toNanos();
     private static final int CHECKS_PER_LIMIT = 8;
+    private static final long NEVER = Long.MIN_VALUE;
 
     private final EventLoop loop;
-    private final long intervalNanos;
-    private final List<IdleStateTracker> trackers = new ArrayList<>();
+    private final long idleNanos;
+    private final long drainNanos;
+    private final Map<NettyConnection, Activity> connections = new HashMap<>();
     private boolean scheduled;
 
-    IdleConnectionChecker(EventLoop loop, ConnectionLimits limits) {
+    /** The counters of a connection at the last check, and the times at which they changed. */
+    private static final class Activity {
+        long receivedBytes;
+        long sentBytes;
+        long pendingBytes;
+
+        /** The bytes of the first pending buffer that were already sent. */
+        long partlySentBytes;
+
+        long lastTrafficNanos;
+
+        /** The last time when data was sent, or when no data was pending. */
+        long lastProgressNanos;
+
+        /** The time when the first check found the connection idle, or {@link #NEVER}. */
+        long idleSinceNanos = NEVER;
+
+        Activity(long now) {
+            lastTrafficNanos = now;
+            lastProgressNanos = now;
+        }
+    }
+
+    /** Creates a checker. A duration of zero means no limit. */
+    IdleConnectionChecker(EventLoop loop, Duration idle, Duration drainDeadline) {
         this.loop = loop;
-        this.intervalNanos = Math.max(
-                MIN_INTERVAL_NANOS,
-                Math.min(
-                        intervalFor(limits.idle()), Math.min(intervalFor(limits.drainDeadline()), MAX_INTERVAL_NANOS)));
+        this.idleNanos = idle.isZero() ? Long.MAX_VALUE : idle.toNanos();
+        this.drainNanos = drainDeadline.isZero() ? Long.MAX_VALUE : drainDeadline.toNanos();
     }
 
-    private static long intervalFor(Duration limit) {
-        return limit.isZero() ? MAX_INTERVAL_NANOS : limit.toNanos() / CHECKS_PER_LIMIT;
+    void add(NettyConnection connection) {
+        connections.put(connection, new Activity(loop.ticker().nanoTime()));
+        schedule();
     }
 
-    void add(IdleStateTracker tracker) {
-        tracker.start(loop.ticker().nanoTime());
-        tracker.index = trackers.size();
-        trackers.add(tracker);
-        if (!scheduled) {
-            schedule();
-        }
-    }
-
-    void remove(IdleStateTracker tracker) {
-        IdleStateTracker last = trackers.remove(trackers.size() - 1);
-        if (last != tracker) {
-            trackers.set(tracker.index, last);
-            last.index = tracker.index;
-        }
+    void remove(NettyConnection connection) {
+        connections.remove(connection);
     }
 
     private void schedule() {
-        scheduled = true;
-        var ignored = loop.schedule(this::checkAll, intervalNanos, TimeUnit.NANOSECONDS);
+        if (!scheduled && !connections.isEmpty()) {
+            scheduled = true;
+            long interval = Math.min(Math.min(idleNanos, drainNanos) / CHECKS_PER_LIMIT, MAX_INTERVAL_NANOS);
+            var ignored = loop.schedule(this::checkAll, Math.max(interval, MIN_INTERVAL_NANOS), TimeUnit.NANOSECONDS);
+        }
     }
 
-    /**
-     * Checks all connections, from the last to the first. A check may close its connection. {@link #remove} then moves
-     * the last connection of the list to the free position. That connection has already been checked, so no connection
-     * is skipped.
-     */
     private void checkAll() {
         scheduled = false;
+        schedule();
         long now = loop.ticker().nanoTime();
-        for (int i = trackers.size() - 1; i >= 0; i--) {
-            if (i < trackers.size()) {
-                trackers.get(i).checkIdle(now);
+        connections.forEach((connection, activity) -> {
+            IdleStateEvent event = update(connection, activity, now);
+            if (event == null) {
+                activity.idleSinceNanos = NEVER;
+            } else if (activity.idleSinceNanos == NEVER) {
+                activity.idleSinceNanos = now;
+            } else if (now - activity.idleSinceNanos >= RECHECK_DELAY.toNanos()) {
+                activity.idleSinceNanos = NEVER;
+                // Netty reports a closed channel in a later task, so the map does not change here.
+                connection.channel.pipeline().fireUserEventTriggered(event);
             }
+        });
+    }
+
+    /** Records the current counters. Returns the event for the limit that is exceeded, or null. */
+    private @Nullable IdleStateEvent update(NettyConnection connection, Activity activity, long now) {
+        ChannelOutboundBuffer buffer = connection.channel.unsafe().outboundBuffer();
+        long partlySentBytes = buffer == null ? 0 : buffer.currentProgress();
+        long pendingBytes = buffer == null ? 0 : buffer.totalPendingWriteBytes();
+        boolean sent = pendingBytes < activity.pendingBytes
+                || connection.writer.sentBytes() != activity.sentBytes
+                || partlySentBytes != activity.partlySentBytes;
+        if (sent || pendingBytes == 0) {
+            activity.lastProgressNanos = now;
         }
-        if (!trackers.isEmpty() && !scheduled) {
-            schedule();
+        if (sent || connection.bytesIn() != activity.receivedBytes) {
+            activity.lastTrafficNanos = now;
         }
+        activity.receivedBytes = connection.bytesIn();
+        activity.sentBytes = connection.writer.sentBytes();
+        activity.pendingBytes = pendingBytes;
+        activity.partlySentBytes = partlySentBytes;
+        if (now - activity.lastTrafficNanos >= idleNanos) {
+            return IdleStateEvent.FIRST_ALL_IDLE_STATE_EVENT;
+        }
+        return now - activity.lastProgressNanos >= drainNanos ? IdleStateEvent.FIRST_WRITER_IDLE_STATE_EVENT : null;
     }
 }

@@ -51,21 +51,16 @@ public final class ManagedConnection {
     }
 
     /**
-     * Sends a request. Sets the opaque, flag, serialize type and version of the request, signs the request if
-     * credentials are configured, and takes over its body. Thread-safe.
+     * Sends a request. Sets the opaque, flag, serialize type and version of the request, and signs the request if
+     * credentials are configured. Thread-safe.
      *
      * @param timeout maximum time to wait for the response, including the time to connect
      * @return a future with the response, which may have an error code. If there is no response, the future fails with
      *     a {@link NoResponseException}. It completes on the client's thread, which must not be blocked.
      */
     public CompletableFuture<TimedResponse> send(RemotingCommand request, Duration timeout) {
-        RemotingCommand signed =
-                options.credentials().map(account -> account.sign(request)).orElse(request);
-        RemotingCommand prepared = signed.withSerializeType(options.serializeType())
-                .withVersion(options.protocolVersion())
-                .withFlag(0);
+        RemotingCommand prepared = options.prepare(request, 0);
         if (!permits.tryAcquire()) {
-            prepared.release();
             return CompletableFuture.failedFuture(new NoResponseException(
                     Reason.TOO_MANY_PENDING, address, options.pendingMax() + " requests are already pending"));
         }
@@ -90,9 +85,12 @@ public final class ManagedConnection {
 
     private void sendOnThread(PendingRequest pendingRequest) {
         if (connection == null || connection.isClosed()) {
-            connection = clientConnector.connect(server);
+            connection = new ClientConnection(thread);
+            connection.send(pendingRequest); // first, because connecting may fail immediately
+            OwnConnections.addWhenConnected(clientConnector.connect(server, connection));
+        } else {
+            connection.send(pendingRequest);
         }
-        connection.send(pendingRequest);
     }
 
     /** Rejects new requests and fails the pending ones. */

@@ -1,27 +1,74 @@
 package io.namesrv.remoting.netty;
 
+import io.namesrv.remoting.CloseReason;
+import io.namesrv.remoting.ConnectionListener;
+import io.namesrv.remoting.LogRateLimiter;
+import io.netty.channel.EventLoop;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The open connections of a server. During shutdown, a thread can wait until they reach a certain state. */
+/** The open connections of a server. Notifies the listeners when a connection opens or closes. Thread-safe. */
 final class OpenConnections {
+    private static final Logger log = LoggerFactory.getLogger(RemotingServer.class);
+
     private final ConcurrentMap<Long, NettyConnection> connections = new ConcurrentHashMap<>();
+    private final ConcurrentMap<EventLoop, IdleConnectionChecker> idleCheckers = new ConcurrentHashMap<>();
+    private final LogRateLimiter closeLog = new LogRateLimiter(10, Duration.ofSeconds(10));
+    private final LogRateLimiter failureLog = new LogRateLimiter(10, Duration.ofSeconds(10));
+    private final ServerOptions options;
+    private final List<ConnectionListener> listeners;
 
-    /** The thread in {@link #await}, if any. */
-    private volatile @Nullable Thread waiter;
-
-    void add(NettyConnection connection) {
-        connections.put(connection.id(), connection);
-        onChange();
+    OpenConnections(ServerOptions options, List<ConnectionListener> listeners) {
+        this.options = options;
+        this.listeners = List.copyOf(listeners);
     }
 
+    /** Adds a connection. Called on its I/O thread. */
+    void add(NettyConnection connection) {
+        connections.put(connection.id(), connection);
+        idleChecker(connection).add(connection);
+        log.debug("connection opened from={}", connection);
+        notifyListeners(listener -> listener.opened(connection));
+    }
+
+    /** Removes a closed connection. The listeners are notified after its ordered requests. Called on its I/O thread. */
     void remove(NettyConnection connection) {
-        connections.remove(connection.id());
-        onChange();
+        if (connections.remove(connection.id(), connection)) {
+            idleChecker(connection).remove(connection);
+            CloseReason reason = connection.closeReason();
+            log.debug("connection closed from={} reason={}", connection, reason);
+            connection.serialExecutor.close(() -> notifyListeners(listener -> listener.closed(connection, reason)));
+        }
+    }
+
+    private IdleConnectionChecker idleChecker(NettyConnection connection) {
+        return idleCheckers.computeIfAbsent(
+                connection.channel.eventLoop(),
+                loop -> new IdleConnectionChecker(loop, options.idle(), options.drainDeadline()));
+    }
+
+    /** Closes a connection because of a fault of its peer, and logs a warning. */
+    void close(NettyConnection connection, CloseReason reason, String detail) {
+        closeLog.warn(log, "closing connection from={} reason={} detail={}", connection, reason, detail);
+        connection.close(reason);
+    }
+
+    /** Notifies the listeners. A listener that throws affects neither the caller nor the other listeners. */
+    void notifyListeners(Consumer<ConnectionListener> event) {
+        for (ConnectionListener listener : listeners) {
+            try {
+                event.accept(listener);
+            } catch (RuntimeException | Error e) {
+                failureLog.error(log, "connection listener failed", e);
+            }
+        }
     }
 
     /** Returns the connection with this id, or null if it is not open. */
@@ -33,41 +80,5 @@ final class OpenConnections {
     /** Returns a live view of the connections. */
     Collection<NettyConnection> all() {
         return connections.values();
-    }
-
-    /** Called when a connection has opened or closed, or when a request has been completed. */
-    void onChange() {
-        Thread thread = waiter;
-        if (thread != null) {
-            LockSupport.unpark(thread);
-        }
-    }
-
-    /**
-     * Waits until a condition is true. Evaluates the condition immediately and after changes. An interrupt does not end
-     * the waiting. Only one thread may wait at a time.
-     *
-     * @param deadline latest {@link System#nanoTime()}
-     * @return false if the condition is still false at the deadline
-     */
-    boolean await(BooleanSupplier condition, long deadline) {
-        boolean interrupted = false;
-        waiter = Thread.currentThread();
-        try {
-            while (!condition.getAsBoolean()) {
-                long remaining = deadline - System.nanoTime();
-                if (remaining <= 0) {
-                    return false;
-                }
-                LockSupport.parkNanos(this, remaining);
-                interrupted |= Thread.interrupted();
-            }
-            return true;
-        } finally {
-            waiter = null;
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.namesrv.remoting.netty;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import java.net.SocketAddress;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,11 +15,15 @@ final class OwnConnections {
 
     private OwnConnections() {}
 
-    /** Adds a connection until it is closed. */
-    static void add(Channel connected) {
-        SocketAddress address = connected.localAddress();
-        LOCAL_ADDRESSES.add(address);
-        connected.closeFuture().addListener(ignored -> LOCAL_ADDRESSES.remove(address));
+    /** Adds a connection from the time it is established until it is closed. */
+    static void addWhenConnected(ChannelFuture connecting) {
+        connecting.addListener(connected -> {
+            if (connected.isSuccess()) {
+                SocketAddress address = connecting.channel().localAddress();
+                LOCAL_ADDRESSES.add(address);
+                connecting.channel().closeFuture().addListener(ignored -> LOCAL_ADDRESSES.remove(address));
+            }
+        });
     }
 
     /** Returns whether this process has opened the connection that it has accepted. */

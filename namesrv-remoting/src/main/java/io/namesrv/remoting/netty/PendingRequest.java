@@ -18,7 +18,8 @@ final class PendingRequest {
     private @Nullable Future<?> timeoutTask;
 
     /**
-     * @param request request to send; its body is released if it is never sent
+     * Creates a pending request.
+     *
      * @param onComplete run once, before the future completes
      */
     PendingRequest(String server, RemotingCommand request, Duration timeout, Runnable onComplete) {
@@ -31,6 +32,10 @@ final class PendingRequest {
     /** Returns a copy of the future, so that the caller cannot complete or cancel the request. */
     CompletableFuture<TimedResponse> future() {
         return future.copy();
+    }
+
+    boolean isOneway() {
+        return request.isOneway();
     }
 
     Duration timeout() {
@@ -63,9 +68,6 @@ final class PendingRequest {
 
     void fail(NoResponseException.Reason reason, String detail) {
         finish();
-        if (!sent) {
-            request.release();
-        }
         future.completeExceptionally(new NoResponseException(reason, server, detail));
     }
 

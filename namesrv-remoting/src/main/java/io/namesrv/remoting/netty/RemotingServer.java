@@ -1,10 +1,11 @@
 package io.namesrv.remoting.netty;
 
+import io.namesrv.remoting.BufferQuota;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.ConnectionStats;
-import io.namesrv.remoting.InboundQuota;
+import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.RequestDispatcher;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
@@ -14,14 +15,12 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.WriteBufferWaterMark;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.UnresolvedAddressException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,6 +32,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,15 +52,11 @@ public final class RemotingServer {
     /** The period at the end of the shutdown timeout in which the server reads no more requests. */
     private static final Duration NO_READ_PERIOD = Duration.ofSeconds(1);
 
-    private final ServerSocketOptions options;
-    private final HandshakeOptions handshakeOptions;
-    private final ConnectionLimits limits;
+    private final ServerOptions options;
     private final RequestDispatcher dispatcher;
-    private final ConnectionListener listener;
-    private final InboundQuota inboundQuota;
-    private final Clock clock;
-    private final OpenConnections openConnections = new OpenConnections();
-    private final GlobalOutboundLimiter outboundLimiter;
+    private final GlobalInboundQuota inboundQuota;
+    private final OpenConnections openConnections;
+    private final BufferQuota outboundQuota;
     private volatile Consumer<String> fatalErrorListener = component -> {};
     private volatile boolean stopping;
     private @Nullable EventLoopGroup acceptor;
@@ -68,27 +65,18 @@ public final class RemotingServer {
     private final Set<Channel> serverChannels = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ConnectionLimiter connectionLimiter;
 
-    /**
-     * Creates a server without starting threads or opening the port.
-     *
-     * @param clock wall clock
-     */
+    /** Creates a server without starting threads or opening the port. */
     public RemotingServer(
-            ServerSocketOptions options,
-            HandshakeOptions handshakeOptions,
-            ConnectionLimits limits,
+            ServerOptions options,
             RequestDispatcher dispatcher,
-            ConnectionListener listener,
-            InboundQuota inboundQuota,
-            Clock clock) {
+            List<ConnectionListener> listeners,
+            GlobalInboundQuota inboundQuota) {
         this.options = options;
-        this.handshakeOptions = handshakeOptions;
-        this.limits = limits;
         this.dispatcher = dispatcher;
-        this.listener = listener;
+        this.openConnections = new OpenConnections(options, listeners);
         this.inboundQuota = inboundQuota;
-        this.clock = clock;
-        this.outboundLimiter = new GlobalOutboundLimiter(limits.global().outbound(), openConnections.all());
+        this.outboundQuota =
+                new BufferQuota("outbound", options.outboundTotalMax(), "outboundTotalMax", CloseReason.SLOW_READER);
     }
 
     /**
@@ -158,11 +146,11 @@ public final class RemotingServer {
 
     private ConnectionLimiter connectionLimiter() {
         int maxByFileDescriptors = FileDescriptorLimit.maxConnections();
-        int maxConnections = Math.min(limits.global().connections(), maxByFileDescriptors);
-        if (maxConnections < limits.global().connections()) {
+        int maxConnections = Math.min(options.connectionsMax(), maxByFileDescriptors);
+        if (maxConnections < options.connectionsMax()) {
             log.info("open file limit reduces the connection limit connections={}", maxByFileDescriptors);
         }
-        return new ConnectionLimiter(maxConnections, limits.global().connectionsPerIp());
+        return new ConnectionLimiter(maxConnections, options.connectionsPerIpMax());
     }
 
     /** Returns the maximum size of direct memory for network buffers, in bytes. */
@@ -178,12 +166,12 @@ public final class RemotingServer {
 
     /** Returns the size of the unsent responses of all connections, in bytes. */
     public long pendingOutboundBytes() {
-        return outboundLimiter.bytes();
+        return outboundQuota.heldBytes();
     }
 
     /** Returns the approximate number of response bytes sent since the start. */
     public long totalBytesSent() {
-        return outboundLimiter.totalBytesSent();
+        return outboundQuota.totalBytes();
     }
 
     private void monitorTermination(EventLoopGroup threads, String component) {
@@ -256,22 +244,45 @@ public final class RemotingServer {
         long deadline = System.nanoTime() + timeout.toNanos();
         stopAccepting();
         awaitAcceptedConnections();
-        openConnections.await(() -> pending() == 0, deadline - NO_READ_PERIOD.toNanos());
-        openConnections.all().forEach(NettyConnection::stopReading);
-        boolean allAnswered = openConnections.await(() -> pending() == 0, deadline);
+        await(() -> pending() == 0, deadline - NO_READ_PERIOD.toNanos());
+        openConnections.all().forEach(RemotingServer::stopReading);
+        boolean allAnswered = await(() -> pending() == 0, deadline);
         if (!allAnswered) {
             dispatcher.rejectQueued();
-            openConnections
-                    .all()
-                    .forEach(connection -> connection.serialExecutor().rejectQueued());
+            openConnections.all().forEach(connection -> connection.serialExecutor.rejectQueued());
         }
-        boolean allClosed = openConnections.await(this::closeAllAfterResponses, deadline);
+        boolean allClosed = await(this::closeAllAfterResponses, deadline);
         if (!allClosed) {
             openConnections.all().forEach(connection -> connection.close(CloseReason.SHUTDOWN));
-            openConnections.await(() -> openConnections.all().isEmpty(), System.nanoTime() + FINAL_WAIT.toNanos());
+            await(() -> openConnections.all().isEmpty(), System.nanoTime() + FINAL_WAIT.toNanos());
         }
         stopThreads(FINAL_WAIT);
         return allAnswered && allClosed;
+    }
+
+    private static void stopReading(NettyConnection connection) {
+        ConnectionHandler handler = connection.channel.pipeline().get(ConnectionHandler.class);
+        if (handler != null) {
+            handler.stopReading();
+        }
+    }
+
+    /**
+     * Polls a condition until it is true, or until {@link System#nanoTime()} reaches the deadline. An interrupt does not
+     * end the waiting. Returns the last result.
+     */
+    private static boolean await(BooleanSupplier condition, long deadline) {
+        boolean interrupted = false;
+        boolean met = condition.getAsBoolean();
+        while (!met && deadline - System.nanoTime() > 0) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+            interrupted |= Thread.interrupted();
+            met = condition.getAsBoolean();
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return met;
     }
 
     /**
@@ -304,11 +315,9 @@ public final class RemotingServer {
 
     /** Returns the number of unanswered requests of all open connections. */
     public int pending() {
-        int sum = 0;
-        for (NettyConnection connection : openConnections.all()) {
-            sum += connection.pending();
-        }
-        return sum;
+        return (int) openConnections.all().stream()
+                .mapToLong(NettyConnection::pending)
+                .sum();
     }
 
     /** Returns the system's error message without the prefix of Netty's native transport. */
@@ -331,20 +340,10 @@ public final class RemotingServer {
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.ALLOCATOR, allocator)
-                .childOption(
-                        ChannelOption.WRITE_BUFFER_WATER_MARK,
-                        new WriteBufferWaterMark(options.lowWaterMark(), options.highWaterMark()))
-                .handler(new ConnectionLimitHandler(limiter, handshakeOptions.proxyProtocolFrom(), listener))
+                .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, options.waterMark())
+                .handler(new ConnectionLimitHandler(limiter, options.proxyProtocolFrom(), openConnections))
                 .childHandler(new ConnectionInitializer(
-                        handshakeOptions,
-                        limits,
-                        dispatcher,
-                        listener,
-                        inboundQuota,
-                        openConnections,
-                        limiter,
-                        outboundLimiter,
-                        clock));
+                        options, dispatcher, inboundQuota, openConnections, limiter, outboundQuota));
         if (options.sendBuffer() > 0) {
             bootstrap.childOption(ChannelOption.SO_SNDBUF, options.sendBuffer());
         }

@@ -1,32 +1,29 @@
 package io.namesrv.remoting.netty;
 
+import io.namesrv.remoting.BufferQuota;
 import io.namesrv.remoting.CloseReason;
+import io.namesrv.remoting.protocol.FrameEncoder;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelPromise;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the responses of one connection, and postpones tasks while the client does not read its responses. */
 final class ResponseWriter {
-    // There may be tens of thousands of mostly idle connections, so the counter is a plain field instead of an object.
-    private static final AtomicLongFieldUpdater<ResponseWriter> BYTES =
-            AtomicLongFieldUpdater.newUpdater(ResponseWriter.class, "pendingBytes");
+    private static final AtomicLongFieldUpdater<ResponseWriter> SENT_BYTES =
+            AtomicLongFieldUpdater.newUpdater(ResponseWriter.class, "sentBytes");
 
     private final Channel channel;
-    private final ConnectionLimits limits;
-    private final GlobalOutboundLimiter outboundLimiter;
-    private final IdleStateTracker idleTracker;
-    private final ConnectionCounters counters;
+    private final int outboundMax;
 
-    /** Approximate size of the responses that are not sent yet. */
-    private volatile long pendingBytes;
+    /** The approximate size of the responses that are not sent yet. */
+    private final BufferQuota.Account unsent;
 
-    /** The part of {@link #pendingBytes} that was written to the channel. Accessed only on the I/O thread. */
+    /** The part of {@link #unsent} that was written to the channel. Accessed only on the I/O thread. */
     private long writtenBytes;
 
     /**
@@ -38,24 +35,24 @@ final class ResponseWriter {
     /** Whether a flush is scheduled. Accessed only on the I/O thread. */
     private boolean flushScheduled;
 
+    private volatile long sentBytes;
+
+    /** The tasks that wait until the client reads. Created on first use, because most connections never need it. */
     private volatile @Nullable Queue<Runnable> deferredTasks;
 
-    ResponseWriter(
-            Channel channel,
-            ConnectionLimits limits,
-            GlobalOutboundLimiter outboundLimiter,
-            IdleStateTracker idleTracker,
-            ConnectionCounters counters) {
+    ResponseWriter(Channel channel, BufferQuota.Account unsent, int outboundMax) {
         this.channel = channel;
-        this.limits = limits;
-        this.outboundLimiter = outboundLimiter;
-        this.idleTracker = idleTracker;
-        this.counters = counters;
+        this.unsent = unsent;
+        this.outboundMax = outboundMax;
     }
 
     /** Returns the approximate size of the unsent responses in bytes. */
     long pendingBytes() {
-        return pendingBytes;
+        return unsent.bytes();
+    }
+
+    long sentBytes() {
+        return sentBytes;
     }
 
     /**
@@ -63,32 +60,20 @@ final class ResponseWriter {
      * to the channel yet count as unsent.
      */
     boolean isWritable() {
-        return channel.isWritable() && pendingBytes < channel.config().getWriteBufferHighWaterMark();
+        return channel.isWritable() && unsent.bytes() < channel.config().getWriteBufferHighWaterMark();
     }
-
-    // ---- deferred tasks
 
     /**
      * Runs a task as soon as the channel is writable or closed. If this is already the case, the task runs immediately.
      */
     void onWritable(Runnable task) {
-        deferredTasks().add(task);
-        resume();
-    }
-
-    /** Returns the queue of deferred tasks. Creates the queue on first use, because most connections never need it. */
-    private Queue<Runnable> deferredTasks() {
-        Queue<Runnable> tasks = deferredTasks;
-        if (tasks == null) {
-            synchronized (this) {
-                tasks = deferredTasks;
-                if (tasks == null) {
-                    tasks = new ConcurrentLinkedQueue<>();
-                    deferredTasks = tasks;
-                }
+        synchronized (this) {
+            if (deferredTasks == null) {
+                deferredTasks = new ConcurrentLinkedQueue<>();
             }
+            deferredTasks.add(task);
         }
-        return tasks;
+        resume();
     }
 
     /** Runs deferred tasks while the channel is writable, or all of them if it is closed. Thread-safe. */
@@ -103,7 +88,10 @@ final class ResponseWriter {
         }
     }
 
-    // ---- responses
+    void onClosed() {
+        unsent.close();
+        resume();
+    }
 
     /**
      * Sends a response. Thread-safe.
@@ -112,119 +100,63 @@ final class ResponseWriter {
      *     terminated
      */
     void send(RemotingCommand response, Runnable onDone) {
-        long estimatedBytes = EncodedFrame.estimateBytes(response);
-        add(estimatedBytes);
-        EventLoops.run(
-                channel.eventLoop(),
-                () -> {
-                    write(response, estimatedBytes);
-                    scheduleFlush();
-                    onDone.run();
-                },
-                () -> {
-                    response.release();
-                    onResponseDone(estimatedBytes);
-                    onDone.run();
-                });
-    }
-
-    /** Allocates a buffer for {@link #send(ByteBuf)}. */
-    ByteBuf buffer(int capacity) {
-        return channel.alloc().ioBuffer(capacity);
+        long estimatedBytes = FrameEncoder.estimateBytes(response);
+        unsent.add(estimatedBytes);
+        runOnIoThread(() -> {
+            encodeAndWrite(response, estimatedBytes);
+            onDone.run();
+        });
     }
 
     /** Sends encoded frames and takes over the buffer. Called on the I/O thread. */
     void send(ByteBuf frames) {
-        int length = frames.readableBytes();
-        add(length);
-        if (prepareWrite(length)) {
-            ChannelFuture ignored = channel.write(frames, trackWrite(length, length));
-        } else {
-            frames.release();
-            onResponseDone(length);
-        }
+        unsent.add(frames.readableBytes());
+        write(frames, frames.readableBytes());
         channel.flush();
     }
 
-    private void add(long byteCount) {
-        BYTES.addAndGet(this, byteCount);
-        outboundLimiter.add(byteCount);
-    }
-
-    /**
-     * Writes a response.
-     *
-     * @param estimatedBytes size that was added to {@link #pendingBytes}
-     */
-    private void write(RemotingCommand response, long estimatedBytes) {
-        if (!prepareWrite(estimatedBytes)) {
-            response.release();
-            onResponseDone(estimatedBytes);
+    private void encodeAndWrite(RemotingCommand response, long estimatedBytes) {
+        if (!channel.isActive()) {
+            release(estimatedBytes);
             return;
         }
-        EncodedFrame frame;
+        ByteBuf frame;
         try {
-            frame = EncodedFrame.of(response, channel.alloc());
+            frame = FrameEncoder.encode(response, channel.alloc());
         } catch (RuntimeException e) {
-            writtenBytes -= estimatedBytes;
-            onResponseDone(estimatedBytes);
+            release(estimatedBytes);
             channel.pipeline().fireExceptionCaught(e); // close the connection, or the caller would wait forever
             return;
         }
-        frame.writeTo(channel, trackWrite(estimatedBytes, frame.bytes()));
+        write(frame, estimatedBytes);
+        if (!flushScheduled) { // one flush sends all responses that have been written by then
+            flushScheduled = true;
+            runLater(this::flush);
+        }
     }
 
     /**
-     * Counts bytes that are about to be written. Returns false if the channel is closed. If too many bytes are already
-     * unsent, fires an event that closes the connection.
-     */
-    private boolean prepareWrite(long estimatedBytes) {
-        boolean waiting = writtenBytes > 0;
-        if (waiting && writtenBytes > Math.max(limits.outboundMax(), largestResponse)) {
-            channel.pipeline()
-                    .fireUserEventTriggered(new CloseConnectionEvent(
-                            CloseReason.SLOW_READER, writtenBytes + " bytes of unsent responses (channelOutboundMax)"));
-        }
-        if (!channel.isActive()) {
-            return false;
-        }
-        largestResponse = waiting ? Math.max(largestResponse, estimatedBytes) : estimatedBytes;
-        writtenBytes += estimatedBytes;
-        return true;
-    }
-
-    /**
-     * Creates the promise for a write, which updates the counters when the write completes.
+     * Writes frames. If too many bytes are already unsent, the connection is closed instead.
      *
-     * @param estimatedBytes size that was added to {@link #pendingBytes}
-     * @param frameBytes actual size of the encoded response
+     * @param countedBytes size that was added to {@link #unsent}
      */
-    private ChannelPromise trackWrite(long estimatedBytes, long frameBytes) {
-        ChannelPromise promise = channel.newPromise();
-        promise.addListener(writeFuture -> {
-            writtenBytes -= estimatedBytes;
-            idleTracker.bytesWritten();
-            if (writeFuture.isSuccess()) {
-                counters.recordBytesWritten(frameBytes);
-            }
-            onResponseDone(estimatedBytes);
-            if (!writeFuture.isSuccess() && channel.isActive()) {
-                channel.pipeline()
-                        .fireExceptionCaught(
-                                writeFuture.cause()); // close the connection, or the caller would wait forever
+    private void write(ByteBuf frames, long countedBytes) {
+        if (writtenBytes > Math.max(outboundMax, largestResponse)) {
+            String detail = writtenBytes + " bytes of unsent responses (channelOutboundMax)";
+            channel.pipeline().fireUserEventTriggered(new CloseConnectionEvent(CloseReason.SLOW_READER, detail));
+        }
+        largestResponse = writtenBytes > 0 ? Math.max(largestResponse, countedBytes) : countedBytes;
+        writtenBytes += countedBytes;
+        int frameBytes = frames.readableBytes();
+        channel.write(frames).addListener(write -> {
+            writtenBytes -= countedBytes;
+            release(countedBytes);
+            if (write.isSuccess()) {
+                SENT_BYTES.lazySet(this, sentBytes + frameBytes);
+            } else if (channel.isActive()) {
+                channel.pipeline().fireExceptionCaught(write.cause());
             }
         });
-        return promise;
-    }
-
-    /**
-     * Schedules a flush unless one is already scheduled. The flush sends all responses that have been written by then.
-     */
-    private void scheduleFlush() {
-        if (!flushScheduled) {
-            flushScheduled = true;
-            EventLoops.executeLater(channel.eventLoop(), this::flush);
-        }
     }
 
     private void flush() {
@@ -232,10 +164,26 @@ final class ResponseWriter {
         channel.flush();
     }
 
-    /** Called when bytes are no longer pending, because they were sent or dropped. */
-    private void onResponseDone(long byteCount) {
-        BYTES.addAndGet(this, -byteCount);
-        outboundLimiter.remove(byteCount);
+    /** Called when bytes were sent or dropped. */
+    private void release(long byteCount) {
+        unsent.release(byteCount);
         resume();
+    }
+
+    /** Runs a task on the I/O thread, or on the calling thread if the I/O thread has terminated. */
+    void runOnIoThread(Runnable task) {
+        if (channel.eventLoop().inEventLoop()) {
+            task.run();
+        } else {
+            runLater(task);
+        }
+    }
+
+    private void runLater(Runnable task) {
+        try {
+            channel.eventLoop().execute(task);
+        } catch (RejectedExecutionException ignored) {
+            task.run();
+        }
     }
 }

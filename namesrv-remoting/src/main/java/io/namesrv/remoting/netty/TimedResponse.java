@@ -6,7 +6,6 @@ import java.time.Duration;
 /**
  * The response of a server and its round-trip time. The response code may indicate an error.
  *
- * @param command response; its body is on the heap and needs no release
  * @param roundTripTime time from sending the request until the response arrived, without the time to connect
  */
 public record TimedResponse(RemotingCommand command, Duration roundTripTime) {}

@@ -3,6 +3,10 @@ package io.namesrv.remoting.protocol;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fast header parser that records the positions of the fields and creates no objects. This parser supports the values
@@ -13,7 +17,9 @@ import java.util.Arrays;
  *
  * <p>Each I/O thread has one instance and reuses it for all headers.
  */
-public final class FastHeaderParser {
+public final class FastHeaderParser implements RequestHeader {
+    private static final int HEADER_BYTES_MAX = 2048;
+
     /** The maximum number of supported fields. Regular requests have fewer fields. */
     private static final int FIELDS_MAX = 32;
 
@@ -31,7 +37,8 @@ public final class FastHeaderParser {
     private static final byte[] FALSE = ascii("false");
     private static final byte[] NULL = ascii("null");
 
-    private byte[] bytes = new byte[0];
+    private final byte[] copyBuffer = new byte[HEADER_BYTES_MAX];
+    private byte[] bytes = copyBuffer;
     private int position;
     private int end;
     private boolean supported;
@@ -94,12 +101,22 @@ public final class FastHeaderParser {
         return supported;
     }
 
+    /** Parses a copy of the header at the reader index of a buffer. Long headers are not supported. */
+    public boolean parse(SerializeType serializeType, ByteBuf in, int length, HeaderLimits headerLimits) {
+        if (length > HEADER_BYTES_MAX) {
+            return false;
+        }
+        in.getBytes(in.readerIndex(), copyBuffer, 0, length);
+        return parse(serializeType, copyBuffer, length, headerLimits);
+    }
+
     // ---- result
 
     public SerializeType serializeType() {
         return type;
     }
 
+    @Override
     public int code() {
         return code;
     }
@@ -112,6 +129,7 @@ public final class FastHeaderParser {
         return flag;
     }
 
+    @Override
     public int version() {
         return Math.max(version, 0);
     }
@@ -151,24 +169,49 @@ public final class FastHeaderParser {
         return text(valueStart(field), valueEnd(field));
     }
 
-    /** Creates the command for this header and a body. */
-    public RemotingCommand toCommand(ByteBuf body) {
-        ExtFieldsBuilder collector = new ExtFieldsBuilder(limits);
-        for (int i = 0; i < fieldCount; i++) {
-            collector.put(text(spans[4 * i], spans[4 * i + 1]), value(i));
+    @Override
+    public boolean isResponse() {
+        return (flag & RemotingCommand.FLAG_RESPONSE) != 0;
+    }
+
+    @Override
+    public @Nullable String extField(String name) {
+        int field = indexOf(name);
+        return field < 0 ? null : value(field);
+    }
+
+    /** Returns the index of the last field with this name, or -1 if there is none. */
+    int indexOf(String name) {
+        byte[] asciiName = ascii(name);
+        int field = fieldCount - 1;
+        while (field >= 0 && !isName(field, asciiName)) {
+            field--;
         }
-        return RemotingCommand.received(
+        return field;
+    }
+
+    /** Creates the command for this header, without a body. */
+    @Override
+    public RemotingCommand toCommand() {
+        Map<String, String> fields = new LinkedHashMap<>();
+        for (int i = 0; i < fieldCount; i++) {
+            fields.put(text(spans[4 * i], spans[4 * i + 1]), value(i));
+        }
+        String remark = remarkStart < 0 ? null : text(remarkStart, remarkEnd);
+        return new RemotingCommand(
                 type,
                 code,
                 language(),
                 version,
                 opaque,
                 flag,
-                remarkStart < 0 ? null : text(remarkStart, remarkEnd),
-                collector,
-                body);
+                remark,
+                Collections.unmodifiableMap(fields),
+                RemotingCommand.NO_BODY,
+                null);
     }
 
+    @Override
     public LanguageCode language() {
         if (languageStart >= 0) {
             return LanguageCode.ofName(text(languageStart, languageEnd));
@@ -195,7 +238,7 @@ public final class FastHeaderParser {
     // ---- JSON
 
     private void parseJson() {
-        supported = limits.json().maxDepth() >= 2;
+        supported = limits.jsonMaxDepth() >= 2;
         beginObject();
         while (supported && nextMember()) {
             int nameStart = position;
@@ -235,47 +278,22 @@ public final class FastHeaderParser {
     }
 
     private void parseMember(int start, int stop) {
-        switch (stop - start) {
-            case 4 -> {
-                if (matches(start, stop, CODE)) {
-                    code = parseInt();
-                } else if (matches(start, stop, FLAG)) {
-                    flag = parseInt();
-                } else {
-                    skipScalar();
-                }
-            }
-            case 6 -> {
-                if (matches(start, stop, OPAQUE)) {
-                    opaque = parseInt();
-                } else if (matches(start, stop, REMARK)) {
-                    parseRemark();
-                } else {
-                    skipScalar();
-                }
-            }
-            case 7 -> {
-                if (matches(start, stop, VERSION)) {
-                    version = parseInt();
-                } else {
-                    skipScalar();
-                }
-            }
-            case 8 -> {
-                if (matches(start, stop, LANGUAGE)) {
-                    parseLanguageName();
-                } else {
-                    skipScalar();
-                }
-            }
-            case 9 -> {
-                if (matches(start, stop, EXT_FIELDS)) {
-                    parseExtFields();
-                } else {
-                    skipScalar();
-                }
-            }
-            default -> skipScalar();
+        if (matches(start, stop, CODE)) {
+            code = parseInt();
+        } else if (matches(start, stop, FLAG)) {
+            flag = parseInt();
+        } else if (matches(start, stop, OPAQUE)) {
+            opaque = parseInt();
+        } else if (matches(start, stop, VERSION)) {
+            version = parseInt();
+        } else if (matches(start, stop, LANGUAGE)) {
+            parseLanguageName();
+        } else if (matches(start, stop, EXT_FIELDS)) {
+            parseExtFields();
+        } else if (matches(start, stop, REMARK)) {
+            parseRemark();
+        } else {
+            skipScalar();
         }
     }
 
@@ -346,7 +364,7 @@ public final class FastHeaderParser {
         value = negative ? -value : value;
         supported &= digits > 0
                 && digits <= DIGITS_MAX
-                && digits <= limits.json().maxNumberLength()
+                && digits <= limits.jsonMaxNumberLength()
                 && value == (int) value
                 && (position == end || (bytes[position] != '.' && bytes[position] != 'e' && bytes[position] != 'E'));
         return (int) value;

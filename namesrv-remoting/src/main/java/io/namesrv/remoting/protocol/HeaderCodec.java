@@ -1,5 +1,6 @@
 package io.namesrv.remoting.protocol;
 
+import com.alibaba.fastjson2.JSON;
 import io.netty.buffer.ByteBuf;
 
 /** Decodes and encodes headers in one of the two formats. Immutable and thread-safe. */
@@ -21,7 +22,7 @@ public sealed interface HeaderCodec permits JsonHeaderCodec, RocketMQHeaderCodec
      *     reject it
      * @throws MalformedHeaderException if the header is unreadable; the server cannot respond to such a request
      */
-    RemotingCommand decode(byte[] header, ByteBuf body) throws MalformedHeaderException;
+    RemotingCommand decode(byte[] header, byte[] body) throws MalformedHeaderException;
 
     /** Appends the header of a command, without its length field. */
     void encode(RemotingCommand command, ByteBuf out);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * {"code":105,"extFields":{"topic":"T1"},"flag":0,"language":"JAVA","opaque":7,"serializeTypeCurrentRPC":"JSON","version":479}
  * }</pre>
  *
- * <p><b>Decoding:</b> strict JSON within {@link JsonLimits}. Unknown members are ignored. If a member occurs several
+ * <p><b>Decoding:</b> strict JSON within {@link HeaderLimits}. Unknown members are ignored. If a member occurs several
  * times, the last occurrence counts. The members {@code code}, {@code flag}, {@code opaque} and {@code version} must be
  * numbers that fit an {@code int}; a missing or null member counts as 0. If {@code extFields} is null or an empty string, there
  * are no ext fields. Ext field values may be strings, numbers or booleans. Numbers and booleans are converted to text. Fields
@@ -34,7 +34,7 @@ final class JsonHeaderCodec implements HeaderCodec {
     }
 
     @Override
-    public RemotingCommand decode(byte[] header, ByteBuf body) throws MalformedHeaderException {
+    public RemotingCommand decode(byte[] header, byte[] body) throws MalformedHeaderException {
         try {
             return new Reader(newReader(header), new ExtFieldsBuilder(limits)).read(body);
         } catch (JsonFormatException e) {
@@ -76,14 +76,14 @@ final class JsonHeaderCodec implements HeaderCodec {
     }
 
     private JsonReader newReader(byte[] header) {
-        JsonLimits jsonLimits = limits.json();
+
         return new JsonReader(
                 header,
                 0,
                 header.length,
-                jsonLimits.maxDepth(),
-                jsonLimits.maxNumberLength(),
-                jsonLimits.maxExponentDigits());
+                limits.jsonMaxDepth(),
+                limits.jsonMaxNumberLength(),
+                JsonReader.MAX_EXPONENT_LENGTH);
     }
 
     private static void ascii(ByteBuf out, String text) {
@@ -135,14 +135,15 @@ final class JsonHeaderCodec implements HeaderCodec {
             this.fields = fields;
         }
 
-        RemotingCommand read(ByteBuf body) {
+        RemotingCommand read(byte[] body) {
             json.beginObject();
             while (json.nextMember()) {
                 member(json.name());
             }
             json.end();
-            return RemotingCommand.received(
-                    SerializeType.JSON, code, language, version, opaque, flag, remark, fields, body);
+            RemotingCommandException defect = fields.defect(code);
+            return new RemotingCommand(
+                    SerializeType.JSON, code, language, version, opaque, flag, remark, fields.fields(), body, defect);
         }
 
         private void member(String name) {

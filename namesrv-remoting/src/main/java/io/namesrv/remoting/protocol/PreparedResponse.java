@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
  * all callers.
  */
 public final class PreparedResponse {
-    private static final byte[] EMPTY_BODY = new byte[0];
 
     private final int code;
     private final @Nullable String remark;
@@ -26,7 +25,7 @@ public final class PreparedResponse {
 
     /** Creates an error response, as {@link RemotingCommand#error} does. */
     public static PreparedResponse error(int code, String remark) {
-        return new PreparedResponse(code, remark, EMPTY_BODY);
+        return new PreparedResponse(code, remark, RemotingCommand.NO_BODY);
     }
 
     public int code() {

@@ -36,17 +36,12 @@ public final class PreparedResponseEncoder {
     public PreparedResponseEncoder(int version) {
         this.version = version;
         this.suffix = ascii(",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":" + version + "}");
-        this.maxHeaderBytes =
-                FrameHeaderWriter.PREFIX_BYTES + CODE.length + OPAQUE.length + suffix.length + 2 * DIGITS_MAX;
+        this.maxHeaderBytes = FrameEncoder.PREFIX_BYTES + CODE.length + OPAQUE.length + suffix.length + 2 * DIGITS_MAX;
         this.header = new byte[maxHeaderBytes + REMARK.length + 2 * REMARK_MAX + 1];
     }
 
     private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
-    }
-
-    public int version() {
-        return version;
     }
 
     /** Returns the maximum size in bytes of a response frame without its body and remark. */
@@ -58,18 +53,17 @@ public final class PreparedResponseEncoder {
     public void write(PreparedResponse response, SerializeType serializeType, int opaque, ByteBuf out) {
         if (serializeType == SerializeType.JSON && putHeader(response, opaque)) {
             putInt(position - 4 + response.body().length, 0);
-            putInt(SerializeType.JSON.code() << 24 | (position - FrameHeaderWriter.PREFIX_BYTES), 4);
+            putInt(SerializeType.JSON.code() << 24 | (position - FrameEncoder.PREFIX_BYTES), 4);
             out.writeBytes(header, 0, position);
         } else {
-            FrameHeaderWriter.write(
-                    response.toCommand().asResponseTo(serializeType, opaque, version), response.body().length, out);
+            FrameEncoder.writeHeader(response.toCommand().asResponseTo(serializeType, opaque, version), out);
         }
         out.writeBytes(response.body());
     }
 
     /** Encodes the header. Returns false if the remark contains characters that this class does not encode. */
     private boolean putHeader(PreparedResponse response, int opaque) {
-        position = FrameHeaderWriter.PREFIX_BYTES;
+        position = FrameEncoder.PREFIX_BYTES;
         put(CODE);
         putDigits(response.code());
         put(OPAQUE);

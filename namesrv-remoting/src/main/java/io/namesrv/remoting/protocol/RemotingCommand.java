@@ -1,28 +1,19 @@
 package io.namesrv.remoting.protocol;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A decoded frame: a request or a response. Immutable. The {@code with...} methods return a changed copy, which takes
- * over the body of the original.
- *
- * <p><b>Ownership of the body:</b> the body of a received command is on the heap and needs no release. A response owns
- * one reference to its body, which may be a shared buffer (for example, a {@code retainedDuplicate()} of a cached
- * buffer). This module releases that reference after writing the frame, or with {@link #release()} if the response is
- * dropped. Processors do not release the responses that they return.
- */
-public final class RemotingCommand {
+/** A decoded frame: a request or a response. Immutable. Copies share the body of the original. */
+public final class RemotingCommand implements RequestHeader {
     /** Flag bit of a response. */
     public static final int FLAG_RESPONSE = 1;
     /** Flag bit of a one-way request, which gets no response. */
     public static final int FLAG_ONEWAY = 2;
+
+    static final byte[] NO_BODY = {};
 
     private final SerializeType serializeType;
     private final int code;
@@ -32,10 +23,10 @@ public final class RemotingCommand {
     private final int flag;
     private final @Nullable String remark;
     private final Map<String, String> extFields;
-    private final ByteBuf body;
+    private final byte[] body;
     private final @Nullable RemotingCommandException defect;
 
-    private RemotingCommand(
+    RemotingCommand(
             SerializeType serializeType,
             int code,
             LanguageCode language,
@@ -44,12 +35,12 @@ public final class RemotingCommand {
             int flag,
             @Nullable String remark,
             Map<String, String> extFields,
-            ByteBuf body,
+            byte[] body,
             @Nullable RemotingCommandException defect) {
         this.serializeType = serializeType;
         this.code = code;
         this.language = language;
-        this.version = version;
+        this.version = Math.max(version, 0); // in Apache's server, registrations with a negative version fail
         this.opaque = opaque;
         this.flag = flag;
         this.remark = remark;
@@ -58,43 +49,18 @@ public final class RemotingCommand {
         this.defect = defect;
     }
 
-    /**
-     * Creates a command from a decoded header. A negative version number is replaced by 0. (In Apache's server,
-     * registrations with a negative version number fail.)
-     */
-    static RemotingCommand received(
-            SerializeType type,
-            int code,
-            LanguageCode language,
-            int version,
-            int opaque,
-            int flag,
-            @Nullable String remark,
-            ExtFieldsBuilder fields,
-            ByteBuf body) {
-        int validVersion = Math.max(version, 0);
-        RemotingCommandException defect = fields.defect(code);
-        return new RemotingCommand(
-                type, code, language, validVersion, opaque, flag, remark, fields.fields(), body, defect);
-    }
-
     /** Creates a request with JSON format, without a body; opaque, version and flag are 0. */
     public static RemotingCommand request(int code, Map<String, String> extFields) {
-        return plain(code, null, copy(extFields), Unpooled.EMPTY_BUFFER);
+        return plain(code, null, copy(extFields), NO_BODY);
     }
 
     /** Creates a response with code 0 and no body. */
     public static RemotingCommand success() {
-        return success(Unpooled.EMPTY_BUFFER);
+        return success(NO_BODY);
     }
 
     /** Creates a response with code 0 and a body. The array is not copied and must not be modified afterwards. */
     public static RemotingCommand success(byte[] body) {
-        return success(Unpooled.wrappedBuffer(body));
-    }
-
-    /** Creates a response with code 0 that takes over one reference to the body. */
-    public static RemotingCommand success(ByteBuf body) {
         return plain(ResponseCode.SUCCESS, null, Map.of(), body);
     }
 
@@ -103,20 +69,22 @@ public final class RemotingCommand {
      * is truncated.
      */
     public static RemotingCommand error(int code, String remark) {
-        return plain(code, UntrustedText.sanitizeWholeRemark(remark), Map.of(), Unpooled.EMPTY_BUFFER);
+        return plain(code, UntrustedText.sanitizeWholeRemark(remark), Map.of(), NO_BODY);
     }
 
     private static RemotingCommand plain(
-            int code, @Nullable String remark, Map<String, String> extFields, ByteBuf body) {
+            int code, @Nullable String remark, Map<String, String> extFields, byte[] body) {
         return new RemotingCommand(SerializeType.JSON, code, LanguageCode.JAVA, 0, 0, 0, remark, extFields, body, null);
     }
 
     /** Returns the request code or, for a response, the response code. */
+    @Override
     public int code() {
         return code;
     }
 
     /** Returns the programming language that the sender states. */
+    @Override
     public LanguageCode language() {
         return language;
     }
@@ -125,6 +93,7 @@ public final class RemotingCommand {
      * Returns the sender's version number, 0 or more. The format of registrations changed with the version numbers 37
      * and 413, and the format of route responses changed with 401.
      */
+    @Override
     public int version() {
         return version;
     }
@@ -152,22 +121,24 @@ public final class RemotingCommand {
         return extFields;
     }
 
+    @Override
+    public @Nullable String extField(String name) {
+        return extFields.get(name);
+    }
+
+    @Override
+    public RemotingCommand toCommand() {
+        return this;
+    }
+
     /** Returns typed access to the ext fields. */
     public ExtFields fields() {
         return ExtFields.of(extFields);
     }
 
-    /**
-     * Returns the body; an empty buffer if there is none. The caller must not change the reader or writer index of the
-     * buffer.
-     */
-    public ByteBuf body() {
-        return body;
-    }
-
     /** Returns the body as an array, which the caller must not modify; empty if there is none. */
     public byte[] bodyBytes() {
-        return ByteBufUtil.getBytes(body, body.readerIndex(), body.readableBytes(), false);
+        return body;
     }
 
     /** Returns the format of the header. A response uses the format of its request. */
@@ -175,6 +146,7 @@ public final class RemotingCommand {
         return serializeType;
     }
 
+    @Override
     public boolean isResponse() {
         return (flag & FLAG_RESPONSE) != 0;
     }
@@ -187,11 +159,6 @@ public final class RemotingCommand {
     /** Returns the reason to reject this request if its ext fields exceed a limit; empty for a valid request. */
     public Optional<RemotingCommandException> defect() {
         return Optional.ofNullable(defect);
-    }
-
-    /** Releases the body of a response that will not be written. */
-    public void release() {
-        body.release();
     }
 
     /** Returns a copy with an added or replaced ext field. */
@@ -209,16 +176,7 @@ public final class RemotingCommand {
     /** Returns a copy with this body. The array is not copied and must not be modified afterwards. */
     public RemotingCommand withBody(byte[] newBody) {
         return new RemotingCommand(
-                serializeType,
-                code,
-                language,
-                version,
-                opaque,
-                flag,
-                remark,
-                extFields,
-                Unpooled.wrappedBuffer(newBody),
-                defect);
+                serializeType, code, language, version, opaque, flag, remark, extFields, newBody, defect);
     }
 
     /**
@@ -226,8 +184,7 @@ public final class RemotingCommand {
      * response.
      */
     public RemotingCommand withoutContent() {
-        return new RemotingCommand(
-                serializeType, code, language, version, opaque, flag, null, Map.of(), Unpooled.EMPTY_BUFFER, null);
+        return new RemotingCommand(serializeType, code, language, version, opaque, flag, null, Map.of(), NO_BODY, null);
     }
 
     /** Returns a copy with this version number. */
@@ -267,7 +224,7 @@ public final class RemotingCommand {
     @Override
     public String toString() {
         return "RemotingCommand[code=" + code + ", opaque=" + opaque + ", flag=" + flag + ", version=" + version + ", "
-                + serializeType + ", fields=" + extFields.size() + ", body=" + body.readableBytes() + "]";
+                + serializeType + ", fields=" + extFields.size() + ", body=" + body.length + "]";
     }
 
     private RemotingCommand withFields(Map<String, String> fields) {

@@ -31,7 +31,42 @@ public final class RequestCode {
     /** A one-way request that the name server sends to brokers. The name server sends no other requests. */
     public static final int NOTIFY_MIN_BROKER_ID_CHANGE = 905;
 
+    /** The purpose of a request. Determines the permission that the request needs, and the type of its sender. */
+    public enum Kind {
+        REGISTRATION,
+        BROKER_QUERY,
+        CLIENT_QUERY,
+        TOOL_QUERY,
+        ADMINISTRATION,
+        UNKNOWN
+    }
+
     private RequestCode() {}
+
+    public static Kind kind(int code) {
+        return switch (code) {
+            case REGISTER_BROKER, UNREGISTER_BROKER, REGISTER_TOPIC_IN_NAMESRV, QUERY_DATA_VERSION, BROKER_HEARTBEAT ->
+                Kind.REGISTRATION;
+            case GET_BROKER_MEMBER_GROUP -> Kind.BROKER_QUERY;
+            case GET_ROUTEINFO_BY_TOPIC, GET_KV_CONFIG -> Kind.CLIENT_QUERY;
+            case GET_KVLIST_BY_NAMESPACE,
+                    GET_BROKER_CLUSTER_INFO,
+                    GET_ALL_TOPIC_LIST_FROM_NAMESERVER,
+                    GET_TOPICS_BY_CLUSTER,
+                    GET_SYSTEM_TOPIC_LIST_FROM_NS,
+                    GET_UNIT_TOPIC_LIST,
+                    GET_HAS_UNIT_SUB_TOPIC_LIST,
+                    GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST -> Kind.TOOL_QUERY;
+            case PUT_KV_CONFIG,
+                    DELETE_KV_CONFIG,
+                    WIPE_WRITE_PERM_OF_BROKER,
+                    ADD_WRITE_PERM_OF_BROKER,
+                    DELETE_TOPIC_IN_NAMESRV,
+                    UPDATE_NAMESRV_CONFIG,
+                    GET_NAMESRV_CONFIG -> Kind.ADMINISTRATION;
+            default -> Kind.UNKNOWN;
+        };
+    }
 
     /** Returns the name of a code for logs and metrics; the number itself if the code is unknown. */
     public static String name(int code) {

@@ -1,6 +1,5 @@
 package io.namesrv.remoting.protocol;
 
-import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -34,8 +33,6 @@ public final class RequestSignature {
     private static final Set<String> OPTIONALLY_SIGNED = Set.of("__ZONE_NAME", "__ZONE_MODE");
 
     private static final String ALGORITHM = "HmacSHA1";
-    private static final byte[] ACCESS_KEY_NAME = ACCESS_KEY.getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] SIGNATURE_NAME = SIGNATURE.getBytes(StandardCharsets.US_ASCII);
 
     private static final ThreadLocal<Mac> MAC = ThreadLocal.withInitial(() -> {
         try {
@@ -59,12 +56,16 @@ public final class RequestSignature {
     /** Returns a signed copy of a request. */
     public static RemotingCommand sign(RemotingCommand request, String accessKey, SecretKey key) {
         RemotingCommand named = request.withExtField(ACCESS_KEY, accessKey);
-        byte[] signature = signature(new TreeMap<>(named.extFields()), named.body(), key);
+        byte[] signature = signature(new TreeMap<>(named.extFields()), named.bodyBytes(), key);
         return named.withExtField(SIGNATURE, new String(signature, StandardCharsets.US_ASCII));
     }
 
     /** Returns whether a request is signed with this key. */
-    public static boolean verify(RemotingCommand request, SecretKey key) {
+    public static boolean verify(RequestHeader header, SecretKey key) {
+        if (header instanceof FastHeaderParser parsed && verifyInPlace(parsed, key)) {
+            return true;
+        }
+        RemotingCommand request = header.toCommand();
         SortedMap<String, String> fields = new TreeMap<>(request.extFields());
         String claimedSignature = fields.remove(SIGNATURE);
         return claimedSignature != null
@@ -76,27 +77,21 @@ public final class RequestSignature {
     private static boolean verify(
             String claimedSignature, SortedMap<String, String> fields, RemotingCommand request, SecretKey key) {
         return MessageDigest.isEqual(
-                claimedSignature.getBytes(StandardCharsets.UTF_8), signature(fields, request.body(), key));
+                claimedSignature.getBytes(StandardCharsets.UTF_8), signature(fields, request.bodyBytes(), key));
     }
 
-    private static byte[] signature(SortedMap<String, String> fields, ByteBuf body, SecretKey key) {
+    private static byte[] signature(SortedMap<String, String> fields, byte[] body, SecretKey key) {
         Mac mac = initMac(key);
         for (String value : fields.values()) {
             mac.update(value.getBytes(StandardCharsets.UTF_8));
         }
-        mac.update(body.nioBuffer());
+        mac.update(body);
         return encode(mac);
     }
 
-    /** Returns the access key of a request without a body; empty if it has none. */
-    public static String accessKey(FastHeaderParser request) {
-        int field = find(request, ACCESS_KEY_NAME);
-        return field < 0 ? "" : request.value(field);
-    }
-
-    /** Returns whether a request without a body is signed with this key. */
-    public static boolean verify(FastHeaderParser request, SecretKey key) {
-        int claimedSignature = find(request, SIGNATURE_NAME);
+    /** Verifies a signature over all fields without decoding the header. */
+    private static boolean verifyInPlace(FastHeaderParser request, SecretKey key) {
+        int claimedSignature = request.indexOf(SIGNATURE);
         if (claimedSignature < 0) {
             return false;
         }
@@ -110,15 +105,6 @@ public final class RequestSignature {
         byte[] claimedBytes = Arrays.copyOfRange(
                 request.bytes(), request.valueStart(claimedSignature), request.valueEnd(claimedSignature));
         return MessageDigest.isEqual(claimedBytes, encode(mac));
-    }
-
-    private static int find(FastHeaderParser request, byte[] name) {
-        for (int i = 0; i < request.fieldCount(); i++) {
-            if (request.isName(i, name)) {
-                return i;
-            }
-        }
-        return -1;
     }
 
     /**

@@ -35,7 +35,7 @@ final class RocketMQHeaderCodec implements HeaderCodec {
     }
 
     @Override
-    public RemotingCommand decode(byte[] header, ByteBuf body) throws MalformedHeaderException {
+    public RemotingCommand decode(byte[] header, byte[] body) throws MalformedHeaderException {
         ByteBuffer in = ByteBuffer.wrap(header);
         if (in.remaining() < 2 + 1 + 2 + 4 + 4) {
             throw new MalformedHeaderException("binary header: only " + header.length + " bytes");
@@ -54,8 +54,9 @@ final class RocketMQHeaderCodec implements HeaderCodec {
         while (in.hasRemaining()) {
             readField(in, fields);
         }
-        return RemotingCommand.received(
-                SerializeType.ROCKETMQ, code, language, version, opaque, flag, remark, fields, body);
+        RemotingCommandException defect = fields.defect(code);
+        return new RemotingCommand(
+                SerializeType.ROCKETMQ, code, language, version, opaque, flag, remark, fields.fields(), body, defect);
     }
 
     private static void readField(ByteBuffer in, ExtFieldsBuilder fields) throws MalformedHeaderException {

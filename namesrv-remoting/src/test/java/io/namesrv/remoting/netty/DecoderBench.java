@@ -1,9 +1,11 @@
 package io.namesrv.remoting.netty;
 
+import io.namesrv.remoting.BufferQuota;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Fixtures;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RequestHeader;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -13,35 +15,51 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A frame decoder on an embedded channel, with its decoded frames and close events. */
-final class DecoderBench implements AutoCloseable {
+final class DecoderBench implements AutoCloseable, FrameListener {
+    record Frame(RemotingCommand command, int bytes) {}
+
     final GlobalInboundQuota quota;
     final EmbeddedChannel channel = new EmbeddedChannel();
-    final AutoReadController autoReadController = new AutoReadController(channel);
-    final List<InboundFrame> frames = new ArrayList<>();
+    private final FrameDecoder decoder;
+    private final BufferQuota.Account account;
+    final List<Frame> frames = new ArrayList<>();
     final List<CloseConnectionEvent> closeEvents = new ArrayList<>();
 
     DecoderBench() {
-        this(ConnectionLimits.DEFAULT, new GlobalInboundQuota(0, "registrationInFlightMax"));
+        this(new TestOptions(), new GlobalInboundQuota(0, "registrationInFlightMax"));
     }
 
-    DecoderBench(ConnectionLimits limits, GlobalInboundQuota quota) {
+    DecoderBench(TestOptions limits, GlobalInboundQuota quota) {
         this.quota = quota;
-        channel.pipeline()
-                .addLast(new FrameDecoder(
-                        limits, quota.open(Fixtures.connection(1)), autoReadController, arrived -> {}, FastPath.NONE))
-                .addLast(new ChannelInboundHandlerAdapter() {
-                    @Override
-                    public void channelRead(ChannelHandlerContext ctx, Object msg) {
-                        frames.add((InboundFrame) msg);
-                    }
+        this.account = quota.open(Fixtures.connection(1));
+        this.decoder = new FrameDecoder(limits.frameMaxLength, limits.frameDeadline, limits.headerLimits(), this);
+        channel.pipeline().addLast(decoder).addLast(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+                if (event instanceof CloseConnectionEvent closeEvent) {
+                    closeEvents.add(closeEvent);
+                }
+            }
+        });
+    }
 
-                    @Override
-                    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-                        if (event instanceof CloseConnectionEvent closeEvent) {
-                            closeEvents.add(closeEvent);
-                        }
-                    }
-                });
+    @Override
+    public boolean onBytesRead(int bytes) {
+        return account.reserve(bytes);
+    }
+
+    @Override
+    public void onFrame(RequestHeader header, int frameBytes) {
+        frames.add(new Frame(header.toCommand(), frameBytes));
+    }
+
+    @Override
+    public void onBytesDiscarded(int bytes) {
+        account.release(bytes);
+    }
+
+    void setPaused(boolean paused) {
+        decoder.setPaused(channel, paused);
     }
 
     /** Feeds bytes in one chunk. Exceptions of the decoder are thrown here. */
@@ -62,7 +80,7 @@ final class DecoderBench implements AutoCloseable {
     }
 
     List<RemotingCommand> commands() {
-        return frames.stream().map(InboundFrame::command).toList();
+        return frames.stream().map(Frame::command).toList();
     }
 
     RemotingCommand onlyCommand() {

@@ -43,7 +43,9 @@ class FrameDecoderMutationTest {
                 bench.frames.forEach(
                         decoded -> assertThat(decoded.command().toString()).isNotEmpty());
 
-                long bytes = bench.frames.stream().mapToInt(InboundFrame::bytes).sum();
+                long bytes = bench.frames.stream()
+                        .mapToInt(DecoderBench.Frame::bytes)
+                        .sum();
                 assertThat(bench.closeEvents.size()).as("ends").isLessThanOrEqualTo(1);
                 bench.closeChannel();
                 assertThat(bench.quota.total()).as("reserved bytes").isEqualTo(bytes);

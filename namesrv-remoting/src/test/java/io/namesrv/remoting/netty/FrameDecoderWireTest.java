@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.LeakDetectionExtension;
-import io.namesrv.remoting.protocol.HeaderLimits;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.SerializeType;
 import java.nio.ByteBuffer;
@@ -39,16 +38,11 @@ class FrameDecoderWireTest {
                 .withOpaque(opaque));
     }
 
-    private static ConnectionLimits limits(int frameMax, Duration frameDeadline) {
-        return new ConnectionLimits(
-                frameMax,
-                frameDeadline,
-                Duration.ZERO,
-                0,
-                Duration.ZERO,
-                0,
-                HeaderLimits.DEFAULT,
-                ConnectionLimits.GlobalLimits.DEFAULT);
+    private static TestOptions limits(int frameMax, Duration frameDeadline) {
+        return TestOptions.with(options -> {
+            options.frameMaxLength = frameMax;
+            options.frameDeadline = frameDeadline;
+        });
     }
 
     private static void assertIsRequest(RemotingCommand command, int opaque) {
@@ -120,7 +114,6 @@ class FrameDecoderWireTest {
         try (DecoderBench bench = new DecoderBench()) {
             RemotingCommand command = bench.feed(Frames.json("{\"code\":106}")).onlyCommand();
 
-            assertThat(command.body().isReadable()).isFalse();
             assertThat(command.bodyBytes()).isEmpty();
         }
     }
@@ -281,7 +274,7 @@ class FrameDecoderWireTest {
         try (DecoderBench bench = new DecoderBench()) {
             bench.feed(Frames.join(frame, frame)).feed(frame, 0, 10);
 
-            assertThat(bench.frames).extracting(InboundFrame::bytes).containsExactly(frame.length, frame.length);
+            assertThat(bench.frames).extracting(DecoderBench.Frame::bytes).containsExactly(frame.length, frame.length);
             assertThat(bench.quota.total()).isEqualTo(2L * frame.length + 10);
             bench.closeChannel();
             assertThat(bench.quota.total()).isEqualTo(2L * frame.length);
@@ -291,7 +284,7 @@ class FrameDecoderWireTest {
     @Test
     void exceeding_the_inbound_quota_closes_the_connection() {
         try (DecoderBench bench =
-                new DecoderBench(ConnectionLimits.DEFAULT, new GlobalInboundQuota(100, "registrationInFlightMax"))) {
+                new DecoderBench(new TestOptions(), new GlobalInboundQuota(100, "registrationInFlightMax"))) {
             bench.feed(request(0), 0, 90).feed(request(0), 90, 110);
 
             assertThat(bench.closeReasons()).containsExactly(CloseReason.LIMIT);
@@ -302,7 +295,8 @@ class FrameDecoderWireTest {
     @Test
     void slow_frame_closes_the_connection() {
         try (DecoderBench bench = new DecoderBench(
-                limits(0, Duration.ofSeconds(30)), new GlobalInboundQuota(0, "registrationInFlightMax"))) {
+                limits(Integer.MAX_VALUE, Duration.ofSeconds(30)),
+                new GlobalInboundQuota(0, "registrationInFlightMax"))) {
             bench.channel.freezeTime();
             bench.feed(request(0)).feed(request(0), 0, 10);
             advance(bench, 29);
@@ -319,7 +313,8 @@ class FrameDecoderWireTest {
     void timeout_restarts_for_each_frame() {
         byte[] frame = request(0);
         try (DecoderBench bench = new DecoderBench(
-                limits(0, Duration.ofSeconds(30)), new GlobalInboundQuota(0, "registrationInFlightMax"))) {
+                limits(Integer.MAX_VALUE, Duration.ofSeconds(30)),
+                new GlobalInboundQuota(0, "registrationInFlightMax"))) {
             bench.channel.freezeTime();
             bench.feed(frame, 0, 10);
             for (int i = 0; i < 10; i++) {
@@ -338,7 +333,8 @@ class FrameDecoderWireTest {
     void process_pause_does_not_count_for_the_timeout() {
         byte[] frame = request(0);
         try (DecoderBench bench = new DecoderBench(
-                limits(0, Duration.ofSeconds(30)), new GlobalInboundQuota(0, "registrationInFlightMax"))) {
+                limits(Integer.MAX_VALUE, Duration.ofSeconds(30)),
+                new GlobalInboundQuota(0, "registrationInFlightMax"))) {
             bench.channel.freezeTime();
             bench.feed(frame, 0, 10);
 
@@ -356,13 +352,14 @@ class FrameDecoderWireTest {
     @Test
     void paused_reading_does_not_count_for_the_timeout() {
         try (DecoderBench bench = new DecoderBench(
-                limits(0, Duration.ofSeconds(30)), new GlobalInboundQuota(0, "registrationInFlightMax"))) {
+                limits(Integer.MAX_VALUE, Duration.ofSeconds(30)),
+                new GlobalInboundQuota(0, "registrationInFlightMax"))) {
             bench.channel.freezeTime();
             bench.feed(request(0), 0, 10);
-            bench.autoReadController.pause(AutoReadController.TOO_MANY_PENDING);
+            bench.setPaused(true);
             advance(bench, 300);
             assertThat(bench.closeEvents).isEmpty();
-            bench.autoReadController.resume(AutoReadController.TOO_MANY_PENDING);
+            bench.setPaused(false);
 
             advance(bench, 30);
 
@@ -385,15 +382,13 @@ class FrameDecoderWireTest {
     @Test
     void paused_reading_keeps_buffered_data() {
         try (DecoderBench bench = new DecoderBench()) {
-            bench.autoReadController.pause(AutoReadController.RESPONSES_UNREAD);
-            bench.autoReadController.pause(AutoReadController.TOO_MANY_PENDING);
+            bench.setPaused(true);
             bench.feed(Frames.join(request(0), request(1)));
-            bench.autoReadController.resume(AutoReadController.RESPONSES_UNREAD);
             bench.channel.runPendingTasks();
             assertThat(bench.frames).isEmpty();
             assertThat(bench.channel.config().isAutoRead()).isFalse();
 
-            bench.autoReadController.resume(AutoReadController.TOO_MANY_PENDING);
+            bench.setPaused(false);
             bench.channel.runPendingTasks();
 
             assertThat(bench.commands()).extracting(RemotingCommand::opaque).isEqualTo(List.of(0, 1));
@@ -460,7 +455,8 @@ class FrameDecoderWireTest {
                         assertIsRequest(bench.commands().get(i), i);
                     }
                 }
-                assertThat(bench.frames.stream().mapToInt(InboundFrame::bytes)).containsExactly(lengths(frames));
+                assertThat(bench.frames.stream().mapToInt(DecoderBench.Frame::bytes))
+                        .containsExactly(lengths(frames));
             }
         }
     }
@@ -474,13 +470,13 @@ class FrameDecoderWireTest {
         byte[] large = largeRequest(0);
         try (DecoderBench bench = new DecoderBench()) {
             bench.feed(large, 0, 10_000);
-            bench.autoReadController.pause(AutoReadController.RESPONSES_UNREAD);
+            bench.setPaused(true);
             bench.feed(large, 10_000, large.length - 5);
             bench.feed(Frames.join(Arrays.copyOfRange(large, large.length - 5, large.length), request(1)));
             bench.feed(request(2));
             assertThat(bench.frames).isEmpty();
 
-            bench.autoReadController.resume(AutoReadController.RESPONSES_UNREAD);
+            bench.setPaused(false);
             bench.channel.runPendingTasks();
 
             assertThat(bench.commands()).extracting(RemotingCommand::opaque).isEqualTo(List.of(0, 1, 2));

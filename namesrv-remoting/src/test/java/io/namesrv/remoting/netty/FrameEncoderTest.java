@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.namesrv.remoting.LeakDetectionExtension;
+import io.namesrv.remoting.protocol.FrameEncoder;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.SerializeType;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.PooledByteBufAllocator;
-import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -21,9 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @ExtendWith(LeakDetectionExtension.class)
 class FrameEncoderTest {
-    private static ByteBuf shared(int bytes) {
-        return PooledByteBufAllocator.DEFAULT.directBuffer(bytes).writeZero(bytes);
-    }
 
     @ParameterizedTest
     @CsvSource({"0,JSON", "1,ROCKETMQ", "4096,JSON", "4097,JSON", "300000,ROCKETMQ"})
@@ -47,28 +43,15 @@ class FrameEncoderTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"10", "100000"})
-    void shared_body_is_released_once_per_frame(int bytes) {
-        ByteBuf body = shared(bytes);
-        for (int i = 0; i < 3; i++) {
-            Frames.encode(RemotingCommand.success(body.retainedDuplicate()));
-        }
-
-        assertThat(body.refCnt()).isEqualTo(1);
-        assertThat(body.readableBytes()).isEqualTo(bytes);
-        body.release();
-    }
-
     @Test
-    void body_is_released_when_encoding_fails() {
-        ByteBuf body = shared(10);
-        RemotingCommand tooMuch = RemotingCommand.success(body).withExtField("k", "v".repeat(1 << 24));
-        EmbeddedChannel channel = new EmbeddedChannel(new FrameEncoder());
+    void buffer_is_released_when_encoding_fails() {
+        UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
+        RemotingCommand tooMuch = RemotingCommand.success().withExtField("k", "v".repeat(1 << 24));
 
-        assertThatExceptionOfType(IllegalStateException.class).isThrownBy(() -> channel.writeOutbound(tooMuch));
+        assertThatExceptionOfType(IllegalStateException.class)
+                .isThrownBy(() -> FrameEncoder.encode(tooMuch, allocator));
 
-        assertThat(body.refCnt()).isZero();
-        channel.finishAndReleaseAll();
+        assertThat(allocator.metric().usedDirectMemory() + allocator.metric().usedHeapMemory())
+                .isZero();
     }
 }

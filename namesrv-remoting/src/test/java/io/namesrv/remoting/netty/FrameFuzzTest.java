@@ -65,8 +65,9 @@ class FrameFuzzTest {
             bench.closeChannel();
 
             assertThat(bench.quota.total())
-                    .isEqualTo(
-                            bench.frames.stream().mapToInt(InboundFrame::bytes).sum());
+                    .isEqualTo(bench.frames.stream()
+                            .mapToInt(DecoderBench.Frame::bytes)
+                            .sum());
             assertThat(bench.closeEvents.size()).isLessThanOrEqualTo(1);
             assertThat(buffers).allMatch(buffer -> buffer.refCnt() == 0);
             return new Outcome(
@@ -74,7 +75,7 @@ class FrameFuzzTest {
         }
     }
 
-    private static String describe(InboundFrame frame) {
+    private static String describe(DecoderBench.Frame frame) {
         return frame.bytes() + " " + frame.command() + frame.command().extFields()
                 + ByteBufUtil.hexDump(frame.command().bodyBytes());
     }

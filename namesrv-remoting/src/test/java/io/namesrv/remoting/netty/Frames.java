@@ -1,9 +1,11 @@
 package io.namesrv.remoting.netty;
 
+import com.alibaba.fastjson2.JSON;
+import io.namesrv.remoting.protocol.FrameEncoder;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,15 +58,10 @@ final class Frames {
 
     /** Encodes a command with {@link FrameEncoder}. */
     static byte[] encode(RemotingCommand command) {
-        EmbeddedChannel channel = new EmbeddedChannel(new FrameEncoder());
-        channel.writeOutbound(command);
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
-            out.writeBytes(ByteBufUtil.getBytes(part));
-            part.release();
-        }
-        channel.finishAndReleaseAll();
-        return out.toByteArray();
+        ByteBuf frame = FrameEncoder.encode(command, ByteBufAllocator.DEFAULT);
+        byte[] bytes = ByteBufUtil.getBytes(frame);
+        frame.release();
+        return bytes;
     }
 
     static byte[] join(byte[]... parts) {

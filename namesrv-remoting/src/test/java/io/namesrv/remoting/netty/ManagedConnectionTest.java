@@ -383,10 +383,8 @@ class ManagedConnectionTest {
         TlsOptions defaults = TlsOptions.DEFAULT;
         ReloadingSslContexts contexts = new ReloadingSslContexts(new TlsOptions(
                 TlsMode.ENFORCING, true, defaults.clientAuth(), defaults.server(), true, defaults.client()));
-        HandshakeOptions handshakeOptions =
-                new HandshakeOptions(Optional.of(contexts), CidrSet.NONE, Duration.ofSeconds(10));
-        TestServer server =
-                open(new TestServer(ServerSocketOptions.DEFAULT, handshakeOptions, ConnectionLimits.DEFAULT));
+        TestOptions options = TestOptions.handshake(Optional.of(contexts), CidrSet.NONE, Duration.ofSeconds(10));
+        TestServer server = open(new TestServer(options));
         RemotingClient tlsClient = open(new RemotingClient(ClientOptions.DEFAULT, contexts::client));
 
         TimedResponse response = tlsClient

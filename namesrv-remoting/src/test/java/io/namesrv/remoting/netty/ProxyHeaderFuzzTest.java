@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.namesrv.core.testing.ResourceAssertions;
-import io.namesrv.remoting.AccessControl;
+import io.namesrv.remoting.BufferQuota;
 import io.namesrv.remoting.CloseReason;
-import io.namesrv.remoting.GlobalInboundQuota;
+import io.namesrv.remoting.Fixtures;
 import io.namesrv.remoting.ProcessorTable;
 import io.namesrv.remoting.RequestDispatcher;
-import io.namesrv.remoting.RequestObserver;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -17,7 +16,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayOutputStream;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,12 +40,10 @@ class ProxyHeaderFuzzTest {
         return new NettyConnection(
                 1,
                 channel,
-                ConnectionLimits.DEFAULT,
-                new RequestDispatcher(ProcessorTable.builder().build(), AccessControl.OPEN, RequestObserver.NONE, 479)
+                new RequestDispatcher(new ProcessorTable(), Fixtures.OPEN_ACCESS, outcome -> {}, 479)
                         .newSerialExecutor(),
-                new GlobalInboundQuota(0, "registrationInFlightMax"),
-                new GlobalOutboundLimiter(Long.MAX_VALUE, List.of()),
-                Clock.systemUTC());
+                new BufferQuota("outbound", Long.MAX_VALUE, "outboundTotalMax", CloseReason.SLOW_READER),
+                Integer.MAX_VALUE);
     }
 
     private static Outcome outcome(byte[] bytes, int pieceLength) {

@@ -5,7 +5,6 @@ import io.namesrv.remoting.protocol.HeaderLimits;
 import io.namesrv.remoting.protocol.MalformedHeaderException;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.SerializeType;
-import io.netty.buffer.Unpooled;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -60,7 +59,7 @@ final class RawConnection implements AutoCloseable {
         byte[] body = Arrays.copyOfRange(frame, 4 + headerLength, frame.length);
         try {
             return HeaderCodec.of(SerializeType.ofCode(frame[0]).orElseThrow(), HeaderLimits.DEFAULT)
-                    .decode(header, Unpooled.wrappedBuffer(body));
+                    .decode(header, body);
         } catch (MalformedHeaderException e) {
             throw new IOException(e);
         }

@@ -12,15 +12,13 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.namesrv.remoting.AccessControl;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
-import io.namesrv.remoting.ConnectionListener;
+import io.namesrv.remoting.Fixtures;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.LeakDetectionExtension;
 import io.namesrv.remoting.ProcessorTable;
 import io.namesrv.remoting.RequestDispatcher;
-import io.namesrv.remoting.RequestObserver;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.netty.bootstrap.ServerBootstrap;
@@ -29,7 +27,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,25 +50,18 @@ import org.slf4j.LoggerFactory;
 class RemotingServerTest {
     private static final Duration LONG = Duration.ofMinutes(2);
 
-    private static ServerSocketOptions options(boolean nativeTransport, boolean pooled) {
-        ServerSocketOptions defaults = ServerSocketOptions.DEFAULT;
-        return new ServerSocketOptions(
-                "127.0.0.1",
-                0,
-                16,
-                2,
-                nativeTransport,
-                65536,
-                65536,
-                defaults.highWaterMark(),
-                defaults.lowWaterMark(),
-                pooled);
+    private static TestOptions options(boolean nativeTransport, boolean pooled) {
+        return TestOptions.with(options -> {
+            options.nativeTransport = nativeTransport;
+            options.pooledBuffers = pooled;
+            options.receiveBuffer = 65536;
+        });
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void requests_are_answered_in_their_format_on_each_transport(boolean best) throws IOException {
-        try (TestServer server = new TestServer(options(best, best), ConnectionLimits.DEFAULT);
+        try (TestServer server = new TestServer(options(best, best));
                 RawConnection peer = server.connect()) {
             for (int opaque : new int[] {0, 1, -1, Integer.MAX_VALUE, Integer.MIN_VALUE}) {
                 for (SerializeType type : SerializeType.values()) {
@@ -174,7 +164,7 @@ class RemotingServerTest {
 
     @Test
     void idle_connection_is_closed() throws IOException {
-        ConnectionLimits limits = TestServer.limits(Duration.ofMillis(300), 1024, LONG);
+        TestOptions limits = TestServer.limits(Duration.ofMillis(300), 1024, LONG);
         try (TestServer server = new TestServer(limits);
                 RawConnection peer = server.connect()) {
             assertThat(peer.isClosedByServer()).isTrue();
@@ -198,7 +188,7 @@ class RemotingServerTest {
 
     @Test
     void reading_pauses_at_the_pending_limit() throws IOException {
-        ConnectionLimits limits = TestServer.limits(LONG, 10, LONG);
+        TestOptions limits = TestServer.limits(LONG, 10, LONG);
         try (TestServer server = new TestServer(limits);
                 RawConnection peer = server.connect()) {
             byte[][] frames = new byte[1000][];
@@ -225,7 +215,7 @@ class RemotingServerTest {
 
     @Test
     void deferred_responses_do_not_pause_reading() throws IOException {
-        ConnectionLimits limits = TestServer.limits(LONG, 10, LONG);
+        TestOptions limits = TestServer.limits(LONG, 10, LONG);
         try (TestServer server = new TestServer(limits);
                 RawConnection peer = server.connect()) {
             byte[][] frames = new byte[1000][];
@@ -269,7 +259,7 @@ class RemotingServerTest {
 
     @Test
     void reading_pauses_while_responses_are_unread_and_none_is_lost() throws IOException {
-        ConnectionLimits limits = TestServer.limits(LONG, 1024, LONG);
+        TestOptions limits = TestServer.limits(LONG, 1024, LONG);
         try (TestServer server = new TestServer(limits);
                 RawConnection peer = new RawConnection(server.address, 4096)) {
             CompletableFuture<Void> sender = CompletableFuture.runAsync(() -> {
@@ -296,7 +286,7 @@ class RemotingServerTest {
 
     @Test
     void few_responses_are_created_for_a_peer_that_does_not_read() throws IOException {
-        ConnectionLimits limits = TestServer.limits(LONG, 1024, Duration.ofMillis(500));
+        TestOptions limits = TestServer.limits(LONG, 1024, Duration.ofMillis(500));
         try (TestServer server = new TestServer(limits);
                 RawConnection peer = new RawConnection(server.address, 4096)) {
             byte[][] frames = new byte[200][];
@@ -334,7 +324,7 @@ class RemotingServerTest {
 
     @Test
     void peer_that_does_not_read_is_disconnected() throws IOException {
-        ConnectionLimits limits = TestServer.limits(LONG, 1024, Duration.ofMillis(300));
+        TestOptions limits = TestServer.limits(LONG, 1024, Duration.ofMillis(300));
         try (TestServer server = new TestServer(limits);
                 RawConnection peer = new RawConnection(server.address, 4096)) {
             byte[][] frames = new byte[40][];
@@ -411,16 +401,11 @@ class RemotingServerTest {
     @Test
     void occupied_port_is_reported() throws IOException {
         try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            ServerSocketOptions options = ServerSocketOptions.DEFAULT.withAddress("127.0.0.1", occupied.getLocalPort());
             RemotingServer server = new RemotingServer(
-                    options,
-                    HandshakeOptions.PLAIN,
-                    ConnectionLimits.DEFAULT,
-                    new RequestDispatcher(
-                            ProcessorTable.builder().build(), AccessControl.OPEN, RequestObserver.NONE, 479),
-                    ConnectionListener.NONE,
-                    new GlobalInboundQuota(0, "registrationInFlightMax"),
-                    Clock.systemUTC());
+                    TestOptions.with(options -> options.port = occupied.getLocalPort()),
+                    new RequestDispatcher(new ProcessorTable(), Fixtures.OPEN_ACCESS, outcome -> {}, 479),
+                    List.of(),
+                    new GlobalInboundQuota(0, "registrationInFlightMax"));
 
             assertThatIOException()
                     .isThrownBy(server::start)
@@ -512,7 +497,7 @@ class RemotingServerTest {
 
     @Test
     void terminated_thread_is_reported() throws Exception {
-        for (int number = 0; number < 1 + ServerSocketOptions.DEFAULT.selectorThreads(); number++) {
+        for (int number = 0; number < 1 + new TestOptions().selectorThreads(); number++) {
             try (TestServer server = new TestServer();
                     RawConnection peer = server.connect()) {
                 peer.sendAndReceive(ECHO, 1);

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.LeakDetectionExtension;
-import io.namesrv.remoting.netty.ConnectionLimits.GlobalLimits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -25,8 +24,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @ExtendWith(LeakDetectionExtension.class)
 class SharedLimitsTest {
-    private static final int DEFAULT_MAX = ConnectionLimits.DEFAULT.outboundMax();
-
     /** Opens a connection that sends requests with responses of 300 KB each, and reads none of them. */
     private static RawConnection nonReadingPeer(TestServer server, int code, int requests) throws IOException {
         RawConnection peer = new RawConnection(server.address, 4096);
@@ -42,7 +39,7 @@ class SharedLimitsTest {
 
     @Test
     void connection_beyond_the_limit_is_closed_and_others_are_served() throws IOException {
-        try (TestServer server = new TestServer(TestServer.limits(DEFAULT_MAX, new GlobalLimits(2, 0, 0)));
+        try (TestServer server = new TestServer(TestOptions.with(options -> options.connectionsMax = 2));
                 RawConnection first = server.connect()) {
             try (RawConnection second = server.connect();
                     RawConnection third = server.connect()) {
@@ -61,7 +58,7 @@ class SharedLimitsTest {
 
     @Test
     void connection_beyond_the_limit_per_address_is_closed() throws IOException {
-        try (TestServer server = new TestServer(TestServer.limits(DEFAULT_MAX, new GlobalLimits(0, 1, 0)));
+        try (TestServer server = new TestServer(TestOptions.with(options -> options.connectionsPerIpMax = 1));
                 RawConnection first = server.connect()) {
             first.sendAndReceive(ECHO, 1);
             try (RawConnection second = server.connect()) {
@@ -73,10 +70,10 @@ class SharedLimitsTest {
 
     @Test
     void proxied_clients_are_counted_by_their_own_address() throws IOException {
-        HandshakeOptions handshakeOptions =
-                new HandshakeOptions(Optional.empty(), CidrSet.parse("127.0.0.1"), Duration.ofSeconds(10));
-        ConnectionLimits limits = TestServer.limits(DEFAULT_MAX, new GlobalLimits(0, 1, 0));
-        try (TestServer server = new TestServer(TestServer.SMALL_SEND_BUFFER, handshakeOptions, limits);
+        TestOptions options =
+                TestOptions.handshake(Optional.empty(), CidrSet.parse("127.0.0.1"), Duration.ofSeconds(10));
+        options.connectionsPerIpMax = 1;
+        try (TestServer server = new TestServer(options);
                 RawConnection first = proxied(server, "10.0.0.1");
                 RawConnection second = proxied(server, "10.0.0.2")) {
             assertThat(first.sendAndReceive(ECHO, 1).opaque()).isEqualTo(1);
@@ -117,7 +114,7 @@ class SharedLimitsTest {
 
     @Test
     void connection_with_too_many_unsent_bytes_is_closed() throws IOException {
-        try (TestServer server = new TestServer(TestServer.limits(1 << 20, GlobalLimits.DEFAULT));
+        try (TestServer server = new TestServer(TestOptions.with(options -> options.outboundMax = 1 << 20));
                 RawConnection other = server.connect()) {
             other.sendAndReceive(ECHO, 1); // makes sure that this is connection 1
             try (RawConnection stuckPeer = nonReadingPeer(server, ORDERED_LARGE, 100)) {
@@ -131,8 +128,10 @@ class SharedLimitsTest {
 
     @Test
     void global_limit_closes_connections_with_most_unsent_bytes() throws IOException {
-        GlobalLimits together = new GlobalLimits(0, 0, 8_000_000);
-        try (TestServer server = new TestServer(TestServer.limits(0, together));
+        TestOptions options = new TestOptions();
+        options.outboundMax = Integer.MAX_VALUE;
+        options.outboundTotalMax = 8_000_000;
+        try (TestServer server = new TestServer(options);
                 RawConnection reader = server.connect()) {
             reader.sendAndReceive(ECHO, 1);
             List<RawConnection> stuckPeer = new ArrayList<>();

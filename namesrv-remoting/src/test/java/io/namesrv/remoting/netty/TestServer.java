@@ -1,20 +1,19 @@
 package io.namesrv.remoting.netty;
 
-import io.namesrv.remoting.AccessControl;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.DeferredResponse;
+import io.namesrv.remoting.Fixtures;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.ProcessorTable;
 import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.RequestObserver;
-import io.namesrv.remoting.protocol.HeaderLimits;
+import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,17 +40,14 @@ final class TestServer implements AutoCloseable {
     /** Answered with a deferred response that the test completes. */
     static final int DEFERRED = 7;
 
+    /** Answered on the fast path. */
+    static final int CACHED = 8;
+
     /** The number of threads for all requests except {@link #ECHO} and {@link #MANUAL}. */
     static final int THREADS = 2;
 
     static final int LARGE_BYTES = 300_000;
     static final int HUGE_BYTES = 10_000_000;
-
-    /**
-     * Options with a small send buffer, so that unread responses accumulate in the server instead of the operating
-     * system, whose buffer sizes vary.
-     */
-    static final ServerSocketOptions SMALL_SEND_BUFFER = smallSendBuffer(ServerSocketOptions.DEFAULT);
 
     /** The number of large responses created so far. */
     final AtomicInteger largeResponses = new AtomicInteger();
@@ -64,76 +60,33 @@ final class TestServer implements AutoCloseable {
     final InetSocketAddress address;
 
     TestServer() throws IOException {
-        this(ConnectionLimits.DEFAULT);
+        this(new TestOptions());
     }
 
-    TestServer(ConnectionLimits limits) throws IOException {
-        this(SMALL_SEND_BUFFER, limits);
+    TestServer(TestOptions options) throws IOException {
+        this(options, new ConnectionListener() {}, outcome -> {});
     }
 
-    TestServer(ServerSocketOptions options, ConnectionLimits limits) throws IOException {
-        this(options, HandshakeOptions.PLAIN, limits);
-    }
-
-    TestServer(ServerSocketOptions options, HandshakeOptions handshakeOptions, ConnectionLimits limits)
-            throws IOException {
-        RequestDispatcher dispatcher = new RequestDispatcher(table(), AccessControl.OPEN, RequestObserver.NONE, 479);
-        server = new RemotingServer(
-                options.withAddress("127.0.0.1", 0),
-                handshakeOptions,
-                limits,
-                dispatcher,
-                new Events(),
-                quota,
-                Clock.systemUTC());
+    /** Starts a server. The listener is called before the listener that records the events. */
+    TestServer(TestOptions options, ConnectionListener listener, RequestObserver observer) throws IOException {
+        RequestDispatcher dispatcher = new RequestDispatcher(table(), Fixtures.OPEN_ACCESS, observer, 479);
+        server = new RemotingServer(options, dispatcher, List.of(listener, new Events()), quota);
         address = server.start();
     }
 
-    private static ServerSocketOptions smallSendBuffer(ServerSocketOptions defaults) {
-        return new ServerSocketOptions(
-                defaults.bindAddress(),
-                defaults.port(),
-                defaults.backlog(),
-                defaults.selectorThreads(),
-                defaults.nativeTransport(),
-                64 << 10,
-                defaults.receiveBuffer(),
-                defaults.highWaterMark(),
-                defaults.lowWaterMark(),
-                defaults.pooledBuffers());
-    }
-
-    static ConnectionLimits limits(Duration idle, int pendingMax, Duration drain) {
-        return new ConnectionLimits(
-                1 << 24,
-                Duration.ofSeconds(30),
-                idle,
-                pendingMax,
-                drain,
-                8 << 20,
-                HeaderLimits.DEFAULT,
-                ConnectionLimits.GlobalLimits.DEFAULT);
-    }
-
-    /** Returns the default limits, except for unsent responses and the global limits. */
-    static ConnectionLimits limits(int outboundMax, ConnectionLimits.GlobalLimits together) {
-        ConnectionLimits defaults = ConnectionLimits.DEFAULT;
-        return new ConnectionLimits(
-                defaults.frameMaxLength(),
-                defaults.frameDeadline(),
-                defaults.idle(),
-                defaults.pendingMax(),
-                defaults.drainDeadline(),
-                outboundMax,
-                defaults.header(),
-                together);
+    static TestOptions limits(Duration idle, int pendingMax, Duration drain) {
+        return TestOptions.with(options -> {
+            options.idle = idle;
+            options.pendingMax = pendingMax;
+            options.drainDeadline = drain;
+        });
     }
 
     private ProcessorTable table() {
         RequestExecutor inline = RequestExecutor.inline("inline");
         byte[] large = new byte[LARGE_BYTES];
         byte[] huge = new byte[HUGE_BYTES];
-        return ProcessorTable.builder()
+        return new ProcessorTable()
                 .register(ECHO, (context, request) -> RemotingCommand.success(request.bodyBytes()), inline)
                 .register(
                         LARGE,
@@ -142,6 +95,8 @@ final class TestServer implements AutoCloseable {
                             return RemotingCommand.success(large);
                         },
                         requestExecutor)
+                .register(CACHED, (context, request) -> RemotingCommand.error(1, "not cached"), inline)
+                .fastPath(CACHED, (connection, request) -> PreparedResponse.success(new byte[1]))
                 .register(HUGE, (context, request) -> RemotingCommand.success(huge), requestExecutor)
                 .async(
                         MANUAL,
@@ -166,8 +121,7 @@ final class TestServer implements AutoCloseable {
                             return RemotingCommand.success();
                         },
                         requestExecutor)
-                .ordered(ORDERED_LARGE, (context, request) -> RemotingCommand.success(large), requestExecutor)
-                .build();
+                .ordered(ORDERED_LARGE, (context, request) -> RemotingCommand.success(large), requestExecutor);
     }
 
     RawConnection connect() throws IOException {
@@ -190,6 +144,11 @@ final class TestServer implements AutoCloseable {
         @Override
         public void closed(Connection connection, CloseReason reason) {
             events.add("closed " + connection.id() + " " + reason);
+        }
+
+        @Override
+        public void rejected(String remote, String limit) {
+            events.add("rejected " + limit);
         }
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class FastHeaderParserTest {
-    private static final HeaderLimits NARROW = new HeaderLimits(1 << 20, 3, 12, 40, 60, new JsonLimits(32, 6, 3));
+    private static final HeaderLimits NARROW = new HeaderLimits(1 << 20, 3, 12, 40, 60, 32, 6);
 
     private final HeaderParserComparison readers = new HeaderParserComparison();
     private final Random random = new Random(20_261_130);

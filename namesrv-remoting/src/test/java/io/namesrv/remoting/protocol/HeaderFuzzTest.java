@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Fuzzes headers: both parsers return the same result, and a decoded header can be encoded and decoded again. */
 class HeaderFuzzTest {
-    private static final HeaderLimits NARROW = new HeaderLimits(1 << 20, 3, 12, 40, 60, new JsonLimits(4, 6, 2));
+    private static final HeaderLimits NARROW = new HeaderLimits(1 << 20, 3, 12, 40, 60, 4, 6);
 
     private final HeaderParserComparison readers = new HeaderParserComparison();
 
@@ -37,7 +37,7 @@ class HeaderFuzzTest {
 
     private static Optional<RemotingCommand> read(SerializeType type, byte[] header) {
         try {
-            return Optional.of(HeaderCodec.of(type, HeaderLimits.DEFAULT).decode(header, Unpooled.EMPTY_BUFFER));
+            return Optional.of(HeaderCodec.of(type, HeaderLimits.DEFAULT).decode(header, new byte[0]));
         } catch (MalformedHeaderException ignored) {
             return Optional.empty();
         }

@@ -21,7 +21,7 @@ class HeaderLimitsTest {
         ByteBuf out = Unpooled.buffer();
         codec.encode(RemotingCommand.request(code, fields).withOpaque(9), out);
         try {
-            return codec.decode(ByteBufUtil.getBytes(out), Unpooled.EMPTY_BUFFER);
+            return codec.decode(ByteBufUtil.getBytes(out), new byte[0]);
         } catch (MalformedHeaderException e) {
             throw new AssertionError(e);
         }
@@ -95,8 +95,8 @@ class HeaderLimitsTest {
         String header = "{\"extFields\":{\"value\":\"" + "v".repeat(70_000) + "\"},\"opaque\":9,\"code\":";
         HeaderCodec codec = HeaderCodec.of(SerializeType.JSON, HeaderLimits.DEFAULT);
 
-        RemotingCommand put = codec.decode((header + "100}").getBytes(StandardCharsets.UTF_8), Unpooled.EMPTY_BUFFER);
-        RemotingCommand get = codec.decode((header + "101}").getBytes(StandardCharsets.UTF_8), Unpooled.EMPTY_BUFFER);
+        RemotingCommand put = codec.decode((header + "100}").getBytes(StandardCharsets.UTF_8), new byte[0]);
+        RemotingCommand get = codec.decode((header + "101}").getBytes(StandardCharsets.UTF_8), new byte[0]);
 
         assertThat(put.defect()).isEmpty();
         assertRejected(get, "the custom field <value> is longer than 65536 bytes (extFieldValueMax)");
@@ -118,9 +118,9 @@ class HeaderLimitsTest {
 
     @Test
     void limit_0_means_unlimited() {
-        HeaderLimits unlimited = new HeaderLimits(0, 0, 0, 0, 0, new JsonLimits(0, 0, 0));
+        HeaderLimits unlimited = new HeaderLimits(0, 0, 0, 0, 0, 0, 0);
 
         assertThat(unlimited.fieldsMax()).isEqualTo(Integer.MAX_VALUE);
-        assertThat(unlimited.json().maxDepth()).isEqualTo(Integer.MAX_VALUE);
+        assertThat(unlimited.jsonMaxDepth()).isEqualTo(Integer.MAX_VALUE);
     }
 }

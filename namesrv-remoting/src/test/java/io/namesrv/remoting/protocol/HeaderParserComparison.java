@@ -2,7 +2,6 @@ package io.namesrv.remoting.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -17,10 +16,10 @@ final class HeaderParserComparison {
             return false;
         }
         String text = new String(header, StandardCharsets.ISO_8859_1);
-        RemotingCommand parsed = parser.toCommand(Unpooled.EMPTY_BUFFER);
+        RemotingCommand parsed = parser.toCommand();
         RemotingCommand decoded;
         try {
-            decoded = HeaderCodec.of(type, limits).decode(header, Unpooled.EMPTY_BUFFER);
+            decoded = HeaderCodec.of(type, limits).decode(header, new byte[0]);
         } catch (MalformedHeaderException e) {
             throw new AssertionError("supported by the fast parser, but rejected by the codec: " + text, e);
         }

@@ -27,7 +27,7 @@ class JsonHeaderCodecTest {
     }
 
     private RemotingCommand decode(byte[] header) throws MalformedHeaderException {
-        return codec.decode(header, Unpooled.EMPTY_BUFFER);
+        return codec.decode(header, new byte[0]);
     }
 
     private String encode(RemotingCommand command) {

@@ -39,7 +39,8 @@ class PreparedResponseEncoderTest {
     /** The number of characters at the beginning of {@link #LETTERS} that need no escaping, except for line breaks. */
     private static final int PLAIN = 17;
 
-    private PreparedResponseEncoder frames = new PreparedResponseEncoder(479);
+    private int version = 479;
+    private PreparedResponseEncoder frames = new PreparedResponseEncoder(version);
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
@@ -66,7 +67,8 @@ class PreparedResponseEncoderTest {
                     .mapToObj(offset -> LETTERS.substring(offset, offset + 1))
                     .collect(Collectors.joining());
             int code = random.nextInt(70_000);
-            frames = new PreparedResponseEncoder(random.nextInt(70_000));
+            version = random.nextInt(70_000);
+            frames = new PreparedResponseEncoder(version);
             assertFrame(
                     PreparedResponse.error(code, remark), RemotingCommand.error(code, remark), type, random.nextInt());
         }
@@ -79,7 +81,7 @@ class PreparedResponseEncoderTest {
         ByteBuf header = Unpooled.buffer();
         RemotingCommand future =
                 RemotingCommand.request(1, Map.of()).withOpaque(opaque).withSerializeType(type);
-        HeaderCodec.of(type, HeaderLimits.DEFAULT).encode(command.asResponseTo(future, frames.version()), header);
+        HeaderCodec.of(type, HeaderLimits.DEFAULT).encode(command.asResponseTo(future, version), header);
         int headerLength = header.readableBytes();
         ByteBuf expected = Unpooled.buffer()
                 .writeInt(4 + headerLength + response.body().length)

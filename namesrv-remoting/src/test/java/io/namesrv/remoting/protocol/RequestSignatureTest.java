@@ -72,10 +72,10 @@ class RequestSignatureTest {
     void signature_is_verified_on_the_fast_path(SerializeType type) {
         FastHeaderParser signed = parsed(type, RequestSignature.sign(QUERY, ACCOUNT, KEY));
 
-        assertThat(RequestSignature.accessKey(signed)).isEqualTo(ACCOUNT);
+        assertThat(signed.extField(RequestSignature.ACCESS_KEY)).isEqualTo(ACCOUNT);
         assertThat(RequestSignature.verify(signed, KEY)).isTrue();
         assertThat(RequestSignature.verify(signed, OTHER)).isFalse();
-        assertThat(RequestSignature.accessKey(parsed(type, QUERY))).isEmpty();
+        assertThat(parsed(type, QUERY).extField(RequestSignature.ACCESS_KEY)).isNull();
         assertThat(RequestSignature.verify(parsed(type, QUERY), KEY)).isFalse();
     }
 }

@@ -28,7 +28,7 @@ class RocketMQHeaderCodecTest {
     private final HeaderCodec codec = HeaderCodec.of(SerializeType.ROCKETMQ, HeaderLimits.DEFAULT);
 
     private RemotingCommand decode(String hex) throws MalformedHeaderException {
-        return codec.decode(HexFormat.of().parseHex(hex), Unpooled.EMPTY_BUFFER);
+        return codec.decode(HexFormat.of().parseHex(hex), new byte[0]);
     }
 
     private byte[] encode(RemotingCommand command) {
@@ -123,7 +123,7 @@ class RocketMQHeaderCodecTest {
                 .withOpaque(Integer.MIN_VALUE)
                 .withVersion(479);
 
-        RemotingCommand read = codec.decode(encode(command), Unpooled.EMPTY_BUFFER);
+        RemotingCommand read = codec.decode(encode(command), new byte[0]);
 
         assertThat(read.code()).isEqualTo(22);
         assertThat(read.remark()).isEqualTo(command.remark());
@@ -136,6 +136,6 @@ class RocketMQHeaderCodecTest {
     void lone_surrogate_is_encoded_as_question_mark() throws MalformedHeaderException {
         byte[] header = encode(RemotingCommand.success().withExtField("k", "a\uD800"));
 
-        assertThat(codec.decode(header, Unpooled.EMPTY_BUFFER).extFields()).isEqualTo(Map.of("k", "a?"));
+        assertThat(codec.decode(header, new byte[0]).extFields()).isEqualTo(Map.of("k", "a?"));
     }
 }

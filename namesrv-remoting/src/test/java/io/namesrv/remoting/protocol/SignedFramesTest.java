@@ -3,6 +3,7 @@ package io.namesrv.remoting.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ class SignedFramesTest {
         byte[] header = new byte[frame.readUnsignedMedium()];
         frame.readBytes(header);
         RemotingCommand request =
-                HeaderCodec.of(type, HeaderLimits.DEFAULT).decode(header, Unpooled.copiedBuffer(frame));
+                HeaderCodec.of(type, HeaderLimits.DEFAULT).decode(header, ByteBufUtil.getBytes(frame));
 
         assertThat(request.extFields()).containsEntry(RequestSignature.ACCESS_KEY, keys.group(1));
         assertThat(RequestSignature.verify(request, RequestSignature.key(keys.group(2))))

@@ -70,12 +70,12 @@ public class CodecBenchmark {
 
     @Benchmark
     public RemotingCommand decodeJson() throws MalformedHeaderException {
-        return jsonCodec.decode(json, Unpooled.EMPTY_BUFFER);
+        return jsonCodec.decode(json, new byte[0]);
     }
 
     @Benchmark
     public RemotingCommand decodeBinary() throws MalformedHeaderException {
-        return binaryCodec.decode(binary, Unpooled.EMPTY_BUFFER);
+        return binaryCodec.decode(binary, new byte[0]);
     }
 
     @Benchmark

@@ -25,24 +25,10 @@ public enum AccessPermission {
 
     /** Returns the permission that a request needs. Unknown request codes need {@link #ADMIN}. */
     static AccessPermission requiredFor(int requestCode) {
-        return switch (requestCode) {
-            case RequestCode.REGISTER_BROKER,
-                    RequestCode.UNREGISTER_BROKER,
-                    RequestCode.REGISTER_TOPIC_IN_NAMESRV,
-                    RequestCode.QUERY_DATA_VERSION,
-                    RequestCode.BROKER_HEARTBEAT -> REGISTER;
-            case RequestCode.GET_ROUTEINFO_BY_TOPIC,
-                    RequestCode.GET_KV_CONFIG,
-                    RequestCode.GET_KVLIST_BY_NAMESPACE,
-                    RequestCode.GET_BROKER_CLUSTER_INFO,
-                    RequestCode.GET_BROKER_MEMBER_GROUP,
-                    RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER,
-                    RequestCode.GET_TOPICS_BY_CLUSTER,
-                    RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS,
-                    RequestCode.GET_UNIT_TOPIC_LIST,
-                    RequestCode.GET_HAS_UNIT_SUB_TOPIC_LIST,
-                    RequestCode.GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST -> READ;
-            default -> ADMIN;
+        return switch (RequestCode.kind(requestCode)) {
+            case REGISTRATION -> REGISTER;
+            case BROKER_QUERY, CLIENT_QUERY, TOOL_QUERY -> READ;
+            case ADMINISTRATION, UNKNOWN -> ADMIN;
         };
     }
 

@@ -1,7 +1,6 @@
 package io.namesrv.server.access;
 
-import io.namesrv.remoting.protocol.FastHeaderParser;
-import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.RequestSignature;
 import java.net.InetSocketAddress;
 import java.util.EnumSet;
@@ -31,12 +30,13 @@ record Accounts(Map<String, Account> byAccessKey, List<Trusted> trusted) {
             List<SecretKey> keys,
             List<AddressPattern> trustedAddresses,
             Set<AccessPermission> permissions) {
-        boolean hasSigned(RemotingCommand request) {
-            return keys.stream().anyMatch(key -> RequestSignature.verify(request, key));
-        }
-
-        boolean hasSigned(FastHeaderParser request) {
-            return keys.stream().anyMatch(key -> RequestSignature.verify(request, key));
+        boolean hasSigned(RequestHeader request) {
+            for (SecretKey key : keys) {
+                if (RequestSignature.verify(request, key)) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         /** Returns a text that does not contain the secret keys. */
@@ -88,7 +88,9 @@ record Accounts(Map<String, Account> byAccessKey, List<Trusted> trusted) {
     }
 
     static boolean matches(List<AddressPattern> patterns, InetSocketAddress address) {
-        return !address.isUnresolved() && patterns.stream().anyMatch(pattern -> pattern.matches(address.getAddress()));
+        return !patterns.isEmpty()
+                && !address.isUnresolved()
+                && patterns.stream().anyMatch(pattern -> pattern.matches(address.getAddress()));
     }
 
     /** Returns a text that does not contain the secret keys. */

@@ -5,10 +5,10 @@ import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.RejectionPolicy;
 import io.namesrv.remoting.RequestContext;
-import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.RequestSignature;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.UntrustedText;
@@ -56,6 +56,7 @@ public final class NamesrvAccessControl implements AccessControl {
     private final LogRateLimiter denials = new LogRateLimiter(20, Duration.ofSeconds(10));
     private final SignatureFailureLimiter failures = new SignatureFailureLimiter(FAILURES_MAX, System::nanoTime);
     private final AddressAllowlists lists;
+    private final boolean allAddressesAllowed;
     private final boolean certificatesVerified;
     private final EventLog eventLog;
 
@@ -73,6 +74,7 @@ public final class NamesrvAccessControl implements AccessControl {
             AddressAllowlists lists, Optional<Path> file, boolean certificatesVerified, EventLog eventLog)
             throws IOException {
         this.lists = lists;
+        this.allAddressesAllowed = lists.isOpen();
         this.certificatesVerified = certificatesVerified;
         this.eventLog = eventLog;
         this.reloadingAccounts = file.isPresent() ? new ReloadingAccounts(file.get(), certificatesVerified) : null;
@@ -101,19 +103,18 @@ public final class NamesrvAccessControl implements AccessControl {
     // ---- addresses
 
     @Override
-    public @Nullable RemotingCommandException denialReason(Connection connection, RemotingCommand request) {
-        if (lists.isOpen() || isAllowed(peer(connection).addressPermissions, request)) {
-            return null;
+    public void checkAddress(Connection connection, RequestHeader request) throws RemotingCommandException {
+        if (!allAddressesAllowed && !isAllowed(peer(connection).addressPermissions, request)) {
+            logDenial("address not allowed", connection, request.code(), "");
+            throw denial(ADDRESS_DENIED);
         }
-        logDenial("address not allowed", connection, request.code(), "");
-        return denial(ADDRESS_DENIED);
     }
 
     /**
      * Returns whether an address with these permissions may send the request. An address that may register brokers may
      * also query their group, because a broker that cannot read its group assumes that it is alone.
      */
-    private static boolean isAllowed(Set<AccessPermission> permissions, RemotingCommand request) {
+    private static boolean isAllowed(Set<AccessPermission> permissions, RequestHeader request) {
         return permissions.contains(AccessPermission.requiredFor(request.code()))
                 || (permissions.contains(AccessPermission.REGISTER) && RejectionPolicy.isGroupQuery(request));
     }
@@ -123,57 +124,24 @@ public final class NamesrvAccessControl implements AccessControl {
     }
 
     @Override
-    public boolean permitsFastPath(Connection connection, FastHeaderParser request) {
-        Accounts accounts = accounts();
-        if (accounts == null && lists.isOpen()) {
-            return true;
-        }
-        PeerAuthState authState = peer(connection);
-        AccessPermission permission = AccessPermission.requiredFor(request.code());
-        return authState.addressPermissions.contains(permission)
-                && (accounts == null
-                        || authState
-                                .permissionsWithoutSignature(accounts, connection)
-                                .contains(permission)
-                        || isSigned(accounts, authState, permission, request));
-    }
-
-    /**
-     * Returns whether an account with the permission has signed the request. Accepts only the account of the last valid
-     * signature on this connection. If the result is false, {@link #check} verifies the request again, and counts and
-     * logs a wrong signature.
-     */
-    private static boolean isSigned(
-            Accounts accounts, PeerAuthState authState, AccessPermission permission, FastHeaderParser request) {
-        String accessKey = RequestSignature.accessKey(request);
-        Optional<Account> account =
-                accessKey.equals(authState.verifiedAccessKey) ? accounts.find(accessKey) : Optional.empty();
-        return account.isPresent()
-                && account.get().permissions().contains(permission)
-                && account.get().hasSigned(request);
-    }
-
-    @Override
-    public void check(RequestContext context, RemotingCommand request) throws RemotingCommandException {
+    public void checkCredentials(Connection connection, RequestHeader request) throws RemotingCommandException {
         Accounts accounts = accounts();
         if (accounts == null) {
             return;
         }
-        PeerAuthState authState = peer(context.connection());
+        PeerAuthState authState = peer(connection);
         AccessPermission permission = AccessPermission.requiredFor(request.code());
-        if (authState
-                .permissionsWithoutSignature(accounts, context.connection())
-                .contains(permission)) {
+        if (authState.permissionsWithoutSignature(accounts, connection).contains(permission)) {
             return;
         }
-        Optional<Account> account = authenticate(accounts, authState, context, request);
+        Optional<Account> account = authenticate(accounts, authState, connection, request);
         if (account.isEmpty()) {
-            throw denial(request.extFields().containsKey(RequestSignature.ACCESS_KEY) ? DENIED : UNSIGNED);
+            throw denial(request.extField(RequestSignature.ACCESS_KEY) != null ? DENIED : UNSIGNED);
         }
         if (!account.get().permissions().contains(permission)) {
             logDenial(
                     "account without permission " + permission,
-                    context.connection(),
+                    connection,
                     request.code(),
                     account.get().accessKey());
             throw denial("access denied: the account does not have the permission " + permission);
@@ -191,32 +159,31 @@ public final class NamesrvAccessControl implements AccessControl {
      * from the trusted addresses of an account need no signature.
      */
     private Optional<Account> authenticate(
-            Accounts accounts, PeerAuthState authState, RequestContext context, RemotingCommand request) {
-        String accessKey = request.extFields().get(RequestSignature.ACCESS_KEY);
+            Accounts accounts, PeerAuthState authState, Connection connection, RequestHeader request) {
+        String accessKey = request.extField(RequestSignature.ACCESS_KEY);
         Optional<Account> account = accessKey == null ? Optional.empty() : accounts.find(accessKey);
         if (accessKey == null || account.isEmpty()) {
-            logDenial(
-                    accessKey == null ? "no AccessKey" : "unknown AccessKey",
-                    context.connection(),
-                    request.code(),
-                    accessKey);
+            logDenial(accessKey == null ? "no AccessKey" : "unknown AccessKey", connection, request.code(), accessKey);
             return Optional.empty();
         }
-        if (Accounts.matches(account.get().trustedAddresses(), context.remoteAddress())) {
+        if (Accounts.matches(account.get().trustedAddresses(), connection.remoteAddress())) {
             return account;
         }
-        InetAddress remoteAddress = context.remoteAddress().getAddress();
-        if (!authState.verifiedAccessKey.equals(accessKey) && failures.isReached(remoteAddress, accessKey)) {
-            logDenial("too many wrong signatures", context.connection(), request.code(), accessKey);
+        InetAddress remoteAddress = connection.remoteAddress().getAddress();
+        boolean verifiedBefore = authState.verifiedAccessKey.equals(accessKey);
+        if (!verifiedBefore && failures.isReached(remoteAddress, accessKey)) {
+            logDenial("too many wrong signatures", connection, request.code(), accessKey);
             return Optional.empty();
         }
         if (!account.get().hasSigned(request)) {
             failures.failed(remoteAddress, accessKey);
             authState.verifiedAccessKey = "";
-            logDenial("wrong Signature", context.connection(), request.code(), accessKey);
+            logDenial("wrong Signature", connection, request.code(), accessKey);
             return Optional.empty();
         }
-        authState.verifiedAccessKey = accessKey;
+        if (!verifiedBefore) {
+            authState.verifiedAccessKey = accessKey;
+        }
         return account;
     }
 

@@ -89,9 +89,9 @@ public final class RequestStats implements RequestObserver {
             countUnsupported(outcome);
             code = UNSUPPORTED_CODE;
         } else if (code == RequestCode.GET_ROUTEINFO_BY_TOPIC) {
-            cacheMisses.increment();
+            (outcome.isFastPath() ? cacheHits : cacheMisses).add(outcome.count());
         }
-        record(code, outcome.result(), outcome.oneway(), 1, nanos);
+        record(code, outcome.result(), outcome.oneway(), outcome.count(), nanos);
         Lane lane = lanes.get(outcome.lane());
         if (lane != null) {
             lane.waits().add(1, outcome.queuedNanos());
@@ -99,28 +99,17 @@ public final class RequestStats implements RequestObserver {
                 lane.rejections().increment();
             }
         }
-        long slowMillis = config.get(ConfigKeys.SLOW_REQUEST_MILLIS).toMillis();
-        if (slowMillis > 0 && TimeUnit.NANOSECONDS.toMillis(nanos) >= slowMillis) {
+        if (!outcome.isFastPath() && isSlow(nanos)) {
             logSlow(outcome);
         }
         if (log.isDebugEnabled()) {
             log.debug(
-                    "request code={} result={} oneway={} from={}",
+                    "request code={} result={} oneway={} from={} count={}",
                     RequestCode.name(outcome.code()),
                     outcome.result(),
                     outcome.oneway(),
-                    outcome.context());
-        }
-    }
-
-    @Override
-    public void onFastPathCompleted(int code, int result, int count, long nanos) {
-        record(code, result, false, count, nanos);
-        if (code == RequestCode.GET_ROUTEINFO_BY_TOPIC) {
-            cacheHits.add(count);
-        }
-        if (log.isDebugEnabled()) {
-            log.debug("fast path requests code={} result={} count={}", RequestCode.name(code), result, count);
+                    outcome.connection(),
+                    outcome.count());
         }
     }
 
@@ -153,6 +142,11 @@ public final class RequestStats implements RequestObserver {
         return counts.computeIfAbsent(kind, ignored -> new LongAdder());
     }
 
+    private boolean isSlow(long nanos) {
+        long slowMillis = config.get(ConfigKeys.SLOW_REQUEST_MILLIS).toMillis();
+        return slowMillis > 0 && TimeUnit.NANOSECONDS.toMillis(nanos) >= slowMillis;
+    }
+
     private void logSlow(RequestOutcome outcome) {
         slowRequestLog.warn(
                 log,
@@ -162,13 +156,13 @@ public final class RequestStats implements RequestObserver {
                 TimeUnit.NANOSECONDS.toMillis(outcome.queuedNanos()),
                 TimeUnit.NANOSECONDS.toMillis(outcome.runNanos()),
                 outcome.result(),
-                outcome.context());
+                outcome.connection());
     }
 
     private void countUnsupported(RequestOutcome outcome) {
         LongAdder count = unsupported.get(outcome.code());
         if (count == null && unsupported.size() < UNSUPPORTED_CODES_MAX) {
-            log.warn("request code not supported code={} from={}", outcome.code(), outcome.context());
+            log.warn("request code not supported code={} from={}", outcome.code(), outcome.connection());
             count = unsupported.computeIfAbsent(outcome.code(), code -> new LongAdder());
         }
         if (count != null) {

@@ -1,22 +1,18 @@
 package io.namesrv.server.client;
 
 import io.namesrv.remoting.AccessControl;
-import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
-import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.ProcessorTable;
 import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.RequestExecutor;
-import io.namesrv.remoting.RequestObserver;
-import io.namesrv.remoting.netty.ConnectionLimits;
-import io.namesrv.remoting.netty.HandshakeOptions;
 import io.namesrv.remoting.netty.RemotingServer;
-import io.namesrv.remoting.netty.ServerSocketOptions;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RequestHeader;
+import io.namesrv.server.RemotingSettings;
+import io.namesrv.server.config.TestConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,19 +31,16 @@ public final class FakeNamesrv implements AutoCloseable {
     private volatile Function<RemotingCommand, CompletableFuture<RemotingCommand>> responder = request -> never();
 
     private FakeNamesrv() throws IOException {
-        ProcessorTable.Builder table = ProcessorTable.builder();
+        ProcessorTable table = new ProcessorTable();
         RequestExecutor inline = RequestExecutor.inline("inline");
         for (int code : CODES) {
             table.async(code, (context, request) -> handle(request), inline);
         }
         server = new RemotingServer(
-                ServerSocketOptions.DEFAULT.withAddress("127.0.0.1", 0),
-                HandshakeOptions.PLAIN,
-                ConnectionLimits.DEFAULT,
-                new RequestDispatcher(table.build(), AccessControl.OPEN, RequestObserver.NONE, 479),
-                new NoOpListener(),
-                new GlobalInboundQuota(0, "registrationInFlightMax"),
-                Clock.systemUTC());
+                RemotingSettings.of(TestConfig.of("bindAddress=127.0.0.1", "listenPort=0"), null),
+                new RequestDispatcher(table, new OpenAccess(), outcome -> {}, 479),
+                List.of(),
+                new GlobalInboundQuota(0, "registrationInFlightMax"));
         port = server.start().getPort();
     }
 
@@ -99,15 +92,11 @@ public final class FakeNamesrv implements AutoCloseable {
         server.stop(Duration.ZERO);
     }
 
-    private static final class NoOpListener implements ConnectionListener {
+    private static final class OpenAccess implements AccessControl {
         @Override
-        public void opened(Connection connection) {
-            // not needed
-        }
+        public void checkAddress(Connection connection, RequestHeader request) {}
 
         @Override
-        public void closed(Connection connection, CloseReason reason) {
-            // not needed
-        }
+        public void checkCredentials(Connection connection, RequestHeader request) {}
     }
 }

@@ -3,7 +3,6 @@ package io.namesrv.server.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.remoting.Connection;
-import io.namesrv.remoting.RequestContext;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.RequestOutcome;
 import io.namesrv.server.config.ConfigLoader;
@@ -51,15 +50,16 @@ class RequestMetricsTest {
     }
 
     private void observe(int code, String lane, long waitedMicros, long ranMicros, int result, boolean oneway) {
-        RequestContext context = new RequestContext(Mockito.mock(Connection.class), 0);
         requests.onCompleted(new RequestOutcome(
-                context,
+                Mockito.mock(Connection.class),
                 code,
                 lane,
                 TimeUnit.MICROSECONDS.toNanos(waitedMicros),
                 TimeUnit.MICROSECONDS.toNanos(ranMicros),
                 result,
-                oneway));
+                oneway,
+                1,
+                false));
     }
 
     private static String bucket(String type, String bound) {
@@ -68,8 +68,10 @@ class RequestMetricsTest {
 
     @Test
     void fast_path_batch_counts_each_request_with_an_equal_share_of_the_time() {
-        requests.onFastPathCompleted(105, 0, 4, TimeUnit.MICROSECONDS.toNanos(8_000));
-        requests.onFastPathCompleted(105, 17, 1, TimeUnit.MICROSECONDS.toNanos(3_000));
+        requests.onCompleted(new RequestOutcome(
+                Mockito.mock(Connection.class), 105, "", 0, TimeUnit.MICROSECONDS.toNanos(8_000), 0, false, 4, true));
+        requests.onCompleted(new RequestOutcome(
+                Mockito.mock(Connection.class), 105, "", 0, TimeUnit.MICROSECONDS.toNanos(3_000), 17, false, 1, true));
 
         assertThat(samples("rocketmq_namesrv_request_seconds"))
                 .containsEntry(bucket("GET", "0.001"), 0.0)

@@ -3,16 +3,15 @@ package io.namesrv.remoting.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.namesrv.remoting.AccessControl;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
+import io.namesrv.remoting.Fixtures;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.LeakDetectionExtension;
 import io.namesrv.remoting.ProcessorTable;
 import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.RequestExecutor;
-import io.namesrv.remoting.RequestObserver;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.SerializeType;
@@ -20,10 +19,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @ExtendWith(LeakDetectionExtension.class)
-class OnewaySenderTest {
+class OnewayRequestTest {
     private static final RemotingCommand NOTIFY = RemotingCommand.request(
             RequestCode.NOTIFY_MIN_BROKER_ID_CHANGE, Map.of("minBrokerId", "0", "minBrokerAddr", "127.0.0.1:10911"));
 
@@ -45,26 +45,22 @@ class OnewaySenderTest {
 
     private RemotingServer broker() {
         RequestDispatcher dispatcher = new RequestDispatcher(
-                ProcessorTable.builder()
+                new ProcessorTable()
                         .register(
                                 RequestCode.NOTIFY_MIN_BROKER_ID_CHANGE,
                                 (context, request) -> {
                                     received.add(request);
                                     return RemotingCommand.success();
                                 },
-                                RequestExecutor.inline("inline"))
-                        .build(),
-                AccessControl.OPEN,
-                RequestObserver.NONE,
+                                RequestExecutor.inline("inline")),
+                Fixtures.OPEN_ACCESS,
+                outcome -> {},
                 479);
         return new RemotingServer(
-                ServerSocketOptions.DEFAULT.withAddress("127.0.0.1", 0),
-                HandshakeOptions.PLAIN,
-                ConnectionLimits.DEFAULT,
+                new TestOptions(),
                 dispatcher,
-                new Events(),
-                new GlobalInboundQuota(0, "registrationInFlightMax"),
-                Clock.systemUTC());
+                List.of(new Events()),
+                new GlobalInboundQuota(0, "registrationInFlightMax"));
     }
 
     @BeforeEach
@@ -77,9 +73,34 @@ class OnewaySenderTest {
         broker.stop(Duration.ofSeconds(2));
     }
 
-    private static OnewayOptions options(
-            int inFlight, int connections, Duration sendTimeout, Duration idle, SerializeType type) {
-        return new OnewayOptions(inFlight, connections, Duration.ofSeconds(3), sendTimeout, idle, type, 479, true);
+    /** A client that remembers the results of its one-way requests. */
+    private static final class Sender {
+        private final RemotingClient client;
+        private final Duration writeTimeout;
+        private final List<CompletableFuture<?>> results = new CopyOnWriteArrayList<>();
+
+        Sender(int inFlight, int connections, Duration writeTimeout, Duration idle, SerializeType type) {
+            ClientOptions options = ClientOptions.DEFAULT
+                    .withPendingMax(inFlight)
+                    .withIdle(idle)
+                    .withSerializeType(type);
+            this.client = new RemotingClient(options, Optional::empty, connections);
+            this.writeTimeout = writeTimeout;
+        }
+
+        void send(String address, RemotingCommand request) {
+            results.add(client.sendOneway(address, request, writeTimeout));
+        }
+
+        long inFlight() {
+            return results.stream().filter(result -> !result.isDone()).count();
+        }
+
+        long failures() {
+            return results.stream()
+                    .filter(CompletableFuture::isCompletedExceptionally)
+                    .count();
+        }
     }
 
     private String brokerAddress() {
@@ -90,8 +111,7 @@ class OnewaySenderTest {
     void request_arrives_as_oneway_in_the_configured_format() {
         for (SerializeType type : SerializeType.values()) {
             received.clear();
-            OnewaySender sender =
-                    new OnewaySender(options(256, 10, Duration.ofSeconds(5), Duration.ofMinutes(1), type));
+            Sender sender = new Sender(256, 10, Duration.ofSeconds(5), Duration.ofMinutes(1), type);
 
             sender.send(brokerAddress(), NOTIFY);
 
@@ -101,14 +121,13 @@ class OnewaySenderTest {
             assertThat(request.serializeType()).isEqualTo(type);
             assertThat(request.version()).isEqualTo(479);
             assertThat(request.extFields()).isEqualTo(NOTIFY.extFields());
-            sender.close(Duration.ofSeconds(2));
+            sender.client.close();
         }
     }
 
     @Test
     void requests_to_one_address_share_a_connection() {
-        OnewaySender sender =
-                new OnewaySender(options(1000, 10, Duration.ofSeconds(5), Duration.ofMinutes(1), SerializeType.JSON));
+        Sender sender = new Sender(1000, 10, Duration.ofSeconds(5), Duration.ofMinutes(1), SerializeType.JSON);
 
         for (int i = 0; i < 100; i++) {
             sender.send(brokerAddress(), NOTIFY);
@@ -118,21 +137,20 @@ class OnewaySenderTest {
         assertThat(received).extracting(RemotingCommand::opaque).doesNotHaveDuplicates();
         assertThat(connections).containsExactly("opened");
         await().until(() -> sender.inFlight() == 0);
-        sender.close(Duration.ofSeconds(2));
+        sender.client.close();
         await().until(() -> connections.size() == 2);
     }
 
     @Test
     void idle_connection_is_closed_and_reopened() {
-        OnewaySender sender =
-                new OnewaySender(options(10, 10, Duration.ofSeconds(5), Duration.ofMillis(200), SerializeType.JSON));
+        Sender sender = new Sender(10, 10, Duration.ofSeconds(5), Duration.ofMillis(200), SerializeType.JSON);
         sender.send(brokerAddress(), NOTIFY);
         await().until(() -> connections.equals(List.of("opened", "closed")));
 
         sender.send(brokerAddress(), NOTIFY);
 
         await().until(() -> received.size() == 2);
-        sender.close(Duration.ofSeconds(2));
+        sender.client.close();
     }
 
     @Test
@@ -141,8 +159,7 @@ class OnewaySenderTest {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             closedPort = socket.getLocalPort();
         }
-        OnewaySender sender =
-                new OnewaySender(options(256, 10, Duration.ofSeconds(5), Duration.ofMinutes(1), SerializeType.JSON));
+        Sender sender = new Sender(256, 10, Duration.ofSeconds(5), Duration.ofMinutes(1), SerializeType.JSON);
 
         for (String target :
                 new String[] {"127.0.0.1:" + closedPort, "", "nonsense", "a:b", ":1", "127.0.0.1:0", "x y z:1"}) {
@@ -151,13 +168,13 @@ class OnewaySenderTest {
         sender.send(brokerAddress(), NOTIFY);
 
         await().atMost(Duration.ofSeconds(20)).until(() -> received.size() == 1 && sender.inFlight() == 0);
-        sender.close(Duration.ofSeconds(2));
+        assertThat(sender.failures()).isEqualTo(7);
+        sender.client.close();
     }
 
     @Test
     void stuck_peer_does_not_block_others() throws IOException {
-        OnewaySender sender =
-                new OnewaySender(options(256, 10, Duration.ofMillis(300), Duration.ofMinutes(1), SerializeType.JSON));
+        Sender sender = new Sender(256, 10, Duration.ofMillis(300), Duration.ofMinutes(1), SerializeType.JSON);
         try (ServerSocket stuckPeer = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             for (int i = 0; i < 50; i++) {
                 sender.send("127.0.0.1:" + stuckPeer.getLocalPort(), NOTIFY.withBody(new byte[1 << 20]));
@@ -167,13 +184,12 @@ class OnewaySenderTest {
             await().until(() -> received.size() == 1);
             await().atMost(Duration.ofSeconds(20)).until(() -> sender.inFlight() == 0);
         }
-        sender.close(Duration.ofSeconds(2));
+        sender.client.close();
     }
 
     @Test
     void requests_beyond_those_in_flight_are_dropped() throws IOException {
-        OnewaySender sender =
-                new OnewaySender(options(3, 10, Duration.ofSeconds(20), Duration.ofMinutes(1), SerializeType.JSON));
+        Sender sender = new Sender(3, 10, Duration.ofSeconds(20), Duration.ofMinutes(1), SerializeType.JSON);
         try (ServerSocket stuckPeer = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             for (int i = 0; i < 10; i++) {
                 sender.send("127.0.0.1:" + stuckPeer.getLocalPort(), NOTIFY.withBody(new byte[4 << 20]));
@@ -183,7 +199,7 @@ class OnewaySenderTest {
 
             assertThat(sender.inFlight()).isEqualTo(3);
         }
-        sender.close(Duration.ofSeconds(2));
+        sender.client.close();
         assertThat(received).isEmpty();
     }
 
@@ -191,12 +207,11 @@ class OnewaySenderTest {
     void closing_releases_requests_in_flight() throws IOException {
         try (ServerSocket stuckPeer = new ServerSocket(0, 500, InetAddress.getLoopbackAddress())) {
             for (int round = 0; round < 50; round++) {
-                OnewaySender sender = new OnewaySender(
-                        options(256, 10, Duration.ofSeconds(20), Duration.ofMinutes(1), SerializeType.JSON));
+                Sender sender = new Sender(256, 10, Duration.ofSeconds(20), Duration.ofMinutes(1), SerializeType.JSON);
                 for (int i = 0; i < 1 + round % 20; i++) {
                     sender.send("127.0.0.1:" + stuckPeer.getLocalPort(), NOTIFY.withBody(new byte[1 << 20]));
                 }
-                sender.close(Duration.ofSeconds(2));
+                sender.client.close();
 
                 assertThat(sender.inFlight()).isZero();
             }
@@ -205,8 +220,7 @@ class OnewaySenderTest {
 
     @Test
     void requests_beyond_the_address_limit_are_dropped() throws IOException {
-        OnewaySender sender =
-                new OnewaySender(options(10, 1, Duration.ofSeconds(5), Duration.ofMinutes(1), SerializeType.JSON));
+        Sender sender = new Sender(10, 1, Duration.ofSeconds(5), Duration.ofMinutes(1), SerializeType.JSON);
         try (ServerSocket other = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             sender.send(brokerAddress(), NOTIFY);
             await().until(() -> received.size() == 1);
@@ -215,17 +229,18 @@ class OnewaySenderTest {
             sender.send(brokerAddress(), NOTIFY);
 
             await().until(() -> received.size() == 2 && sender.inFlight() == 0);
+            assertThat(sender.failures()).isOne();
         }
-        sender.close(Duration.ofSeconds(2));
+        sender.client.close();
     }
 
     @Test
     void closed_sender_drops_requests() {
-        OnewaySender sender = new OnewaySender(OnewayOptions.DEFAULT);
-        sender.close(Duration.ofSeconds(2));
+        Sender sender = new Sender(10, 10, Duration.ofSeconds(5), Duration.ofMinutes(1), SerializeType.JSON);
+        sender.client.close();
 
         sender.send(brokerAddress(), NOTIFY);
-        sender.close(Duration.ofSeconds(2));
+        sender.client.close();
 
         assertThat(sender.inFlight()).isZero();
     }

@@ -2,7 +2,6 @@ package io.namesrv.remoting.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.remoting.protocol.HeaderLimits;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -18,13 +17,13 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class IdleStateTrackerTest {
+class IdleConnectionCheckerTest {
     private static final Duration IDLE = Duration.ofMinutes(2);
 
     private static final Duration DRAIN = Duration.ofSeconds(30);
 
     /** The delay of the second check, plus the maximum delay of the periodic check. */
-    private static final Duration RECHECK = IdleStateTracker.RECHECK_DELAY.plusSeconds(2);
+    private static final Duration RECHECK = IdleConnectionChecker.RECHECK_DELAY.plusSeconds(2);
 
     private final List<Object> events = new ArrayList<>();
     private final EmbeddedChannel channel = new EmbeddedChannel(new ChannelInboundHandlerAdapter() {
@@ -33,16 +32,14 @@ class IdleStateTrackerTest {
             events.add(event);
         }
     });
-    private final IdleStateTracker tracker;
+    private final NettyConnection connection;
     private final IdleConnectionChecker checker;
 
-    IdleStateTrackerTest() {
-        ConnectionLimits limits = new ConnectionLimits(
-                0, Duration.ZERO, IDLE, 0, DRAIN, 0, HeaderLimits.DEFAULT, ConnectionLimits.GlobalLimits.DEFAULT);
+    IdleConnectionCheckerTest() {
         channel.freezeTime();
-        tracker = new IdleStateTracker(channel, limits);
-        checker = new IdleConnectionChecker(channel.eventLoop(), limits);
-        checker.add(tracker);
+        connection = ProxyHeaderFuzzTest.connection(channel);
+        checker = new IdleConnectionChecker(channel.eventLoop(), IDLE, DRAIN);
+        checker.add(connection);
     }
 
     private void jump(Duration time) {
@@ -72,7 +69,7 @@ class IdleStateTrackerTest {
     void connection_that_receives_data_is_not_idle() {
         for (int i = 0; i < 5; i++) {
             advance(IDLE.minusSeconds(5));
-            tracker.onRead();
+            connection.recordBytesRead(1);
         }
 
         assertThat(events).isEmpty();
@@ -82,7 +79,7 @@ class IdleStateTrackerTest {
     void connection_that_sends_data_is_not_idle() {
         for (int i = 0; i < 5; i++) {
             advance(IDLE.minusSeconds(5));
-            tracker.bytesWritten();
+            connection.writer.send(Unpooled.wrappedBuffer(new byte[1]));
         }
 
         assertThat(events).isEmpty();
@@ -91,7 +88,7 @@ class IdleStateTrackerTest {
     @Test
     void data_before_the_second_check_prevents_the_event() {
         jump(IDLE.plusSeconds(30)); // simulates a paused process
-        tracker.onRead();
+        connection.recordBytesRead(1);
         advance(RECHECK);
         assertThat(events).isEmpty();
 
@@ -103,7 +100,7 @@ class IdleStateTrackerTest {
     @Test
     void closed_connection_gets_no_event() {
         jump(IDLE);
-        checker.remove(tracker);
+        checker.remove(connection);
 
         advance(RECHECK);
 
@@ -116,7 +113,7 @@ class IdleStateTrackerTest {
         ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
         for (int second = 0; second < 40; second++) {
             waiting.addMessage(Unpooled.buffer(8).writeLong(1), 8, channel.voidPromise());
-            tracker.onRead();
+            connection.recordBytesRead(1);
             advance(Duration.ofSeconds(1));
         }
 
@@ -150,9 +147,9 @@ class IdleStateTrackerTest {
 
     @Test
     void connections_of_an_event_loop_are_tracked_separately() {
-        List<IdleStateTracker> others = new ArrayList<>();
+        List<NettyConnection> others = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            others.add(new IdleStateTracker(new EmbeddedChannel(), ConnectionLimits.DEFAULT));
+            others.add(ProxyHeaderFuzzTest.connection(new EmbeddedChannel()));
             checker.add(others.get(i));
         }
         checker.remove(others.get(0));

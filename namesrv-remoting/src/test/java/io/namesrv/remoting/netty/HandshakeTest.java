@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @ExtendWith(LeakDetectionExtension.class)
-class HandshakeOptionsTest {
+class HandshakeTest {
     private static final String HEADER = "{\"code\":1,\"opaque\":7}";
     private static final byte[] REQUEST = frame();
     private static final byte[] PROXY_V2 = HexFormat.of()
@@ -59,9 +59,9 @@ class HandshakeOptionsTest {
                 .array();
     }
 
-    private static HandshakeOptions tls(TlsMode mode) throws IOException {
+    private static TestOptions tls(TlsMode mode) throws IOException {
         TlsOptions defaults = TlsOptions.DEFAULT;
-        return new HandshakeOptions(
+        return TestOptions.handshake(
                 Optional.of(new ReloadingSslContexts(new TlsOptions(
                         mode,
                         defaults.testMode(),
@@ -73,13 +73,13 @@ class HandshakeOptionsTest {
                 Duration.ofSeconds(10));
     }
 
-    private static HandshakeOptions proxied(String net, Duration deadline) throws IOException {
-        return new HandshakeOptions(
+    private static TestOptions proxied(String net, Duration deadline) throws IOException {
+        return TestOptions.handshake(
                 Optional.of(new ReloadingSslContexts(TlsOptions.DEFAULT)), CidrSet.parse(net), deadline);
     }
 
-    private static TestServer server(HandshakeOptions handshakeOptions) throws IOException {
-        return new TestServer(ServerSocketOptions.DEFAULT, handshakeOptions, ConnectionLimits.DEFAULT);
+    private static TestServer server(TestOptions options) throws IOException {
+        return new TestServer(options);
     }
 
     private static Socket connect(TestServer server) throws IOException {
@@ -187,9 +187,9 @@ class HandshakeOptionsTest {
 
     @Test
     void incomplete_handshake_times_out() throws IOException {
-        HandshakeOptions handshakeOptions = new HandshakeOptions(
+        TestOptions options = TestOptions.handshake(
                 Optional.of(new ReloadingSslContexts(TlsOptions.DEFAULT)), CidrSet.NONE, Duration.ofMillis(200));
-        try (TestServer server = server(handshakeOptions);
+        try (TestServer server = server(options);
                 Socket socket = connect(server)) {
             socket.getOutputStream().write(HexFormat.of().parseHex("1603010200"));
 
@@ -207,9 +207,8 @@ class HandshakeOptionsTest {
                 first.identity(),
                 false,
                 TlsOptions.Identity.NONE));
-        HandshakeOptions handshakeOptions =
-                new HandshakeOptions(Optional.of(contexts), CidrSet.NONE, Duration.ofSeconds(10));
-        try (TestServer server = server(handshakeOptions);
+        TestOptions options = TestOptions.handshake(Optional.of(contexts), CidrSet.NONE, Duration.ofSeconds(10));
+        try (TestServer server = server(options);
                 SSLSocket old = connectTls(server, connect(server))) {
             assertThat(getsResponse(old)).isTrue();
             assertThat(certificateOf(old)).isEqualTo(first.certificate());

@@ -1,0 +1,30 @@
+package io.namesrv.remoting;
+
+import io.namesrv.remoting.protocol.FastHeaderParser;
+import io.namesrv.remoting.protocol.PreparedResponse;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.Nullable;
+
+/** The connection of a request as the {@link RequestDispatcher} sees it: the destination of the responses. */
+public interface Responder {
+    Connection connection();
+
+    /** Returns the executor for the ordered requests of the connection. */
+    ConnectionSerialExecutor serialExecutor();
+
+    /** Sends a response on the fast path. Returns false if the response is too large. Called on the I/O thread. */
+    boolean tryRespond(FastHeaderParser request, PreparedResponse response);
+
+    /** Counts a request as pending until {@link #finish} is called for it. Called on the I/O thread. */
+    void begin();
+
+    /**
+     * Ends a pending request and releases the inbound quota of its frame. Called on any thread.
+     *
+     * @param response the response to send; null if there is none, or if it is deferred
+     */
+    void finish(@Nullable RemotingCommand response, int frameBytes);
+
+    /** Sends a deferred response, whose request is not pending any more. Called on any thread. */
+    void sendDeferred(RemotingCommand response);
+}

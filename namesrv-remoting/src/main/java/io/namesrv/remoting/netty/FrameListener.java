@@ -1,0 +1,26 @@
+package io.namesrv.remoting.netty;
+
+import io.namesrv.remoting.protocol.RequestHeader;
+
+/** Receives the frames of a connection from its {@link FrameDecoder}. Called on the I/O thread. */
+interface FrameListener {
+    /**
+     * Called when bytes arrive, before they are decoded. Each accepted byte is later passed to {@link #onFrame} or
+     * {@link #onBytesDiscarded}.
+     *
+     * @param bytes number of bytes; 0 if only buffered data is decoded
+     * @return false if there is no memory for the bytes, so that the connection must be closed
+     */
+    default boolean onBytesRead(int bytes) {
+        return true;
+    }
+
+    /** Called with a complete frame. The header is valid only during the call. */
+    void onFrame(RequestHeader header, int frameBytes);
+
+    /** Called after the frames of one read. */
+    default void onReadComplete() {}
+
+    /** Called when the bytes of unfinished frames are dropped, because the connection is closing. */
+    default void onBytesDiscarded(int bytes) {}
+}

@@ -1,0 +1,51 @@
+package io.namesrv.remoting.netty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.remoting.Fixtures;
+import io.namesrv.remoting.GlobalInboundQuota;
+import io.namesrv.remoting.ProcessorTable;
+import io.namesrv.remoting.RequestDispatcher;
+import io.namesrv.remoting.protocol.PreparedResponseEncoder;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ConnectionHandlerTest {
+    private final EmbeddedChannel channel = new EmbeddedChannel();
+
+    @Test
+    void reading_resumes_only_when_no_reason_to_pause_remains() {
+        TestOptions limits = TestOptions.with(options -> options.pendingMax = 1);
+        NettyConnection connection = ProxyHeaderFuzzTest.connection(channel);
+        ConnectionHandler handler = new ConnectionHandler(
+                connection,
+                new OpenConnections(limits, List.of()),
+                new RequestDispatcher(new ProcessorTable(), Fixtures.OPEN_ACCESS, outcome -> {}, 479),
+                new PreparedResponseEncoder(479),
+                new GlobalInboundQuota(0, "registrationInFlightMax").open(connection),
+                limits);
+        channel.pipeline().addLast(handler.decoder, handler);
+
+        assertThat(readsAfter(() -> setWritable(false))).isFalse();
+        assertThat(readsAfter(handler::begin)).isFalse();
+        assertThat(readsAfter(() -> setWritable(true))).isFalse();
+        assertThat(readsAfter(() -> handler.finish(null, 0))).isTrue();
+        assertThat(readsAfter(handler::stopReading)).isFalse();
+        assertThat(readsAfter(() -> setWritable(false))).isFalse();
+        assertThat(readsAfter(() -> setWritable(true))).isFalse();
+    }
+
+    private void setWritable(boolean writable) {
+        channel.unsafe().outboundBuffer().setUserDefinedWritability(1, writable);
+    }
+
+    private boolean readsAfter(Runnable change) {
+        change.run();
+        channel.runPendingTasks();
+        return channel.config().isAutoRead();
+    }
+}

@@ -1,0 +1,132 @@
+package io.namesrv.server;
+
+import io.namesrv.remoting.CidrSet;
+import io.namesrv.remoting.netty.RemotingServer;
+import io.namesrv.remoting.netty.ServerOptions;
+import io.namesrv.remoting.protocol.HeaderLimits;
+import io.namesrv.remoting.tls.ReloadingSslContexts;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.LimitKeys;
+import io.namesrv.server.config.NamesrvConfig;
+import io.netty.channel.WriteBufferWaterMark;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Provides the settings to the {@link RemotingServer}, which does not know the configuration. */
+public record RemotingSettings(NamesrvConfig config, Optional<ReloadingSslContexts> tls, HeaderLimits headerLimits)
+        implements ServerOptions {
+
+    public static RemotingSettings of(NamesrvConfig config, @Nullable ReloadingSslContexts tls) {
+        HeaderLimits headerLimits = new HeaderLimits(
+                config.get(LimitKeys.HEADER_MAX_LENGTH),
+                config.get(LimitKeys.EXT_FIELDS_MAX),
+                config.get(LimitKeys.EXT_FIELD_NAME_MAX),
+                config.get(LimitKeys.EXT_FIELD_VALUE_MAX),
+                config.get(LimitKeys.KV_VALUE_MAX),
+                config.get(LimitKeys.JSON_MAX_DEPTH),
+                config.get(LimitKeys.JSON_MAX_NUMBER_LENGTH));
+        return new RemotingSettings(config, Optional.ofNullable(tls), headerLimits);
+    }
+
+    @Override
+    public String bindAddress() {
+        return config.get(ConfigKeys.BIND_ADDRESS);
+    }
+
+    @Override
+    public int port() {
+        return config.get(ConfigKeys.LISTEN_PORT);
+    }
+
+    @Override
+    public int backlog() {
+        return config.get(ConfigKeys.SERVER_SOCKET_BACKLOG);
+    }
+
+    @Override
+    public int selectorThreads() {
+        int threads = config.get(ConfigKeys.SERVER_SELECTOR_THREADS);
+        return threads > 0 ? threads : 2 * Runtime.getRuntime().availableProcessors();
+    }
+
+    @Override
+    public boolean nativeTransport() {
+        return true;
+    }
+
+    @Override
+    public boolean pooledBuffers() {
+        return config.get(ConfigKeys.SERVER_POOLED_BYTE_BUF_ALLOCATOR_ENABLE);
+    }
+
+    @Override
+    public int sendBuffer() {
+        return config.get(ConfigKeys.SERVER_SOCKET_SND_BUF_SIZE);
+    }
+
+    @Override
+    public int receiveBuffer() {
+        return config.get(ConfigKeys.SERVER_SOCKET_RCV_BUF_SIZE);
+    }
+
+    @Override
+    public WriteBufferWaterMark waterMark() {
+        return config.writeBufferWaterMark();
+    }
+
+    @Override
+    public CidrSet proxyProtocolFrom() {
+        return config.get(ConfigKeys.PROXY_PROTOCOL_FROM);
+    }
+
+    @Override
+    public Duration handshakeDeadline() {
+        return config.get(LimitKeys.HANDSHAKE_DEADLINE_MILLIS);
+    }
+
+    @Override
+    public int frameMaxLength() {
+        return config.get(LimitKeys.FRAME_MAX_LENGTH);
+    }
+
+    @Override
+    public Duration frameDeadline() {
+        return config.get(LimitKeys.FRAME_DEADLINE_MILLIS);
+    }
+
+    @Override
+    public Duration idle() {
+        return config.get(ConfigKeys.SERVER_CHANNEL_MAX_IDLE_TIME_SECONDS);
+    }
+
+    @Override
+    public int pendingMax() {
+        return config.get(LimitKeys.CHANNEL_PENDING_MAX);
+    }
+
+    @Override
+    public Duration drainDeadline() {
+        return Duration.ofSeconds(30);
+    }
+
+    @Override
+    public int outboundMax() {
+        return config.get(LimitKeys.CHANNEL_OUTBOUND_MAX);
+    }
+
+    @Override
+    public long outboundTotalMax() {
+        return config.get(LimitKeys.OUTBOUND_TOTAL_MAX);
+    }
+
+    @Override
+    public int connectionsMax() {
+        return config.get(LimitKeys.CONNECTIONS_MAX);
+    }
+
+    @Override
+    public int connectionsPerIpMax() {
+        return config.get(LimitKeys.CONNECTIONS_PER_IP_MAX);
+    }
+}
