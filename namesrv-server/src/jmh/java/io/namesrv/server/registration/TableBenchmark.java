@@ -1,5 +1,6 @@
 package io.namesrv.server.registration;
 
+import com.dynatrace.hash4j.hashing.HashValue128;
 import io.namesrv.core.data.ActingMasterSupport;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.DataVersion;
@@ -98,8 +99,8 @@ public class TableBenchmark {
     }
 
     @Benchmark
-    public BodyHash hashBody() {
-        return BodyHash.of(json);
+    public HashValue128 hashBody() {
+        return UndecodedRegistration.HASHER.hashBytesTo128Bits(json);
     }
 
     @Benchmark

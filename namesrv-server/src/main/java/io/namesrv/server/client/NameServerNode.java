@@ -6,7 +6,8 @@ import io.namesrv.remoting.netty.ManagedConnection;
 import io.namesrv.remoting.netty.NoResponseException;
 import io.namesrv.remoting.netty.NoResponseException.Reason;
 import io.namesrv.remoting.netty.TimedResponse;
-import java.io.IOException;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.ResponseCode;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ final class NameServerNode {
     /** Sends a request. Updates the health of the server before the future completes. */
     <T> CompletableFuture<Answer<T>> send(RequestSpec<T> spec) {
         return connection
-                .send(spec.request(address()), spec.timeout())
+                .send(spec.request(address()), options.requestTimeout().plus(spec.delay()))
                 .thenCompose(response -> parseResponse(spec, response))
                 .whenComplete((response, thrown) -> recordResult(spec, response, thrown));
     }
@@ -56,12 +57,17 @@ final class NameServerNode {
     }
 
     private <T> CompletableFuture<Answer<T>> parseResponse(RequestSpec<T> spec, TimedResponse response) {
+        RemotingCommand command = response.command();
+        boolean temporary = FailureClassifier.isTemporary(spec.code(), command);
+        boolean expected =
+                command.code() == ResponseCode.SUCCESS || spec.expectedError().test(command.code());
+        if (temporary || !expected) {
+            return CompletableFuture.failedFuture(new RefusedException(
+                    address(), command.code(), command.remark().orElse(""), temporary));
+        }
         try {
-            ErrorResponses.throwIfTemporary(address(), spec.code(), response.command());
-            T value = spec.reader().read(address(), response.command());
+            T value = spec.reader().apply(address(), command);
             return CompletableFuture.completedFuture(new Answer<>(address(), value, response.roundTripTime()));
-        } catch (IOException e) {
-            return CompletableFuture.failedFuture(e);
         } catch (JsonFormatException e) {
             return CompletableFuture.failedFuture(
                     new NoResponseException(Reason.INVALID_RESPONSE, address(), String.valueOf(e.getMessage())));

@@ -4,7 +4,7 @@ import io.namesrv.core.MonotonicClock;
 import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.RequestCode;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * Selects the name server for each request, and tries the other servers after a failure.
@@ -21,22 +22,16 @@ import java.util.concurrent.CompletableFuture;
  * show when a slow or failed server has recovered, and do not delay callers. An idle client sends no probes.
  */
 final class NameServerSelector {
-    private static final String PROBED_TOPIC = "TBW102";
+    private static final RequestSpec<Integer> PROBE = new RequestSpec<>(
+            RequestCode.GET_ROUTEINFO_BY_TOPIC,
+            server -> Map.of("topic", "TBW102"),
+            (server, response) -> response.code(),
+            error -> true,
+            Duration.ZERO,
+            true,
+            "");
 
     private final List<NameServerNode> servers;
-    private final RequestSpec<Integer> probe;
-
-    NameServerSelector(List<NameServerNode> servers, NamesrvClientOptions options) {
-        this.servers = List.copyOf(servers);
-        Map<String, String> fields = Map.of("topic", PROBED_TOPIC);
-        this.probe = new RequestSpec<>(
-                RequestCode.GET_ROUTEINFO_BY_TOPIC,
-                server -> fields,
-                (server, response) -> response.code(),
-                options.requestTimeout(),
-                true,
-                "");
-    }
 
     /**
      * Creates a selector for the servers in {@code list}, without connecting to them.
@@ -44,9 +39,9 @@ final class NameServerSelector {
      * @param list {@code host:port;host:port}
      * @throws IllegalArgumentException if the list is empty or contains an invalid address
      */
-    static NameServerSelector of(
+    NameServerSelector(
             String list, RemotingClient client, NamesrvClientOptions options, MonotonicClock monotonicClock) {
-        List<NameServerNode> servers = Arrays.stream(list.split(";", -1))
+        servers = Arrays.stream(list.split(";", -1))
                 .map(String::strip)
                 .filter(address -> !address.isEmpty())
                 .distinct()
@@ -55,7 +50,6 @@ final class NameServerSelector {
         if (servers.isEmpty()) {
             throw new IllegalArgumentException("no name server: " + list + " (expected: host:port;host:port)");
         }
-        return new NameServerSelector(servers, options);
     }
 
     /**
@@ -79,7 +73,7 @@ final class NameServerSelector {
     <T> CompletableFuture<Answer<T>> queryOne(RequestSpec<T> spec) {
         List<NameServerNode> order = inPreferenceOrder(spec.preferredServer());
         CompletableFuture<Answer<T>> response = tryNextServer(spec, order.iterator(), new LinkedHashMap<>());
-        order.stream().skip(spec.measured() ? 1 : 0).forEach(server -> server.probeIfDue(probe));
+        order.stream().skip(spec.measured() ? 1 : 0).forEach(server -> server.probeIfDue(PROBE));
         return response;
     }
 
@@ -101,19 +95,27 @@ final class NameServerSelector {
 
     /** Sends the request to all servers in parallel. The future completes when each server has responded or failed. */
     <T> CompletableFuture<Answers<T>> queryAll(RequestSpec<T> spec) {
-        List<CompletableFuture<Outcome<T>>> pending = new ArrayList<>();
+        Map<String, CompletableFuture<Answer<T>>> pending = new LinkedHashMap<>();
         for (NameServerNode server : servers) {
-            pending.add(
-                    server.send(spec).handle((response, thrown) -> new Outcome<>(server.address(), response, thrown)));
+            pending.put(server.address(), server.send(spec));
         }
-        return CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new))
-                .thenApply(all -> {
-                    Map<String, Answer<T>> responses = new LinkedHashMap<>();
-                    Map<String, IOException> failures = new LinkedHashMap<>();
-                    for (CompletableFuture<Outcome<T>> outcome : pending) {
-                        outcome.join().addTo(responses, failures);
-                    }
-                    return new Answers<>(responses, failures);
-                });
+        return CompletableFuture.allOf(pending.values().toArray(CompletableFuture[]::new))
+                .handle((ignored, thrown) -> collect(pending));
+    }
+
+    private static <T> Answers<T> collect(Map<String, CompletableFuture<Answer<T>>> completed) {
+        Map<String, Answer<T>> responses = new LinkedHashMap<>();
+        Map<String, IOException> failures = new LinkedHashMap<>();
+        completed.forEach((server, response) -> {
+            try {
+                responses.put(server, response.join());
+            } catch (CompletionException e) {
+                if (!(e.getCause() instanceof IOException failure)) {
+                    throw e;
+                }
+                failures.put(server, failure);
+            }
+        });
+        return new Answers<>(responses, failures);
     }
 }

@@ -33,7 +33,6 @@ public final class NamesrvClient implements AutoCloseable {
     /** The maximum time that a query can wait for a route change: 30 seconds. */
     public static final Duration WAIT_MAX = RouteRequests.WAIT_MAX;
 
-    private final NamesrvClientOptions options;
     private final RemotingClient remoting;
     private final NameServerSelector servers;
 
@@ -64,10 +63,10 @@ public final class NamesrvClient implements AutoCloseable {
             NamesrvClientOptions options,
             Supplier<Optional<SslContext>> tls,
             MonotonicClock monotonicClock) {
-        this.options = options;
+
         this.remoting = new RemotingClient(options.remoting(), tls);
         try {
-            this.servers = NameServerSelector.of(servers, remoting, options, monotonicClock);
+            this.servers = new NameServerSelector(servers, remoting, options, monotonicClock);
         } catch (IllegalArgumentException e) {
             remoting.close();
             throw e;
@@ -76,7 +75,7 @@ public final class NamesrvClient implements AutoCloseable {
 
     /** Queries the route of a topic. The result does not contain a route version. */
     public CompletableFuture<RouteAnswer> route(String topic) {
-        return queryOne(RouteRequests.plain(topic, options.requestTimeout()));
+        return queryOne(RouteRequests.plain(topic));
     }
 
     /**
@@ -87,7 +86,7 @@ public final class NamesrvClient implements AutoCloseable {
      *     first queries the server that returned this version, if that server is healthy
      */
     public CompletableFuture<RouteAnswer> route(String topic, RouteVersion known) {
-        return queryOne(RouteRequests.versioned(topic, known, options.requestTimeout()));
+        return queryOne(RouteRequests.versioned(topic, known));
     }
 
     /**
@@ -100,27 +99,27 @@ public final class NamesrvClient implements AutoCloseable {
      * @throws IllegalArgumentException if {@code wait} is negative or longer than {@link #WAIT_MAX}
      */
     public CompletableFuture<RouteAnswer> route(String topic, RouteVersion known, Duration wait) {
-        return queryOne(RouteRequests.waiting(topic, known, wait, options.requestTimeout()));
+        return queryOne(RouteRequests.waiting(topic, known, wait));
     }
 
     /** Queries all clusters and broker groups. Groups without an address are omitted. */
     public CompletableFuture<ClusterInfo> clusterInfo() {
-        return queryOne(CommonRequests.clusterInfo(options.requestTimeout()));
+        return queryOne(CommonRequests.clusterInfo());
     }
 
     /** Queries the names of all topics. The names are not sorted. */
     public CompletableFuture<List<String>> topicList() {
-        return queryOne(CommonRequests.topicList(options.requestTimeout()));
+        return queryOne(CommonRequests.topicList());
     }
 
     /** Queries a key/value setting. The result is empty if the setting does not exist. */
     public CompletableFuture<Optional<String>> getKVConfig(String namespace, String key) {
-        return queryOne(CommonRequests.kvConfig(namespace, key, options.requestTimeout()));
+        return queryOne(CommonRequests.kvConfig(namespace, key));
     }
 
     /** Queries all key/value settings of a namespace. The result is empty if the namespace does not exist. */
     public CompletableFuture<Optional<SortedMap<String, String>>> getKVListByNamespace(String namespace) {
-        return queryOne(CommonRequests.kvList(namespace, options.requestTimeout()));
+        return queryOne(CommonRequests.kvList(namespace));
     }
 
     /** Writes a key/value setting at all servers. */
@@ -137,23 +136,22 @@ public final class NamesrvClient implements AutoCloseable {
 
     /** Queries the route of a topic at all servers and merges the results. */
     public CompletableFuture<RoutePicture> askAllForRoute(String topic) {
-        return servers.queryAll(RouteRequests.plain(topic, options.requestTimeout()))
-                .thenApply(answers -> RoutePicture.of(topic, answers));
+        return servers.queryAll(RouteRequests.plain(topic)).thenApply(answers -> RoutePicture.of(topic, answers));
     }
 
     /** Queries the clusters and broker groups of all servers. Use {@link Claims#of} to merge the results. */
     public CompletableFuture<Answers<ClusterInfo>> askAllForClusterInfo() {
-        return servers.queryAll(CommonRequests.clusterInfo(options.requestTimeout()));
+        return servers.queryAll(CommonRequests.clusterInfo());
     }
 
     /** Queries the topic names of all servers. Use {@link Claims#of} to merge the results. */
     public CompletableFuture<Answers<List<String>>> askAllForTopicList() {
-        return servers.queryAll(CommonRequests.topicList(options.requestTimeout()));
+        return servers.queryAll(CommonRequests.topicList());
     }
 
     /** Queries the route of a topic at all servers without merging the results. */
     public CompletableFuture<Answers<RouteAnswer>> askEachForRoute(String topic) {
-        return servers.queryAll(RouteRequests.plain(topic, options.requestTimeout()));
+        return servers.queryAll(RouteRequests.plain(topic));
     }
 
     /**
@@ -161,7 +159,7 @@ public final class NamesrvClient implements AutoCloseable {
      * does not have the namespace.
      */
     public CompletableFuture<Answers<Optional<SortedMap<String, String>>>> askAllForKVList(String namespace) {
-        return servers.queryAll(CommonRequests.kvList(namespace, options.requestTimeout()));
+        return servers.queryAll(CommonRequests.kvList(namespace));
     }
 
     /**
@@ -169,19 +167,19 @@ public final class NamesrvClient implements AutoCloseable {
      * settings.
      */
     public CompletableFuture<Answers<SortedMap<String, String>>> askAllForNamesrvConfig() {
-        return servers.queryAll(CommonRequests.namesrvConfig(options.requestTimeout()));
+        return servers.queryAll(CommonRequests.namesrvConfig());
     }
 
     /** Removes the write permission of a broker at all servers. Each server returns the number of changed topics. */
     public CompletableFuture<Answers<Long>> wipeWritePerm(String brokerName) {
-        return servers.queryAll(CommonRequests.writePerm(
-                RequestCode.WIPE_WRITE_PERM_OF_BROKER, "wipeTopicCount", brokerName, options.requestTimeout()));
+        return servers.queryAll(
+                CommonRequests.writePerm(RequestCode.WIPE_WRITE_PERM_OF_BROKER, "wipeTopicCount", brokerName));
     }
 
     /** Restores the write permission of a broker at all servers. Each server returns the number of changed topics. */
     public CompletableFuture<Answers<Long>> addWritePerm(String brokerName) {
-        return servers.queryAll(CommonRequests.writePerm(
-                RequestCode.ADD_WRITE_PERM_OF_BROKER, "addTopicCount", brokerName, options.requestTimeout()));
+        return servers.queryAll(
+                CommonRequests.writePerm(RequestCode.ADD_WRITE_PERM_OF_BROKER, "addTopicCount", brokerName));
     }
 
     /** Returns the state of all servers, in the order in which the client would query them now. */
@@ -204,7 +202,6 @@ public final class NamesrvClient implements AutoCloseable {
     }
 
     private CompletableFuture<KVWrite> write(int code, Map<String, String> fields) {
-        return servers.queryAll(CommonRequests.write(code, fields, options.requestTimeout()))
-                .thenApply(KVWrite::of);
+        return servers.queryAll(CommonRequests.write(code, fields)).thenApply(KVWrite::of);
     }
 }

@@ -7,7 +7,8 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.json.JsonReader;
-import io.namesrv.server.protocol.TopicQueueMappingParser;
+import io.namesrv.server.protocol.NameValidator;
+import io.namesrv.server.protocol.TopicJson;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Parses the bodies of responses. JSON can be standard JSON, or the dialect of fastjson with unquoted keys. Unknown
@@ -48,7 +51,7 @@ final class ResponseBodyParser {
                 case "filterServerTable" -> readEntries(json, addr -> filterServers.put(addr, readStrings(json)));
                 case "orderTopicConf" -> orderTopicConf[0] = json.string();
                 case "topicQueueMappingByBroker" ->
-                    readEntries(json, broker -> mappings.put(broker, TopicQueueMappingParser.parse(json, () -> {})));
+                    readEntries(json, broker -> mappings.put(broker, TopicJson.readMapping(json, () -> {})));
                 default -> json.skip();
             }
         });
@@ -120,23 +123,13 @@ final class ResponseBodyParser {
     }
 
     private static QueueData readQueue(JsonReader json) {
-        String brokerName = "";
-        int read = 0;
-        int write = 0;
-        int perm = 0;
-        int sysFlag = 0;
-        json.beginObject();
-        while (json.nextNonNullMember()) {
-            switch (json.name()) {
-                case "brokerName" -> brokerName = json.string();
-                case "readQueueNums" -> read = json.intValue();
-                case "writeQueueNums" -> write = json.intValue();
-                case "perm" -> perm = json.intValue();
-                case "topicSysFlag" -> sysFlag = json.intValue();
-                default -> json.skip();
-            }
+        QueueData queue = TopicJson.readQueue(json);
+        requireName(queue.brokerName());
+        if (List.of(queue.readQueueNums(), queue.writeQueueNums(), queue.perm(), queue.topicSysFlag())
+                .contains(NameValidator.OUT_OF_RANGE)) {
+            throw new JsonFormatException("malformed JSON: queueDatas has a number that exceeds 32 bits");
         }
-        return new QueueData(requireName(brokerName), read, write, perm, sysFlag);
+        return queue;
     }
 
     /**
@@ -190,20 +183,14 @@ final class ResponseBodyParser {
         return Collections.unmodifiableSortedSet(new TreeSet<>(texts));
     }
 
-    /** Reads or skips the value of one member of a JSON object. */
-    @FunctionalInterface
-    private interface MemberReader {
-        void read(String name, JsonReader json);
-    }
-
     /** Reads a complete body, which must be a JSON object that contains the required members. */
-    private static void readObject(byte[] body, Set<String> required, MemberReader member) {
+    private static void readObject(byte[] body, Set<String> required, BiConsumer<String, JsonReader> member) {
         JsonReader json = new JsonReader(body, MAX_DEPTH);
         Set<String> missing = new HashSet<>(required);
         json.beginObject();
         while (json.nextNonNullMember()) {
             missing.remove(json.name());
-            member.read(json.name(), json);
+            member.accept(json.name(), json);
         }
         json.end();
         if (!missing.isEmpty()) {
@@ -211,16 +198,10 @@ final class ResponseBodyParser {
         }
     }
 
-    /** Reads the value of a map entry. */
-    @FunctionalInterface
-    private interface EntryReader {
-        void read(String name);
-    }
-
-    private static void readEntries(JsonReader json, EntryReader entry) {
+    private static void readEntries(JsonReader json, Consumer<String> entry) {
         json.beginObject();
         while (json.nextNonNullMember()) {
-            entry.read(json.name());
+            entry.accept(json.name());
         }
     }
 

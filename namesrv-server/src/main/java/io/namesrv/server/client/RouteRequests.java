@@ -4,11 +4,11 @@ import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Creates route queries: plain queries, queries with a known version, and queries that wait for a route change. */
 final class RouteRequests {
@@ -20,42 +20,33 @@ final class RouteRequests {
 
     private RouteRequests() {}
 
-    static RequestSpec<RouteAnswer> plain(String topic, Duration timeout) {
-        Map<String, String> fields = fields(topic);
-        return new RequestSpec<>(
-                RequestCode.GET_ROUTEINFO_BY_TOPIC,
-                server -> fields,
-                (server, response) -> read(server, response, RouteVersion.NONE),
-                timeout,
-                true,
-                "");
+    static RequestSpec<RouteAnswer> plain(String topic) {
+        return query(server -> fields(topic), RouteVersion.NONE, Duration.ZERO);
     }
 
-    static RequestSpec<RouteAnswer> versioned(String topic, RouteVersion knownVersion, Duration timeout) {
-        return new RequestSpec<>(
-                RequestCode.GET_ROUTEINFO_BY_TOPIC,
-                server -> withField(fields(topic), VERSION, knownVersion.textFor(server)),
-                (server, response) -> read(server, response, knownVersion),
-                timeout,
-                true,
-                knownVersion.server());
+    static RequestSpec<RouteAnswer> versioned(String topic, RouteVersion knownVersion) {
+        return query(
+                server -> withField(fields(topic), VERSION, knownVersion.textFor(server)), knownVersion, Duration.ZERO);
     }
 
-    /**
-     * Creates a query that waits for a route change. Its response time is not used to select the fastest server,
-     * because the server waits for the change before it responds.
-     */
-    static RequestSpec<RouteAnswer> waiting(String topic, RouteVersion knownVersion, Duration wait, Duration timeout) {
+    static RequestSpec<RouteAnswer> waiting(String topic, RouteVersion knownVersion, Duration wait) {
         if (wait.isNegative() || wait.compareTo(WAIT_MAX) > 0) {
             throw new IllegalArgumentException("wait: " + wait + " (expected: 0 to " + WAIT_MAX + ")");
         }
-        RequestSpec<RouteAnswer> immediate = versioned(topic, knownVersion, timeout);
+        Map<String, String> fields = withField(fields(topic), WAIT, Long.toString(wait.toMillis()));
+        return query(server -> withField(fields, VERSION, knownVersion.textFor(server)), knownVersion, wait);
+    }
+
+    /** Creates a query. If the server waits for a change, its response time is not used to select the fastest server. */
+    private static RequestSpec<RouteAnswer> query(
+            Function<String, Map<String, String>> fields, RouteVersion knownVersion, Duration wait) {
         return new RequestSpec<>(
-                immediate.code(),
-                server -> withField(immediate.fields().apply(server), WAIT, Long.toString(wait.toMillis())),
-                immediate.reader(),
-                timeout.plus(wait),
-                false,
+                RequestCode.GET_ROUTEINFO_BY_TOPIC,
+                fields,
+                (server, response) -> read(server, response, knownVersion),
+                error -> error == ResponseCode.TOPIC_NOT_EXIST,
+                wait,
+                wait.isZero(),
                 knownVersion.server());
     }
 
@@ -69,14 +60,13 @@ final class RouteRequests {
         return result;
     }
 
-    private static RouteAnswer read(String server, RemotingCommand response, RouteVersion knownVersion)
-            throws IOException {
+    private static RouteAnswer read(String server, RemotingCommand response, RouteVersion knownVersion) {
         Optional<RouteVersion> version =
                 response.fields().optional(VERSION).map(text -> new RouteVersion(server, text));
         if (response.code() == ResponseCode.TOPIC_NOT_EXIST) {
             return new RouteAnswer.NoRoute(server, version);
         }
-        ErrorResponses.throwUnlessSuccess(server, response);
+
         if (!response.fields().bool(UNCHANGED)) {
             return new RouteAnswer.Found(server, ResponseBodyParser.topicRoute(response.bodyBytes()), version);
         }

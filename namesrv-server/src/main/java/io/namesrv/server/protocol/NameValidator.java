@@ -1,5 +1,6 @@
 package io.namesrv.server.protocol;
 
+import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.UntrustedText;
@@ -7,7 +8,6 @@ import io.namesrv.server.config.NamesrvConfig.Names;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Names of topics, brokers and clusters must not be blank or too long, and must not contain control characters. With
  * {@code nameCheck=strict}, names may contain only {@code % | A-Z a-z 0-9 _ - + . : @ #}. With {@code nameCheck=warn},
- * the default, names with other characters are accepted, as in NameServer 5.3.3. Such names are counted, and logged at
- * a limited rate.
+ * the default, names with other characters are accepted, as in NameServer 5.3.3. Such names are logged at a limited
+ * rate.
  */
 public final class NameValidator {
     /** The maximum size, in UTF-8 bytes, of texts without a configurable limit, such as zone names. */
@@ -31,22 +31,15 @@ public final class NameValidator {
     public static final int OUT_OF_RANGE = Integer.MIN_VALUE;
 
     private static final int QUEUES_MAX = 65536;
-    private static final int PERM_MAX = 15;
     private static final String PUNCTUATION = "%|_-+.:@#";
 
     private static final Logger log = LoggerFactory.getLogger(NameValidator.class);
 
     private final LogRateLimiter warnings = new LogRateLimiter(5, Duration.ofMinutes(1));
     private final Names limits;
-    private final LongAdder nonStandardNames = new LongAdder();
 
     public NameValidator(Names limits) {
         this.limits = limits;
-    }
-
-    /** Returns the number of accepted names that {@code nameCheck=strict} would have rejected. */
-    long nonStandardNames() {
-        return nonStandardNames.sum();
     }
 
     public Optional<String> checkTopic(String name) {
@@ -83,14 +76,11 @@ public final class NameValidator {
         if (limits.strict()) {
             return Optional.of("contains a character other than letters, digits and " + PUNCTUATION);
         }
-        nonStandardNames.increment();
-        int suppressed = warnings.tryAcquire();
-        if (suppressed >= 0) {
-            log.warn(
-                    "non-standard name accepted, nameCheck=strict would reject it name={}{}",
-                    UntrustedText.sanitizeForLog(name),
-                    LogRateLimiter.suppressedField(suppressed));
-        }
+
+        warnings.warn(
+                log,
+                "non-standard name accepted, nameCheck=strict would reject it name={}",
+                UntrustedText.sanitizeForLog(name));
         return Optional.empty();
     }
 
@@ -204,8 +194,8 @@ public final class NameValidator {
         if (writeQueueNums < 0 || writeQueueNums > QUEUES_MAX) {
             return Optional.of("writeQueueNums is out of range 0.." + QUEUES_MAX);
         }
-        if (perm < 0 || perm > PERM_MAX) {
-            return Optional.of("perm is out of range 0.." + PERM_MAX);
+        if (perm < 0 || perm > PermName.MAX) {
+            return Optional.of("perm is out of range 0.." + PermName.MAX);
         }
         return topicSysFlag == OUT_OF_RANGE ? Optional.of("topicSysFlag exceeds 32 bits") : Optional.empty();
     }

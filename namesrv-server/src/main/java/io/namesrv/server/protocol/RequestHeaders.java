@@ -25,13 +25,12 @@ public final class RequestHeaders {
     /** Returns the number in an optional field. Logs a warning if the field is not a number. */
     private static OptionalLong optionalLong(ExtFields fields, String name) {
         OptionalLong value = fields.optionalLong(name);
-        int suppressed = value.isEmpty() && fields.has(name) ? LOG_LIMITER.tryAcquire() : -1;
-        if (suppressed >= 0) {
-            log.warn(
-                    "header field ignored, not a number name={} value={}{}",
+        if (value.isEmpty() && fields.has(name)) {
+            LOG_LIMITER.warn(
+                    log,
+                    "header field ignored, not a number name={} value={}",
                     name,
-                    UntrustedText.sanitizeForLog(fields.optional(name).orElse("")),
-                    LogRateLimiter.suppressedField(suppressed));
+                    UntrustedText.sanitizeForLog(fields.optional(name).orElse("")));
         }
         return value;
     }
@@ -98,21 +97,6 @@ public final class RequestHeaders {
                 return ActingMasterSupport.UNSPECIFIED;
             }
             return fields.bool("enableActingMaster") ? ActingMasterSupport.ENABLED : ActingMasterSupport.DISABLED;
-        }
-    }
-
-    /** The header of BROKER_HEARTBEAT (904). The record omits the fields that only a controller uses. */
-    public record BrokerHeartbeat(String clusterName, String brokerName, String brokerAddr) {
-        public static BrokerHeartbeat from(ExtFields fields) throws RemotingCommandException {
-            return new BrokerHeartbeat(
-                    fields.required("clusterName"), fields.required("brokerName"), fields.required("brokerAddr"));
-        }
-    }
-
-    /** The header of GET_BROKER_MEMBER_GROUP (901). */
-    public record BrokerMemberGroup(String clusterName, String brokerName) {
-        public static BrokerMemberGroup from(ExtFields fields) throws RemotingCommandException {
-            return new BrokerMemberGroup(fields.required("clusterName"), fields.required("brokerName"));
         }
     }
 

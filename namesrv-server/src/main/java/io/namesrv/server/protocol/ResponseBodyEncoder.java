@@ -6,9 +6,7 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerMemberGroup;
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.DataVersion;
-import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.SystemTopics;
-import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -49,8 +47,7 @@ public final class ResponseBodyEncoder {
     public static byte[] topicRoute(TopicRouteData route, String orderTopicConf, Dialect dialect) {
         Map<String, Object> body = new TreeMap<>();
         body.put(
-                "queueDatas",
-                route.queueDatas().stream().map(ResponseBodyEncoder::queue).toList());
+                "queueDatas", route.queueDatas().stream().map(TopicJson::toJson).toList());
         body.put(
                 "brokerDatas",
                 route.brokerDatas().stream().map(ResponseBodyEncoder::group).toList());
@@ -60,7 +57,7 @@ public final class ResponseBodyEncoder {
         }
         if (!route.topicQueueMappingByBroker().isEmpty()) {
             Map<String, Object> mappings = new TreeMap<>();
-            route.topicQueueMappingByBroker().forEach((name, mapping) -> mappings.put(name, mapping(mapping)));
+            route.topicQueueMappingByBroker().forEach((name, mapping) -> mappings.put(name, TopicJson.toJson(mapping)));
             body.put("topicQueueMappingByBroker", mappings);
         }
         return encode(body, dialect);
@@ -108,21 +105,7 @@ public final class ResponseBodyEncoder {
 
     /** Encodes the response to a data version query (322). */
     public static byte[] dataVersion(DataVersion version) {
-        Map<String, Object> body = new TreeMap<>();
-        body.put("counter", version.counter());
-        body.put("stateVersion", version.stateVersion());
-        body.put("timestamp", version.timestamp());
-        return encode(body, Dialect.BARE_KEYS);
-    }
-
-    private static Map<String, Object> queue(QueueData queue) {
-        Map<String, Object> members = new TreeMap<>();
-        members.put("brokerName", queue.brokerName());
-        members.put("perm", queue.perm());
-        members.put("readQueueNums", queue.readQueueNums());
-        members.put("topicSysFlag", queue.topicSysFlag());
-        members.put("writeQueueNums", queue.writeQueueNums());
-        return members;
+        return encode(TopicJson.toJson(version), Dialect.BARE_KEYS);
     }
 
     private static Map<String, Object> group(BrokerData group) {
@@ -134,18 +117,6 @@ public final class ResponseBodyEncoder {
         if (!group.zoneName().isEmpty()) {
             members.put("zoneName", group.zoneName());
         }
-        return members;
-    }
-
-    private static Map<String, Object> mapping(TopicQueueMappingInfo mapping) {
-        Map<String, Object> members = new TreeMap<>();
-        members.put("bname", mapping.bname());
-        members.put("currIdMap", mapping.currIdMap());
-        members.put("dirty", mapping.dirty());
-        members.put("epoch", mapping.epoch());
-        members.put("scope", mapping.scope());
-        members.put("topic", mapping.topic());
-        members.put("totalQueues", mapping.totalQueues());
         return members;
     }
 

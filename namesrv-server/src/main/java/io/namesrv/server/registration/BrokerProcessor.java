@@ -6,6 +6,7 @@ import io.namesrv.core.data.HeartbeatResult;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.RequestContext;
 import io.namesrv.remoting.json.JsonFormatException;
+import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
@@ -45,8 +46,10 @@ public final class BrokerProcessor {
 
     public RemotingCommand brokerHeartbeat(RequestContext context, RemotingCommand request)
             throws RemotingCommandException {
-        RequestHeaders.BrokerHeartbeat broker = RequestHeaders.BrokerHeartbeat.from(request.fields());
-        heartbeat(broker.clusterName(), broker.brokerAddr(), context);
+        ExtFields fields = request.fields();
+        String cluster = fields.required("clusterName");
+        fields.required("brokerName"); // not used, but Apache's NameServer rejects a heartbeat without it
+        heartbeat(cluster, fields.required("brokerAddr"), context);
         return RemotingCommand.success();
     }
 
@@ -79,8 +82,8 @@ public final class BrokerProcessor {
 
     public RemotingCommand getBrokerMemberGroup(RequestContext context, RemotingCommand request)
             throws RemotingCommandException {
-        RequestHeaders.BrokerMemberGroup group = RequestHeaders.BrokerMemberGroup.from(request.fields());
-        return RemotingCommand.success(
-                ResponseBodyEncoder.memberGroup(routes.brokerMemberGroup(group.clusterName(), group.brokerName())));
+        String cluster = request.fields().required("clusterName");
+        String brokerName = request.fields().required("brokerName");
+        return RemotingCommand.success(ResponseBodyEncoder.memberGroup(routes.brokerMemberGroup(cluster, brokerName)));
     }
 }

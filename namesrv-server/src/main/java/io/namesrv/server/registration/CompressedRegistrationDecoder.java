@@ -5,11 +5,15 @@ import io.namesrv.core.data.TopicConfig;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.server.registration.RegistrationBodyParser.Body;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Decodes the compressed body of a registration. The body is a zlib stream with this content:
@@ -36,7 +40,6 @@ public final class CompressedRegistrationDecoder {
     private static final int TOPIC_MAX = 64 << 10;
     private static final int FILTER_SERVERS_MAX = 1 << 20;
     private static final int MAPPING_MAX = 4 << 20;
-    private static final Pattern BLANK = Pattern.compile(" ");
     private static final int REQUIRED_FIELDS = 5;
 
     private final RegistrationBodyParser bodyParser;
@@ -52,43 +55,39 @@ public final class CompressedRegistrationDecoder {
         this.maxInflatedBytes = maxInflatedBytes;
     }
 
-    /**
-     * Returns whether a body starts with the first byte of a zlib stream. The header field {@code compressed} is not
-     * reliable: 5.x brokers set it to false for compressed bodies.
-     */
-    static boolean looksCompressed(byte[] body) {
-        return body.length > 0 && body[0] == 0x78;
-    }
-
     /** Decodes a body. The sizes of the inflated body and of the decoded objects are added to the reservation. */
     Body decode(byte[] body, int callerVersion, GlobalInboundQuota.DecodeReservation reservation) {
-        try (BoundedInflater inflater = new BoundedInflater(body, maxInflatedBytes, reservation)) {
+        try (DataInputStream input = new DataInputStream(
+                new BufferedInputStream(new BoundedInflater(body, maxInflatedBytes, reservation)))) {
             TopicTableBuilder table = bodyParser.newTableBuilder(reservation);
-            table.dataVersion(bodyParser.parseDataVersion(inflater.readBlock(DATA_VERSION_MAX, "data version")));
-            for (int remaining = inflater.readCount("topics"); remaining > 0; remaining--) {
-                readTopic(inflater, table);
+            table.dataVersion(bodyParser.parseDataVersion(readBlock(input, DATA_VERSION_MAX, "data version")));
+            for (int remaining = readCount(input, "topics"); remaining > 0; remaining--) {
+                readTopic(input, table);
             }
             List<String> filterServers =
-                    bodyParser.parseFilterServers(inflater.readBlock(FILTER_SERVERS_MAX, "filter servers"));
+                    bodyParser.parseFilterServers(readBlock(input, FILTER_SERVERS_MAX, "filter servers"));
             if (callerVersion >= SINCE_MAPPINGS) {
-                for (int remaining = inflater.readCount("mappings"); remaining > 0; remaining--) {
-                    table.add(bodyParser.parseMapping(
-                            inflater.readBlock(MAPPING_MAX, "mapping"), table::countMappedQueue));
+                for (int remaining = readCount(input, "mappings"); remaining > 0; remaining--) {
+                    table.add(
+                            bodyParser.parseMapping(readBlock(input, MAPPING_MAX, "mapping"), table::countMappedQueue));
                 }
             }
-            inflater.finish();
+            input.transferTo(OutputStream.nullOutputStream()); // verifies the checksum at the end of the stream
             return new Body(table.build(), new FilterServers(true, filterServers));
+        } catch (IOException e) {
+            throw new JsonFormatException(
+                    "the compressed body is " + (e instanceof EOFException ? "truncated" : "corrupt"));
         }
     }
 
-    private static void readTopic(BoundedInflater inflater, TopicTableBuilder table) {
-        int length = inflater.readCount("topic");
+    private static void readTopic(DataInputStream input, TopicTableBuilder table) throws IOException {
+        int length = readCount(input, "topic");
         if (length > TOPIC_MAX) {
-            inflater.skip(length);
+            input.skipNBytes(length);
             table.skip();
             return;
         }
-        String[] fields = BLANK.split(utf8(inflater.readBytes(length)), REQUIRED_FIELDS + 1);
+        String[] fields = utf8(readBytes(input, length)).split(" ", REQUIRED_FIELDS + 1);
         if (fields.length < REQUIRED_FIELDS) {
             table.skip();
             return;
@@ -103,6 +102,32 @@ public final class CompressedRegistrationDecoder {
         } catch (NumberFormatException e) {
             table.skip();
         }
+    }
+
+    /** Reads a block that is preceded by its length. */
+    private static byte[] readBlock(DataInputStream input, int maxLength, String description) throws IOException {
+        int length = readCount(input, description);
+        if (length > maxLength) {
+            throw new JsonFormatException("the " + description + " has more than " + maxLength + " bytes");
+        }
+        return readBytes(input, length);
+    }
+
+    private static int readCount(DataInputStream input, String description) throws IOException {
+        int count = input.readInt();
+        if (count < 0) {
+            throw new JsonFormatException("the number of " + description + " is negative");
+        }
+        return count;
+    }
+
+    /** Allocates memory only as bytes are inflated, so that a forged length cannot cause a large allocation. */
+    private static byte[] readBytes(DataInputStream input, int length) throws IOException {
+        byte[] bytes = input.readNBytes(length);
+        if (bytes.length < length) {
+            throw new EOFException();
+        }
+        return bytes;
     }
 
     private static String utf8(byte[] bytes) {

@@ -98,15 +98,12 @@ public final class QueuedRegistrationProcessor implements AsyncRequestProcessor 
     }
 
     private RemotingCommandException busyException(RequestContext context) {
-        int suppressed = warnings.tryAcquire();
-        if (suppressed >= 0) {
-            log.warn(
-                    "register broker rejected reason=\"inbound quota exceeded\" from={} inFlightBytes={}"
-                            + " setting=registrationInFlightMax{}",
-                    context,
-                    inboundQuota.total(),
-                    LogRateLimiter.suppressedField(suppressed));
-        }
+        warnings.warn(
+                log,
+                "register broker rejected reason=\"inbound quota exceeded\" from={} inFlightBytes={}"
+                        + " setting=registrationInFlightMax",
+                context,
+                inboundQuota.total());
         return new RemotingCommandException(
                 ResponseCode.SYSTEM_BUSY,
                 "[OVERLOAD]system busy, no quota left for the registration (registrationInFlightMax)");

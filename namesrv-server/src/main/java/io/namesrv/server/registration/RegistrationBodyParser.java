@@ -11,12 +11,12 @@ import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.json.StringInterner;
 import io.namesrv.server.protocol.NameValidator;
-import io.namesrv.server.protocol.TopicQueueMappingParser;
-import java.math.BigDecimal;
+import io.namesrv.server.protocol.TopicJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Parses the JSON bodies that brokers send: registrations (103), data version queries (322) and registrations of single
@@ -24,27 +24,11 @@ import java.util.Map;
  * values of an unexpected type cause a {@link JsonFormatException}.
  */
 public final class RegistrationBodyParser {
-    /**
-     * The default number of queues, for topics whose JSON does not contain this number. NameServer 4.9.7 and 5.3.3 use
-     * the same default.
-     */
-    private static final int DEFAULT_QUEUES = 16;
     /** The maximum number of filter servers that are stored for a broker. Further filter servers are ignored. */
     private static final int FILTER_SERVERS_MAX = 64;
 
     /** The maximum number of brokers in the body of a 217 request. */
     private static final int QUEUE_DATAS_MAX = 10_000;
-
-    /**
-     * The maximum number of characters of an integer. A longer value is treated as out of range without parsing it,
-     * because the parsing time grows with the square of the length.
-     */
-    private static final int NUMBER_MAX = 100;
-
-    private static final String TOPIC_NAME = "topicName";
-
-    /** The default permission, for topics whose JSON does not contain a permission: read and write. */
-    private static final int DEFAULT_PERM = 6;
 
     /** The content of a registration body. */
     record Body(TopicTable table, FilterServers filterServers) {
@@ -76,8 +60,17 @@ public final class RegistrationBodyParser {
         this.topicsMax = topicsMax;
     }
 
-    private JsonReader newReader(byte[] text) {
-        return new JsonReader(text, 0, text.length, jsonMaxDepth, jsonMaxNumberLength, JsonReader.MAX_EXPONENT_LENGTH);
+    /** Parses a complete JSON text. */
+    private <T> T parse(byte[] text, Function<JsonReader, T> reader) {
+        JsonReader json =
+                new JsonReader(text, 0, text.length, jsonMaxDepth, jsonMaxNumberLength, JsonReader.MAX_EXPONENT_LENGTH);
+        T value = reader.apply(json);
+        json.end();
+        return value;
+    }
+
+    private <T> T parseOrDefault(byte[] text, Function<JsonReader, T> reader, T absent) {
+        return text.length == 0 ? absent : parse(text, json -> json.tryNull() ? absent : reader.apply(json));
     }
 
     /**
@@ -132,7 +125,7 @@ public final class RegistrationBodyParser {
         json.beginObject();
         while (json.nextNonNullMember()) {
             switch (json.name()) {
-                case "dataVersion" -> table.dataVersion(readDataVersion(json));
+                case "dataVersion" -> table.dataVersion(TopicJson.readDataVersion(json));
                 case "topicConfigTable" -> readTopics(json, table);
                 case "topicQueueMappingInfoMap" -> readMappings(json, table);
                 default -> json.skip();
@@ -157,84 +150,17 @@ public final class RegistrationBodyParser {
         }
     }
 
-    /** Reads a topic without the template cache. */
-    static TopicConfig readTopic(JsonReader json) {
-        return readQueueConfig(json, TOPIC_NAME, DEFAULT_QUEUES, DEFAULT_PERM);
-    }
-
     private static TopicConfig readTopic(JsonReader json, TopicTemplateCache templates) {
         int start = json.position();
-        TopicConfig topic = readTopic(json);
+        TopicConfig topic = TopicJson.readTopic(json);
         templates.remember(json.text(), start, json.position(), topic);
         return topic;
-    }
-
-    /**
-     * Reads the numbers of queues and the permission of a topic on one broker. A number that is out of range becomes
-     * {@link NameValidator#OUT_OF_RANGE}, so that only this topic is rejected and not the whole body.
-     *
-     * @param nameMember the member that contains the name: {@code topicName} in a registration, {@code brokerName} in a
-     *     route
-     */
-    private static TopicConfig readQueueConfig(JsonReader json, String nameMember, int defaultQueues, int defaultPerm) {
-        String name = "";
-        int readQueues = defaultQueues;
-        int writeQueues = defaultQueues;
-        int permission = defaultPerm;
-        int sysFlag = 0;
-        json.beginObject();
-        while (json.nextNonNullMember()) {
-            switch (json.name()) {
-                case "readQueueNums" -> readQueues = readInt(json);
-                case "writeQueueNums" -> writeQueues = readInt(json);
-                case "perm" -> permission = readInt(json);
-                case "topicSysFlag" -> sysFlag = readInt(json);
-                default -> {
-                    if (json.name().equals(nameMember)) {
-                        name = json.stringOrText();
-                    } else {
-                        json.skip();
-                    }
-                }
-            }
-        }
-        return new TopicConfig(name, readQueues, writeQueues, permission, sysFlag);
-    }
-
-    private static int readInt(JsonReader json) {
-        long integer = json.tryPlainInteger();
-        if (integer != JsonReader.NOT_PLAIN) {
-            return integer == (int) integer ? (int) integer : NameValidator.OUT_OF_RANGE;
-        }
-        String text = json.stringOrText();
-        if (text.length() > NUMBER_MAX) {
-            return NameValidator.OUT_OF_RANGE;
-        }
-        try {
-            return Integer.parseInt(text);
-        } catch (NumberFormatException ignored) {
-            return parseLenientInt(text);
-        }
-    }
-
-    /** Parses an integer that is written with a decimal point, such as 6.0, or that exceeds 32 bits. */
-    private static int parseLenientInt(String text) {
-        try {
-            BigDecimal number = new BigDecimal(text).stripTrailingZeros();
-            if (number.scale() <= 0) {
-                boolean fits = number.compareTo(BigDecimal.valueOf(number.intValue())) == 0;
-                return fits ? number.intValue() : NameValidator.OUT_OF_RANGE;
-            }
-        } catch (NumberFormatException ignored) {
-            // rejected below, like a fraction
-        }
-        throw new JsonFormatException("malformed JSON: a topic has a value that is not an integer");
     }
 
     private static void readMappings(JsonReader json, TopicTableBuilder table) {
         json.beginObject();
         while (json.nextNonNullMember()) {
-            table.add(TopicQueueMappingParser.parse(json, table::countMappedQueue));
+            table.add(TopicJson.readMapping(json, table::countMappedQueue));
         }
     }
 
@@ -244,7 +170,10 @@ public final class RegistrationBodyParser {
      * used.
      */
     public List<QueueData> parseRouteQueues(byte[] body) {
-        JsonReader json = newReader(body);
+        return parse(body, RegistrationBodyParser::readRoute);
+    }
+
+    private static List<QueueData> readRoute(JsonReader json) {
         Map<String, QueueData> queues = new LinkedHashMap<>();
         json.beginObject();
         while (json.nextNonNullMember()) {
@@ -254,22 +183,21 @@ public final class RegistrationBodyParser {
                 json.skip();
             }
         }
-        json.end();
         return List.copyOf(queues.values());
     }
 
     private static void readRouteQueues(JsonReader json, Map<String, QueueData> target) {
         json.beginArray();
         while (json.nextNonNullElement()) {
-            TopicConfig queue = readQueueConfig(json, "brokerName", 0, 0);
-            target.put(queue.topicName(), queue.queuesOn(queue.topicName()));
+            QueueData queue = TopicJson.readQueue(json);
+            target.put(queue.brokerName(), queue);
             if (target.size() > QUEUE_DATAS_MAX) {
                 throw new JsonFormatException("queueDatas has more than " + QUEUE_DATAS_MAX + " brokers");
             }
         }
     }
 
-    private void readFilterServers(JsonReader json, List<String> target) {
+    private List<String> readFilterServers(JsonReader json, List<String> target) {
         json.beginArray();
         while (json.nextNonNullElement()) {
             String filterServer = json.stringOrText();
@@ -278,33 +206,19 @@ public final class RegistrationBodyParser {
                 target.add(filterServer);
             }
         }
+        return target;
     }
 
     // ---- parts of a compressed body
 
     /** Parses a data version. Returns {@link DataVersion#NONE} for an empty array. */
     DataVersion parseDataVersion(byte[] text) {
-        if (text.length == 0) {
-            return DataVersion.NONE;
-        }
-        JsonReader json = newReader(text);
-        DataVersion version = json.tryNull() ? DataVersion.NONE : readDataVersion(json);
-        json.end();
-        return version;
+        return parseOrDefault(text, TopicJson::readDataVersion, DataVersion.NONE);
     }
 
     /** Parses a list of filter servers. Returns an empty list for an empty array. */
     List<String> parseFilterServers(byte[] text) {
-        if (text.length == 0) {
-            return List.of();
-        }
-        JsonReader json = newReader(text);
-        List<String> filterServers = new ArrayList<>();
-        if (!json.tryNull()) {
-            readFilterServers(json, filterServers);
-        }
-        json.end();
-        return filterServers;
+        return parseOrDefault(text, json -> readFilterServers(json, new ArrayList<>()), List.of());
     }
 
     /**
@@ -313,25 +227,6 @@ public final class RegistrationBodyParser {
      * @param onQueue called before each queue of the mapping is read
      */
     TopicQueueMappingInfo parseMapping(byte[] text, Runnable onQueue) {
-        JsonReader json = newReader(text);
-        TopicQueueMappingInfo mapping = TopicQueueMappingParser.parse(json, onQueue);
-        json.end();
-        return mapping;
-    }
-
-    private static DataVersion readDataVersion(JsonReader json) {
-        long counter = 0;
-        long stateVersion = 0;
-        long timestamp = 0;
-        json.beginObject();
-        while (json.nextNonNullMember()) {
-            switch (json.name()) {
-                case "counter" -> counter = json.longValue();
-                case "stateVersion" -> stateVersion = json.longValue();
-                case "timestamp" -> timestamp = json.longValue();
-                default -> json.skip();
-            }
-        }
-        return new DataVersion(stateVersion, timestamp, counter);
+        return parse(text, json -> TopicJson.readMapping(json, onQueue));
     }
 }

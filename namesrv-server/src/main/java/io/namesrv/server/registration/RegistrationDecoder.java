@@ -113,7 +113,7 @@ public final class RegistrationDecoder {
             if (content.length == 0) {
                 return callerVersion < SINCE_WRAPPER ? Body.UNSTATED : Body.NONE;
             }
-            if (CompressedRegistrationDecoder.looksCompressed(content)) {
+            if (UndecodedRegistration.looksCompressed(content)) {
                 return compressedDecoder.decode(content, callerVersion, reservation);
             }
             return callerVersion < SINCE_WRAPPER

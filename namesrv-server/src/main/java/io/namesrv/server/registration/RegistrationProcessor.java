@@ -18,6 +18,7 @@ import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
@@ -89,8 +90,11 @@ public final class RegistrationProcessor {
         try {
             return UndecodedRegistration.from(command);
         } catch (RemotingCommandException e) {
-            rejections.accept(RegistrationRejection.INVALID);
-            reportRejection(e.remark(), BrokerIdentity.fromRawFields(command.extFields()), context);
+            recordRejection(
+                    RegistrationRejection.INVALID,
+                    e.remark(),
+                    BrokerIdentity.fromRawFields(command.extFields()),
+                    context);
             throw e;
         }
     }
@@ -142,7 +146,7 @@ public final class RegistrationProcessor {
     }
 
     private boolean deleteMissing() {
-        return config.current().routes().deleteTopicWithBrokerRegistration();
+        return config.get(ConfigKeys.DELETE_TOPIC_WITH_BROKER_REGISTRATION);
     }
 
     /**
@@ -223,19 +227,7 @@ public final class RegistrationProcessor {
     }
 
     private boolean warn(String message, BrokerIdentity broker, RequestContext context) {
-        int suppressed = warnings.tryAcquire();
-        if (suppressed >= 0) {
-            log.warn(
-                    "{} cluster={} broker={} id={} address={} from={}{}",
-                    message,
-                    UntrustedText.sanitizeForLog(broker.clusterName()),
-                    UntrustedText.sanitizeForLog(broker.brokerName()),
-                    broker.brokerId(),
-                    UntrustedText.sanitizeForLog(broker.brokerAddr()),
-                    context,
-                    LogRateLimiter.suppressedField(suppressed));
-        }
-        return suppressed >= 0;
+        return warnings.warn(log, "{} {} from={}", message, logFields(broker), context);
     }
 
     private static void logClampedTimeout(
@@ -245,13 +237,10 @@ public final class RegistrationProcessor {
                 .orElse(registration.broker().timeoutMillis());
         if (requested != registration.broker().timeoutMillis()) {
             log.info(
-                    "heartbeatTimeoutMillis out of range, adjusted requested={} used={} cluster={} broker={} id={}"
-                            + " from={}",
+                    "heartbeatTimeoutMillis out of range, adjusted requested={} used={} {} from={}",
                     requested,
                     registration.broker().timeoutMillis(),
-                    UntrustedText.sanitizeForLog(registration.broker().clusterName()),
-                    UntrustedText.sanitizeForLog(registration.broker().brokerName()),
-                    registration.broker().brokerId(),
+                    logFields(request.broker()),
                     context);
         }
     }
@@ -260,11 +249,8 @@ public final class RegistrationProcessor {
             BrokerIdentity broker, TopicSummary topics, Registered result, RequestContext context) {
         if (traffic.isDebugEnabled()) {
             traffic.debug(
-                    "register broker cluster={} broker={} id={} address={} topics={} skipped={} edits={} from={}",
-                    UntrustedText.sanitizeForLog(broker.clusterName()),
-                    UntrustedText.sanitizeForLog(broker.brokerName()),
-                    broker.brokerId(),
-                    UntrustedText.sanitizeForLog(broker.brokerAddr()),
+                    "register broker {} topics={} skipped={} edits={} from={}",
+                    logFields(broker),
                     topics.topics(),
                     topics.skipped(),
                     result.change().edits().size(),
@@ -272,8 +258,14 @@ public final class RegistrationProcessor {
         }
     }
 
+    private static String logFields(BrokerIdentity broker) {
+        return "cluster=" + UntrustedText.sanitizeForLog(broker.clusterName()) + " broker="
+                + UntrustedText.sanitizeForLog(broker.brokerName()) + " id=" + broker.brokerId() + " address="
+                + UntrustedText.sanitizeForLog(broker.brokerAddr());
+    }
+
     private byte[] orderTopicConf() {
-        if (!config.current().routes().returnOrderTopicConfigToBroker()) {
+        if (!config.get(ConfigKeys.RETURN_ORDER_TOPIC_CONFIG_TO_BROKER)) {
             return new byte[0];
         }
         return kvConfig.getKVListByNamespace(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG)

@@ -1,14 +1,24 @@
 package io.namesrv.server.registration;
 
+import com.dynatrace.hash4j.hashing.HashValue128;
+import com.dynatrace.hash4j.hashing.Hasher128;
+import com.dynatrace.hash4j.hashing.Hashing;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import io.namesrv.server.protocol.RequestHeaders.RegisterBroker;
+import java.security.SecureRandom;
 
 /** A registration (103) with a parsed header and an unparsed body. */
 final class UndecodedRegistration {
-    /** The parts of a registration that are compared to detect a change. */
-    private record Content(RegisterBroker header, int callerVersion, BodyHash body) {}
+    /**
+     * The parts of a registration that are compared to detect a change. The hash is not cryptographic: a caller who knew
+     * the seed could build two bodies with the same hash, and the server would treat the second as a repetition.
+     */
+    record Fingerprint(RegisterBroker header, int callerVersion, int bodyLength, HashValue128 bodyHash) {}
+
+    /** Hashes bodies with a seed that differs in each process. */
+    static final Hasher128 HASHER = Hashing.xxh3_128(new SecureRandom().nextLong());
 
     /** The minimum size of a large body, in bytes. */
     private static final int LARGE_BODY = 32 << 10;
@@ -19,13 +29,13 @@ final class UndecodedRegistration {
     private final RegisterBroker header;
     private final int callerVersion;
     private final byte[] body;
-    private final Object fingerprint;
+    private final Fingerprint fingerprint;
 
     private UndecodedRegistration(RegisterBroker header, int callerVersion, byte[] body) {
         this.header = header;
         this.callerVersion = callerVersion;
         this.body = body;
-        this.fingerprint = new Content(header, callerVersion, BodyHash.of(body));
+        this.fingerprint = new Fingerprint(header, callerVersion, body.length, HASHER.hashBytesTo128Bits(body));
     }
 
     static UndecodedRegistration from(RemotingCommand request) throws RemotingCommandException {
@@ -46,21 +56,25 @@ final class UndecodedRegistration {
         return body;
     }
 
+    /**
+     * Returns whether a body starts with the first byte of a zlib stream. The header field {@code compressed} is not
+     * reliable: 5.x brokers set it to false for compressed bodies.
+     */
+    static boolean looksCompressed(byte[] body) {
+        return body.length > 0 && body[0] == 0x78;
+    }
+
     /** Returns whether decoding can take several milliseconds. */
     boolean isLarge() {
-        return body.length
-                >= (CompressedRegistrationDecoder.looksCompressed(body) ? LARGE_COMPRESSED_BODY : LARGE_BODY);
+        return body.length >= (looksCompressed(body) ? LARGE_COMPRESSED_BODY : LARGE_BODY);
     }
 
     BrokerIdentity broker() {
         return header.broker();
     }
 
-    /**
-     * Returns a fingerprint that is equal for identical registrations. The fingerprint contains the header and a hash
-     * of the body.
-     */
-    Object fingerprint() {
+    /** Returns a value that is equal for identical registrations. */
+    Fingerprint fingerprint() {
         return fingerprint;
     }
 }

@@ -8,12 +8,12 @@ import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /** Captures the log lines of a class, from level INFO, until it is closed. */
-final class LogLines implements AutoCloseable {
+public final class LogLines implements AutoCloseable {
     private final ListAppender<ILoggingEvent> appender = new ListAppender<>();
     private final Logger logger;
     private final Level previousLevel;
 
-    LogLines(Class<?> loggingClass) {
+    public LogLines(Class<?> loggingClass) {
         logger = (Logger) LoggerFactory.getLogger(loggingClass);
         previousLevel = logger.getLevel();
         logger.setLevel(Level.INFO);
@@ -22,7 +22,7 @@ final class LogLines implements AutoCloseable {
     }
 
     /** Returns the level and the message of each line so far, separated by a blank. */
-    List<String> lines() {
+    public List<String> lines() {
         return List.copyOf(appender.list).stream()
                 .map(line -> line.getLevel() + " " + line.getFormattedMessage())
                 .toList();

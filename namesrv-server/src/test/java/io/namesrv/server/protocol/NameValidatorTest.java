@@ -3,7 +3,9 @@ package io.namesrv.server.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.TopicQueueMappingInfo;
+import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.NamesrvConfig.Names;
+import io.namesrv.server.daemon.LogLines;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -20,17 +22,24 @@ class NameValidatorTest {
     @ParameterizedTest
     @ValueSource(strings = {"T1", "%RETRY%group", "rmq_sys_X", "a-b+c.d:e@f#g|h", "9"})
     void standard_names_are_valid(String name) {
-        assertThat(warn.checkTopic(name)).isEmpty();
-        assertThat(strict.checkTopic(name)).isEmpty();
-        assertThat(warn.nonStandardNames()).isZero();
+        try (LogLines log = new LogLines(NameValidator.class)) {
+            assertThat(warn.checkTopic(name)).isEmpty();
+            assertThat(strict.checkTopic(name)).isEmpty();
+            assertThat(log.lines()).isEmpty();
+        }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"../../etc/passwd", "${jndi:x}", "<script>", "主题", "a b", "😀"})
-    void non_standard_names_are_counted_or_rejected_in_strict_mode(String name) {
-        assertThat(warn.checkTopic(name)).isEmpty();
-        assertThat(warn.nonStandardNames()).isOne();
-        assertThat(strict.checkTopic(name)).isPresent();
+    void non_standard_names_are_logged_or_rejected_in_strict_mode(String name) {
+        try (LogLines log = new LogLines(NameValidator.class)) {
+            assertThat(warn.checkTopic(name)).isEmpty();
+            assertThat(strict.checkTopic(name))
+                    .contains("contains a character other than letters, digits and %|_-+.:@#");
+            assertThat(log.lines())
+                    .containsExactly("WARN non-standard name accepted, nameCheck=strict would reject it name="
+                            + UntrustedText.sanitizeForLog(name));
+        }
     }
 
     @ParameterizedTest

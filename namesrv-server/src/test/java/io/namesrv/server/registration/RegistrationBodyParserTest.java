@@ -215,7 +215,7 @@ class RegistrationBodyParserTest {
                         "78da636060b0a8564ace2fcd2b492d52b232d6512a2e492c490d4b2d2acecccf53b232d0512ac9cc4d050ae6162859"
                                 + "199a1b20402d03030323108b85182a9800a19942b0a79fbb8f6b7c88a3bb42354896293a1648320000676b1842");
 
-        assertThat(CompressedRegistrationDecoder.looksCompressed(body)).isTrue();
+        assertThat(UndecodedRegistration.looksCompressed(body)).isTrue();
         assertThat(compressedDecoder.decode(body, V5_3_3, QUOTA.newReservation()))
                 .isEqualTo(new Body(
                         table(new DataVersion(0, 1700000000000L, 3), 1, new TopicConfig("T1", 4, 4, 6, 0)),

@@ -14,6 +14,7 @@ import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.server.config.NamesrvConfig.Names;
 import io.namesrv.server.protocol.NameValidator;
+import io.namesrv.server.protocol.TopicJson;
 import io.namesrv.server.registration.RegistrationBodyParser.Body;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +73,7 @@ class RegistrationFuzzTest {
                         if (json.tryNull()) {
                             table.skip();
                         } else {
-                            table.add(RegistrationBodyParser.readTopic(json));
+                            table.add(TopicJson.readTopic(json));
                         }
                     }
                 }));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.remoting.json.JsonReader;
+import io.namesrv.server.protocol.TopicJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -71,8 +72,7 @@ class TopicTemplateCacheTest {
         int hits = 0;
         for (int round = 0; round < 30_000; round++) {
             String json = topic(random);
-            TopicConfig expected =
-                    RegistrationBodyParser.readTopic(new JsonReader(json.getBytes(StandardCharsets.UTF_8), 8));
+            TopicConfig expected = TopicJson.readTopic(new JsonReader(json.getBytes(StandardCharsets.UTF_8), 8));
             TopicConfig cached = read(json);
             if (cached == null) {
                 remember(json, expected);
