@@ -17,18 +17,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** Opens the connections of a {@link RemotingClient}. Called on the client's thread. */
 final class ClientConnector {
     /** The limits for responses. A single header field may be as large as the whole response. */
     private static final HeaderLimits HEADER_LIMITS = new HeaderLimits(0, 256, 0, 0, 0, 32, 64);
-
-    /**
-     * The prefix that Netty's native transport adds to error messages: {@code finishConnect(..) failed with
-     * error(-111): }.
-     */
-    private static final Pattern SYSTEM_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed with error\\(-?\\d+\\): ");
 
     private final EventLoop thread;
     private final ClientOptions options;
@@ -83,7 +76,7 @@ final class ClientConnector {
      * socket could be created.
      */
     private void onConnectFailed(ClientConnection connection, Throwable cause) {
-        String detail = SYSTEM_CALL.matcher(String.valueOf(cause.getMessage())).replaceFirst("");
+        String detail = Transport.errorMessage(cause);
         if (thread.inEventLoop()) {
             connection.close(Reason.NOT_CONNECTED, detail);
         } else {

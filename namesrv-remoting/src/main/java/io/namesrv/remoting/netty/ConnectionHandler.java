@@ -85,8 +85,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
         if (completedBytes > 0) {
             received.release(completedBytes);
             completedBytes = 0;
+            batch.flush();
         }
-        batch.flush();
     }
 
     @Override

@@ -65,9 +65,4 @@ final class ConnectionLimiter {
     long rejected() {
         return rejected.sum();
     }
-
-    /** Returns the number of addresses with open connections. */
-    synchronized int addresses() {
-        return countByIp.size();
-    }
 }

@@ -60,7 +60,13 @@ final class FastPathResponseBatch {
             buffer = connection.channel.alloc().ioBuffer(Math.max(bytes, expectedBytes));
             frames = buffer;
         }
-        encoder.write(response, request.serializeType(), request.opaque(), buffer);
+        int frameStart = buffer.writerIndex();
+        try {
+            encoder.write(response, request.serializeType(), request.opaque(), buffer);
+        } catch (RuntimeException | Error e) {
+            send(buffer.writerIndex(frameStart)); // only complete frames
+            throw e;
+        }
     }
 
     void flush() {

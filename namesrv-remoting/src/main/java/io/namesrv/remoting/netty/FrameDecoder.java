@@ -122,17 +122,11 @@ final class FrameDecoder extends ByteToMessageDecoder {
         } finally {
             listener.onReadComplete();
         }
-        updateReadTimeout(ctx, unfinishedBytes > 0 && !failed);
-    }
-
-    private void updateReadTimeout(ChannelHandlerContext ctx, boolean unfinished) {
-        FrameReadTimeout timeout = readTimeout;
-        if (timeout == null && unfinished) {
-            timeout = new FrameReadTimeout(frameDeadline);
-            readTimeout = timeout;
-        }
-        if (timeout != null) {
-            timeout.onRead(ctx, unfinished, this::onReadTimeout);
+        if (unfinishedBytes > 0) {
+            if (readTimeout == null) {
+                readTimeout = new FrameReadTimeout(ctx, frameDeadline, () -> onReadTimeout(ctx));
+            }
+            readTimeout.onFrameIncomplete();
         }
     }
 

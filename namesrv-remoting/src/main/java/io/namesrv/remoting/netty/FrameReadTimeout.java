@@ -4,7 +4,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Limits the time for receiving a frame. Confined to the connection's I/O thread. */
@@ -15,12 +14,16 @@ final class FrameReadTimeout {
      */
     private static final long MAX_TIMER_DELAY_NANOS = Duration.ofMillis(500).toNanos();
 
+    private final ChannelHandlerContext ctx;
     private final long limitNanos;
+    private final Runnable onTimeout;
     private boolean inProgress;
     private long startNanos;
     private @Nullable ScheduledFuture<?> timeoutTask;
 
-    FrameReadTimeout(Duration limit) {
+    FrameReadTimeout(ChannelHandlerContext ctx, Duration limit, Runnable onTimeout) {
+        this.ctx = ctx;
+        this.onTimeout = onTimeout;
         this.limitNanos = limit.toNanos();
     }
 
@@ -29,20 +32,13 @@ final class FrameReadTimeout {
         inProgress = false;
     }
 
-    /**
-     * Called after each read.
-     *
-     * @param unfinished whether the buffer contains part of an incomplete frame
-     * @param onTimeout called on the I/O thread when that frame has taken too long
-     */
-    void onRead(ChannelHandlerContext ctx, boolean unfinished, Consumer<ChannelHandlerContext> onTimeout) {
-        if (!unfinished) {
-            inProgress = false;
-        } else if (!inProgress) {
+    /** Called after each read that leaves an incomplete frame in the buffer. */
+    void onFrameIncomplete() {
+        if (!inProgress) {
             inProgress = true;
-            startNanos = now(ctx);
+            startNanos = now();
             if (timeoutTask == null && limitNanos > 0) {
-                schedule(ctx, limitNanos, onTimeout);
+                schedule(limitNanos);
             }
         }
     }
@@ -54,34 +50,33 @@ final class FrameReadTimeout {
         }
     }
 
-    private void schedule(ChannelHandlerContext ctx, long delayNanos, Consumer<ChannelHandlerContext> onTimeout) {
-        long dueNanos = now(ctx) + delayNanos;
-        timeoutTask = ctx.executor()
-                .schedule(() -> checkDeadline(ctx, dueNanos, onTimeout), delayNanos, TimeUnit.NANOSECONDS);
+    private void schedule(long delayNanos) {
+        long dueNanos = now() + delayNanos;
+        timeoutTask = ctx.executor().schedule(() -> checkDeadline(dueNanos), delayNanos, TimeUnit.NANOSECONDS);
     }
 
     /**
      * Checks the age of the current frame, and reschedules itself for the time when that frame expires. One timer
      * therefore serves many frames.
      */
-    private void checkDeadline(ChannelHandlerContext ctx, long dueNanos, Consumer<ChannelHandlerContext> onTimeout) {
+    private void checkDeadline(long dueNanos) {
         timeoutTask = null;
         if (!inProgress) {
             return;
         }
-        long remainingNanos = limitNanos - (now(ctx) - startNanos);
+        long remainingNanos = limitNanos - (now() - startNanos);
         if (remainingNanos > 0) {
-            schedule(ctx, remainingNanos, onTimeout);
-        } else if (ctx.channel().config().isAutoRead() && now(ctx) - dueNanos < MAX_TIMER_DELAY_NANOS) {
-            onTimeout.accept(ctx);
+            schedule(remainingNanos);
+        } else if (ctx.channel().config().isAutoRead() && now() - dueNanos < MAX_TIMER_DELAY_NANOS) {
+            onTimeout.run();
         } else {
             // Reading was paused or the process was stalled. The peer is not at fault, so the time limit starts again.
-            startNanos = now(ctx);
-            schedule(ctx, limitNanos, onTimeout);
+            startNanos = now();
+            schedule(limitNanos);
         }
     }
 
-    private static long now(ChannelHandlerContext ctx) {
+    private long now() {
         return ctx.executor().ticker().nanoTime();
     }
 }

@@ -51,8 +51,8 @@ final class ProxyProtocolDetector extends ByteToMessageDecoder {
                     CloseReason.BAD_FRAME, "no PROXY header, which proxyProtocolFrom requires from this address"));
             return;
         }
-        HeaderHandler handler = new HeaderHandler(connection, connectionLimiter);
-        handler.startTimeout(ctx, deadline);
+        HeaderHandler handler = new HeaderHandler();
+        handler.startTimeout(ctx);
         ctx.pipeline()
                 .addAfter(ctx.name(), "proxy-header", handler)
                 .addAfter(ctx.name(), "proxy-decoder", new HAProxyMessageDecoder());
@@ -60,18 +60,11 @@ final class ProxyProtocolDetector extends ByteToMessageDecoder {
     }
 
     /** Handles the decoded PROXY header: sets the client's address as the remote address of the connection. */
-    private static final class HeaderHandler extends ChannelInboundHandlerAdapter {
-        private final NettyConnection connection;
-        private final ConnectionLimiter connectionLimiter;
+    private final class HeaderHandler extends ChannelInboundHandlerAdapter {
         private @Nullable Future<?> timeoutTask;
         private boolean malformed;
 
-        HeaderHandler(NettyConnection connection, ConnectionLimiter connectionLimiter) {
-            this.connection = connection;
-            this.connectionLimiter = connectionLimiter;
-        }
-
-        void startTimeout(ChannelHandlerContext ctx, Duration deadline) {
+        void startTimeout(ChannelHandlerContext ctx) {
             if (!deadline.isZero()) {
                 timeoutTask = ctx.executor()
                         .schedule(

@@ -27,13 +27,10 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,10 +44,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RemotingServer {
     private static final Logger log = LoggerFactory.getLogger(RemotingServer.class);
-    private static final Duration FINAL_WAIT = Duration.ofSeconds(1);
-
-    /** The period at the end of the shutdown timeout in which the server reads no more requests. */
-    private static final Duration NO_READ_PERIOD = Duration.ofSeconds(1);
 
     private final ServerOptions options;
     private final RequestDispatcher dispatcher;
@@ -180,14 +173,6 @@ public final class RemotingServer {
         }
     }
 
-    /** Returns all I/O threads. Used only by tests that terminate a thread. */
-    Iterable<EventExecutor> threads() {
-        List<EventExecutor> threads = new ArrayList<>();
-        Objects.requireNonNull(acceptor, "not started").forEach(threads::add);
-        Objects.requireNonNull(workers, "not started").forEach(threads::add);
-        return threads;
-    }
-
     private void onThreadTerminated(String component) {
         if (!stopping) {
             fatalErrorListener.accept(component);
@@ -205,9 +190,9 @@ public final class RemotingServer {
      */
     public List<ConnectionStats> connectionStats() {
         long now = System.nanoTime();
-        List<ConnectionStats> stats = new ArrayList<>(openConnections.all().size());
-        openConnections.all().forEach(connection -> stats.add(connection.stats(now)));
-        return stats;
+        return openConnections.all().stream()
+                .map(connection -> connection.stats(now))
+                .toList();
     }
 
     /** Closes a connection. Returns false if no open connection has this id. */
@@ -244,45 +229,9 @@ public final class RemotingServer {
         long deadline = System.nanoTime() + timeout.toNanos();
         stopAccepting();
         awaitAcceptedConnections();
-        await(() -> pending() == 0, deadline - NO_READ_PERIOD.toNanos());
-        openConnections.all().forEach(RemotingServer::stopReading);
-        boolean allAnswered = await(() -> pending() == 0, deadline);
-        if (!allAnswered) {
-            dispatcher.rejectQueued();
-            openConnections.all().forEach(connection -> connection.serialExecutor.rejectQueued());
-        }
-        boolean allClosed = await(this::closeAllAfterResponses, deadline);
-        if (!allClosed) {
-            openConnections.all().forEach(connection -> connection.close(CloseReason.SHUTDOWN));
-            await(() -> openConnections.all().isEmpty(), System.nanoTime() + FINAL_WAIT.toNanos());
-        }
-        stopThreads(FINAL_WAIT);
-        return allAnswered && allClosed;
-    }
-
-    private static void stopReading(NettyConnection connection) {
-        ConnectionHandler handler = connection.channel.pipeline().get(ConnectionHandler.class);
-        if (handler != null) {
-            handler.stopReading();
-        }
-    }
-
-    /**
-     * Polls a condition until it is true, or until {@link System#nanoTime()} reaches the deadline. An interrupt does not
-     * end the waiting. Returns the last result.
-     */
-    private static boolean await(BooleanSupplier condition, long deadline) {
-        boolean interrupted = false;
-        boolean met = condition.getAsBoolean();
-        while (!met && deadline - System.nanoTime() > 0) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-            interrupted |= Thread.interrupted();
-            met = condition.getAsBoolean();
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        return met;
+        boolean allAnswered = new GracefulShutdown(openConnections, dispatcher).run(deadline);
+        stopThreads(GracefulShutdown.FINAL_WAIT);
+        return allAnswered;
     }
 
     /**
@@ -295,22 +244,11 @@ public final class RemotingServer {
         }
         for (EventExecutor thread : workers) {
             try {
-                thread.submit(() -> {}).awaitUninterruptibly(FINAL_WAIT.toMillis());
+                thread.submit(() -> {}).awaitUninterruptibly(GracefulShutdown.FINAL_WAIT.toMillis());
             } catch (RejectedExecutionException e) {
                 log.debug("I/O thread terminated before shutdown", e);
             }
         }
-    }
-
-    /**
-     * Starts closing all open connections, including connections that have just opened. Each connection closes after
-     * its pending responses have been sent. Returns whether all connections are closed.
-     */
-    private boolean closeAllAfterResponses() {
-        openConnections.all().stream()
-                .filter(NettyConnection::isOpen)
-                .forEach(connection -> connection.closeAfterResponses(CloseReason.SHUTDOWN));
-        return openConnections.all().isEmpty();
     }
 
     /** Returns the number of unanswered requests of all open connections. */
@@ -320,12 +258,12 @@ public final class RemotingServer {
                 .sum();
     }
 
-    /** Returns the system's error message without the prefix of Netty's native transport. */
+    /** Describes why an address cannot be bound. */
     private static String describe(Throwable cause) {
         if (cause instanceof UnresolvedAddressException) {
             return "no such address (bindAddress)";
         }
-        String message = String.valueOf(cause.getMessage()).replaceFirst("^.*failed with error\\(-?\\d+\\): ", "");
+        String message = Transport.errorMessage(cause);
         return message.substring(0, 1).toLowerCase(Locale.ROOT) + message.substring(1);
     }
 

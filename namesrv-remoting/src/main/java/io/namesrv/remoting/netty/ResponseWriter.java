@@ -123,7 +123,7 @@ final class ResponseWriter {
         ByteBuf frame;
         try {
             frame = FrameEncoder.encode(response, channel.alloc());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             release(estimatedBytes);
             channel.pipeline().fireExceptionCaught(e); // close the connection, or the caller would wait forever
             return;

@@ -16,18 +16,8 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 
 /** The network I/O implementations of Netty: epoll on Linux, NIO elsewhere. */
 enum Transport {
-    EPOLL(EpollServerSocketChannel.class, EpollSocketChannel.class) {
-        @Override
-        IoHandlerFactory ioHandlers() {
-            return EpollIoHandler.newFactory();
-        }
-    },
-    NIO(NioServerSocketChannel.class, NioSocketChannel.class) {
-        @Override
-        IoHandlerFactory ioHandlers() {
-            return NioIoHandler.newFactory();
-        }
-    };
+    EPOLL(EpollServerSocketChannel.class, EpollSocketChannel.class),
+    NIO(NioServerSocketChannel.class, NioSocketChannel.class);
 
     private final Class<? extends ServerSocketChannel> serverChannel;
     private final Class<? extends SocketChannel> clientChannel;
@@ -52,8 +42,12 @@ enum Transport {
 
     /** Creates an event loop group. Its threads start on demand. */
     EventLoopGroup newEventLoopGroup(String name, int count) {
-        return new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true), ioHandlers());
+        IoHandlerFactory ioHandlers = this == EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+        return new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true), ioHandlers);
     }
 
-    abstract IoHandlerFactory ioHandlers();
+    /** Returns the system's error message without a prefix such as {@code bind(..) failed with error(-98): }. */
+    static String errorMessage(Throwable cause) {
+        return String.valueOf(cause.getMessage()).replaceFirst("^.*failed with error\\(-?\\d+\\): ", "");
+    }
 }

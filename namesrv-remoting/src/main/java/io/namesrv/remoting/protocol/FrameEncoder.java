@@ -34,7 +34,7 @@ public final class FrameEncoder {
         try {
             writeHeader(command, head);
             return copyBody ? head.writeBytes(body) : Unpooled.wrappedBuffer(head, Unpooled.wrappedBuffer(body));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             head.release();
             throw e;
         }

@@ -22,6 +22,7 @@ import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -503,8 +504,7 @@ class RemotingServerTest {
                 peer.sendAndReceive(ECHO, 1);
                 List<String> failures = new CopyOnWriteArrayList<>();
                 server.server.onFatalError(failures::add);
-                List<EventExecutor> threads = new ArrayList<>();
-                server.server.threads().forEach(threads::add);
+                List<EventExecutor> threads = threads(server);
 
                 var ignored = threads.get(number).shutdownGracefully(0, 0, TimeUnit.SECONDS);
 
@@ -522,9 +522,10 @@ class RemotingServerTest {
             server.server.onFatalError(failures::add);
             peer.sendAndReceive(ECHO, 1);
 
+            List<EventExecutor> threads = threads(server);
             server.server.stop(Duration.ofSeconds(5));
 
-            for (EventExecutor thread : server.server.threads()) {
+            for (EventExecutor thread : threads) {
                 await().until(thread::isTerminated);
             }
             assertThat(failures).isEmpty();
@@ -544,5 +545,14 @@ class RemotingServerTest {
             assertThat(connection.attachment(Integer.class)).isEqualTo(7);
             assertThat(connection.attachment(Long.class)).isNull();
         }
+    }
+
+    /** Returns the accept thread and then the I/O threads of a server that has a connection. */
+    private static List<EventExecutor> threads(TestServer server) {
+        Channel channel =
+                ((NettyConnection) server.server.connections().iterator().next()).channel;
+        List<EventExecutor> threads = new ArrayList<>(List.of(channel.parent().eventLoop()));
+        channel.eventLoop().parent().forEach(threads::add);
+        return threads;
     }
 }

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -107,7 +108,7 @@ class SharedLimitsTest {
         limiter.release();
         limiter.release(ip);
         assertThat(limiter.open()).isZero();
-        assertThat(limiter.addresses()).isZero();
+        assertThat(limiter).extracting("countByIp").isEqualTo(Map.of());
     }
 
     // ---- unsent responses

@@ -129,16 +129,13 @@ public final class KVConfigProcessor {
         String location = "namespace=" + UntrustedText.sanitizeForLog(key.namespace()) + " key="
                 + UntrustedText.sanitizeForLog(key.key());
         if (change == null) {
-            int suppressed = failures.tryAcquire();
-            if (suppressed >= 0) {
-                log.error(
-                        "cannot write key/value configuration operation={} {} from={}{}",
-                        operation,
-                        location,
-                        caller,
-                        LogRateLimiter.suppressedField(suppressed),
-                        failure);
-            }
+            failures.error(
+                    log,
+                    "cannot write key/value configuration operation={} {} from={}",
+                    operation,
+                    location,
+                    caller,
+                    failure);
             return notWritten(failure);
         }
         if (change.exceededLimit().isPresent()) {

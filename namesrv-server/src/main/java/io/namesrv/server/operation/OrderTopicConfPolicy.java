@@ -78,17 +78,14 @@ public final class OrderTopicConfPolicy {
         }
         invalidUpdates.increment();
         boolean rejected = strict.getAsBoolean();
-        int suppressed = warnings.tryAcquire();
-        if (suppressed >= 0) {
-            log.warn(
-                    "order topic value is invalid action={} topic={} entry=\"{}\" expected=name:number;name:number"
-                            + " from={}{}",
-                    rejected ? "rejected" : "accepted",
-                    UntrustedText.sanitizeForLog(topic),
-                    UntrustedText.sanitizeForLog(invalidEntry.get()),
-                    caller,
-                    LogRateLimiter.suppressedField(suppressed));
-        }
+        warnings.warn(
+                log,
+                "order topic value is invalid action={} topic={} entry=\"{}\" expected=name:number;name:number"
+                        + " from={}",
+                rejected ? "rejected" : "accepted",
+                UntrustedText.sanitizeForLog(topic),
+                UntrustedText.sanitizeForLog(invalidEntry.get()),
+                caller);
         if (rejected) {
             throw new RemotingCommandException(
                     ResponseCode.SYSTEM_ERROR,

@@ -67,27 +67,26 @@ public final class TopicProcessor {
     public RemotingCommand getTopicsByCluster(RequestContext context, RemotingCommand request)
             throws RemotingCommandException {
         String cluster = request.fields().required("cluster");
-        return listTopics(config.get(ConfigKeys.ENABLE_TOPIC_LIST), () -> routes.topicsByCluster(cluster));
+        return listTopics(() -> routes.topicsByCluster(cluster));
     }
 
     public RemotingCommand getUnitTopicList(RequestContext context, RemotingCommand request)
             throws RemotingCommandException {
-        return listTopics(config.get(ConfigKeys.ENABLE_TOPIC_LIST), routes::unitTopics);
+        return listTopics(routes::unitTopics);
     }
 
     public RemotingCommand getHasUnitSubTopicList(RequestContext context, RemotingCommand request)
             throws RemotingCommandException {
-        return listTopics(config.get(ConfigKeys.ENABLE_TOPIC_LIST), routes::hasUnitSubTopicList);
+        return listTopics(routes::hasUnitSubTopicList);
     }
 
     public RemotingCommand getHasUnitSubUnUnitTopicList(RequestContext context, RemotingCommand request)
             throws RemotingCommandException {
-        return listTopics(config.get(ConfigKeys.ENABLE_TOPIC_LIST), routes::hasUnitSubUnUnitTopicList);
+        return listTopics(routes::hasUnitSubUnUnitTopicList);
     }
 
-    private static RemotingCommand listTopics(boolean enabled, Supplier<List<String>> topics)
-            throws RemotingCommandException {
-        requireEnabled(enabled);
+    private RemotingCommand listTopics(Supplier<List<String>> topics) throws RemotingCommandException {
+        requireEnabled(config.get(ConfigKeys.ENABLE_TOPIC_LIST));
         return RemotingCommand.success(ResponseBodyEncoder.topicList(topics.get()));
     }
 
@@ -138,15 +137,12 @@ public final class TopicProcessor {
     }
 
     private void warn(String topic, LimitReached limitReached, RequestContext context) {
-        int suppressed = warnings.tryAcquire();
-        if (suppressed >= 0) {
-            log.warn(
-                    "register topic rejected reason=\"{}\" topic={} from={}{}",
-                    limitReached.limit(),
-                    UntrustedText.sanitizeForLog(topic),
-                    context,
-                    LogRateLimiter.suppressedField(suppressed));
-        }
+        warnings.warn(
+                log,
+                "register topic rejected reason=\"{}\" topic={} from={}",
+                limitReached.limit(),
+                UntrustedText.sanitizeForLog(topic),
+                context);
     }
 
     private List<QueueData> parseQueues(byte[] body) throws RemotingCommandException {

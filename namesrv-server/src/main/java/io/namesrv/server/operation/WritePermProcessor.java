@@ -173,15 +173,12 @@ public final class WritePermProcessor {
                     .by(peer));
             return success(field, topics);
         }
-        int suppressed = failures.tryAcquire();
-        if (suppressed >= 0) {
-            log.error(
-                    "cannot change write permission broker={} from={}{}",
-                    UntrustedText.sanitizeForLog(brokerName),
-                    peer,
-                    LogRateLimiter.suppressedField(suppressed),
-                    failure);
-        }
+        failures.error(
+                log,
+                "cannot change write permission broker={} from={}",
+                UntrustedText.sanitizeForLog(brokerName),
+                peer,
+                failure);
         return KVConfigProcessor.notWritten(failure);
     }
 
