@@ -81,7 +81,7 @@ final class AdminModule {
         RequestStats requests = context.requestStats();
         RouteTableStatsCache tableStats = new RouteTableStatsCache(state.routes());
         ServerPhase phase = new ServerPhase(context.readinessState(), state.snapshots(), remoting.startupGate());
-        connections = new ConnectionStatsCache(server::connectionStats);
+        connections = new ConnectionStatsCache(server::connectionStats, System::nanoTime);
         sampler = ThroughputSampler.of(requests, server, remoting.inboundQuota(), context.eventLog());
         status = new StatusReport(config, server, requests, tableStats, sampler, monitors.memoryMonitor(), phase);
         health = new HealthChecks(
@@ -123,7 +123,7 @@ final class AdminModule {
         RouteQueryService queries = routeModule.queryService();
         DynamicConfig config = context.dynamicConfig();
         EventLog eventLog = context.eventLog();
-        RouteTableCache tables = new RouteTableCache(routes, kvConfig);
+        RouteTableCache tables = new RouteTableCache(routes, System::nanoTime);
         VersionTimestamps timestamps = new VersionTimestamps(Clock.systemUTC());
         routeModule.changePublisher().addListener(timestamps);
         TopicEndpoints topics = new TopicEndpoints(

@@ -12,11 +12,10 @@ import io.namesrv.server.query.RouteEpoch;
 import io.namesrv.server.query.RouteQueryService;
 import io.namesrv.server.query.RouteResponseCache;
 import io.namesrv.server.query.RouteWatchers;
+import io.namesrv.server.route.KVConfigRouteListener;
 import io.namesrv.server.route.MinBrokerIdNotifier;
-import io.namesrv.server.route.OrderTopicConfListener;
 import io.namesrv.server.route.RouteChangePublisher;
 import io.namesrv.server.route.RouteEventRecorder;
-import io.namesrv.server.route.StickyWritePermListener;
 import java.time.Clock;
 import java.util.List;
 
@@ -50,8 +49,7 @@ record RouteModule(
                         (change, peer) -> watchers.monitor().onRouteChange(change),
                         new RouteChangeMetrics(serverContext.metrics()),
                         new RouteEventRecorder(serverContext.eventLog())));
-        StickyWritePermListener.subscribe(kvConfig, routes, changePublisher);
-        kvConfig.addListener(new OrderTopicConfListener(routes, changePublisher));
+        KVConfigRouteListener.subscribe(kvConfig, routes, changePublisher);
         serverContext.dynamicConfig().addListener(watchers::onSettingsChanged);
         OrderTopicConfPolicy orderTopics = new OrderTopicConfPolicy(
                 () -> serverContext.dynamicConfig().get(ConfigKeys.ORDER_CONF_CHECK) == Strictness.STRICT);

@@ -1,8 +1,6 @@
 package io.namesrv.core.data;
 
 import java.util.Locale;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The kind of a topic, derived from its name. */
 public enum TopicKind {
@@ -26,10 +24,6 @@ public enum TopicKind {
                 || topic.equals("OFFSET_MOVED_EVENT")
                 || topic.equals("SELF_TEST_TOPIC");
         return system ? SYSTEM : NORMAL;
-    }
-
-    public static Optional<TopicKind> ofLabel(String label) {
-        return Stream.of(values()).filter(kind -> kind.label().equals(label)).findFirst();
     }
 
     /** Returns the name in lower case, as the HTTP API shows it. */

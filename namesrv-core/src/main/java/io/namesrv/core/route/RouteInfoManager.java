@@ -10,7 +10,6 @@ import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerMemberGroup;
 import io.namesrv.core.data.BrokerRemovalResult;
 import io.namesrv.core.data.BrokerState;
-import io.namesrv.core.data.ChangedTopics;
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.ExpiredBrokerCount;
@@ -25,6 +24,7 @@ import io.namesrv.core.data.RestoreResult;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteChangeBatch;
+import io.namesrv.core.data.RouteListing;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.RouteTableSizes;
@@ -462,18 +462,22 @@ public final class RouteInfoManager {
     }
 
     /**
-     * Returns the topics that have changed since the given version of the tables. For {@link Long#MIN_VALUE}, returns
-     * all topics. Holds the read lock while it iterates over all topics.
+     * Returns all brokers and clusters, and the topics that have changed since the given version of the tables. For
+     * {@link Long#MIN_VALUE}, returns all topics. Iterates over all topics under the read lock if anything has changed.
      */
-    public ChangedTopics topicsChangedAfter(long version) {
+    public RouteListing listing(long version) {
         return tables.read(t -> {
             List<TopicState> topics = new ArrayList<>();
-            for (TopicEntry row : t.topicQueueTable.rows()) {
-                if (row.version() > version) {
-                    topics.add(new TopicState(row.topic(), row.queues(), row.version()));
+            if (t.version != version) {
+                for (TopicEntry row : t.topicQueueTable.rows()) {
+                    if (row.version() > version) {
+                        topics.add(new TopicState(row.topic(), row.queues(), row.version()));
+                    }
                 }
             }
-            return new ChangedTopics(topics, t.topicQueueTable.size());
+            // The read lock is reentrant.
+            return new RouteListing(
+                    t.version, brokers(), clusterInfo(), t.writeWithheld, topics, t.topicQueueTable.size());
         });
     }
 

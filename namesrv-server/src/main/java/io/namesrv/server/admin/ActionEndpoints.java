@@ -8,10 +8,11 @@ import io.namesrv.server.operation.AdminOperations;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * The endpoints that change settings, and remove or restore the write permission of brokers. Each change is logged and
@@ -20,6 +21,10 @@ import java.util.concurrent.CompletableFuture;
 public final class ActionEndpoints {
     /** The maximum nesting depth of the JSON in a request body. */
     private static final int DEPTH_MAX = 32;
+
+    private record PermissionChange(String broker, int topics) {}
+
+    private record SettingChange(String key, String value) {}
 
     private final AdminOperations adminOperations;
 
@@ -35,45 +40,33 @@ public final class ActionEndpoints {
 
     private CompletableFuture<AdminResponse> wipeWritePerm(AdminRequest request) {
         String broker = request.path().get(4);
-        return adminOperations
-                .wipeWritePerm(broker, request.peer())
-                .thenApply(response -> toResponse(broker, response, "wipeTopicCount"))
-                .toCompletableFuture();
+        return respond(
+                adminOperations.wipeWritePerm(broker, request.peer()),
+                fields -> new PermissionChange(broker, Integer.parseInt(fields.getOrDefault("wipeTopicCount", "0"))));
     }
 
     private CompletableFuture<AdminResponse> addWritePerm(AdminRequest request) {
         String broker = request.path().get(4);
-        return adminOperations
-                .addWritePerm(broker, request.peer())
-                .thenApply(response -> toResponse(broker, response, "addTopicCount"))
-                .toCompletableFuture();
-    }
-
-    private static AdminResponse toResponse(String broker, RemotingCommand response, String field) {
-        if (response.code() != ResponseCode.SUCCESS) {
-            return toError(response);
-        }
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("broker", broker);
-        fields.put("topics", Integer.parseInt(response.extFields().getOrDefault(field, "0")));
-        return AdminResponse.json(fields);
+        return respond(
+                adminOperations.addWritePerm(broker, request.peer()),
+                fields -> new PermissionChange(broker, Integer.parseInt(fields.getOrDefault("addTopicCount", "0"))));
     }
 
     /** Changes a setting. The body is {@code {"value":"..."}}. */
     private CompletableFuture<AdminResponse> changeSetting(AdminRequest request) throws AdminException {
         String key = request.path().get(3);
         String value = parseValue(request.body());
-        return adminOperations
-                .changeSetting(key, value, request.peer())
-                .thenApply(response -> {
-                    if (response.code() != ResponseCode.SUCCESS) {
-                        return toError(response);
-                    }
-                    Map<String, Object> fields = new LinkedHashMap<>();
-                    fields.put("key", key);
-                    fields.put("value", value);
-                    return AdminResponse.json(fields);
-                })
+        return respond(
+                adminOperations.changeSetting(key, value, request.peer()), fields -> new SettingChange(key, value));
+    }
+
+    /** Converts the result of an operation. {@code body} receives the header fields if the operation succeeds. */
+    private static CompletableFuture<AdminResponse> respond(
+            CompletionStage<RemotingCommand> operation, Function<Map<String, String>, Record> body) {
+        return operation
+                .thenApply(result -> result.code() == ResponseCode.SUCCESS
+                        ? AdminResponse.json(body.apply(result.extFields()))
+                        : toError(result))
                 .toCompletableFuture();
     }
 
@@ -82,10 +75,7 @@ public final class ActionEndpoints {
             JsonReader json = new JsonReader(body.getBytes(StandardCharsets.UTF_8), DEPTH_MAX);
             Optional<String> value = Optional.empty();
             json.beginObject();
-            while (json.nextMember()) {
-                if (json.tryNull()) {
-                    continue;
-                }
+            while (json.nextNonNullMember()) {
                 if (json.name().equals("value")) {
                     value = Optional.of(json.stringOrText());
                 } else {

@@ -49,25 +49,20 @@ final class AdminConnectionLimiter {
         ChannelFuture ignored = ctx.close();
     }
 
-    private enum State {
-        INACTIVE,
-        ACCEPTED,
-        LINGERING
-    }
-
     private final class Handler extends ChannelInboundHandlerAdapter {
-        private State state = State.INACTIVE;
+        private boolean rejected;
 
         @Override
         public void channelActive(ChannelHandlerContext ctx) {
             if (accepted < max) {
-                state = State.ACCEPTED;
                 accepted++;
+                ctx.channel().closeFuture().addListener(closed -> accepted--);
                 ctx.fireChannelActive();
                 return;
             }
-            state = State.LINGERING;
+            rejected = true;
             lingering++;
+            ctx.channel().closeFuture().addListener(closed -> lingering--);
             log.debug(
                     "admin connection rejected, limit reached from={}",
                     ctx.channel().remoteAddress());
@@ -86,22 +81,11 @@ final class AdminConnectionLimiter {
 
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object msg) {
-            if (state == State.ACCEPTED) {
-                ctx.fireChannelRead(msg);
-            } else {
+            if (rejected) {
                 ReferenceCountUtil.release(msg);
+            } else {
+                ctx.fireChannelRead(msg);
             }
-        }
-
-        @Override
-        public void channelInactive(ChannelHandlerContext ctx) {
-            if (state == State.ACCEPTED) {
-                accepted--;
-            } else if (state == State.LINGERING) {
-                lingering--;
-            }
-            state = State.INACTIVE;
-            ctx.fireChannelInactive();
         }
 
         @Override

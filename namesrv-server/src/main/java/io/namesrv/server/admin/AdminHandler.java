@@ -1,6 +1,10 @@
 package io.namesrv.server.admin;
 
 import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventLog;
+import io.namesrv.server.event.EventType;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -30,7 +34,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles the HTTP requests to a port, one at a time for each connection. All connections share one handler. */
+/** Handles the HTTP requests to a port, one at a time for each connection. All connections share it and its thread. */
 @ChannelHandler.Sharable
 final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger log = LoggerFactory.getLogger(AdminHandler.class);
@@ -58,28 +62,30 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private final Router router;
     private final AdminAuthorizer authorizer;
-    private final AccessDenialLog denialLog;
-    private final ResponseBufferLimiter bufferLimiter;
+    private final EventLog eventLog;
+    private final int unsentBytesMax;
     private final IntConsumer statusConsumer;
     private final LogRateLimiter failureLog = new LogRateLimiter(10, Duration.ofMinutes(1));
+    private final LogRateLimiter denialLog = new LogRateLimiter(20, Duration.ofSeconds(10));
+    private long unsentBytes;
 
     /**
      * Creates a handler.
      *
-     * @param denialLog records the requests that the authorizer denies
-     * @param bufferLimiter limits the total size of the responses that are not sent yet
+     * @param eventLog records the requests that the authorizer denies
+     * @param unsentBytesMax see {@link AdminLimits#unsentBytes}
      * @param statusConsumer receives the HTTP status code of each response
      */
     AdminHandler(
             Router router,
             AdminAuthorizer authorizer,
-            AccessDenialLog denialLog,
-            ResponseBufferLimiter bufferLimiter,
+            EventLog eventLog,
+            int unsentBytesMax,
             IntConsumer statusConsumer) {
         this.router = router;
         this.authorizer = authorizer;
-        this.denialLog = denialLog;
-        this.bufferLimiter = bufferLimiter;
+        this.eventLog = eventLog;
+        this.unsentBytesMax = unsentBytesMax;
         this.statusConsumer = statusConsumer;
     }
 
@@ -155,10 +161,21 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
             }
             return selected.get().endpoint().handle(adminRequest);
         } catch (AdminException e) {
-            denialLog.recordDenial(e, request, peer(ctx));
+            if (e.status().equals(HttpResponseStatus.UNAUTHORIZED) || e.status().equals(HttpResponseStatus.FORBIDDEN)) {
+                recordDenial(e.code(), request, peer(ctx));
+            }
             return CompletableFuture.completedFuture(AdminResponse.error(e));
         } catch (RuntimeException e) {
             return CompletableFuture.completedFuture(toErrorResponse(e));
+        }
+    }
+
+    /** Logs a denied request and records an event, so that operators notice attempts to guess the token. */
+    private void recordDenial(String code, FullHttpRequest request, String peer) {
+        String requestLine = UntrustedText.sanitizeForLog(request.method() + " " + request.uri());
+        if (denialLog.warn(log, "admin request denied code={} request={} from={}", code, requestLine, peer)) {
+            eventLog.record(EventDetails.of(EventType.ACCESS_REFUSED, code + " " + requestLine)
+                    .by(peer));
         }
     }
 
@@ -189,10 +206,7 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         if (failure instanceof AdminException denied) {
             return AdminResponse.error(denied);
         }
-        int suppressed = failureLog.tryAcquire();
-        if (suppressed >= 0) {
-            log.error("admin request failed{}", LogRateLimiter.suppressedField(suppressed), failure);
-        }
+        failureLog.error(log, "admin request failed", failure);
         return AdminResponse.error(new AdminException(
                 HttpResponseStatus.INTERNAL_SERVER_ERROR, "failed", "internal error", "see the log of the server"));
     }
@@ -205,9 +219,10 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         if (!ctx.channel().isActive()) {
             return;
         }
-        AdminResponse response =
-                bufferLimiter.tryReserve(requested.body().length) ? requested : AdminResponse.error(busyError());
-        int reservedBytes = response == requested ? requested.body().length : 0;
+        boolean fits = unsentBytes == 0 || unsentBytes + requested.body().length <= unsentBytesMax;
+        AdminResponse response = fits ? requested : AdminResponse.error(busyError());
+        int reservedBytes = fits ? requested.body().length : 0;
+        unsentBytes += reservedBytes;
         statusConsumer.accept(response.status().code());
         if (response.stream().isPresent() && !form.head()) {
             HttpResponse headers =
@@ -230,7 +245,7 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
             HttpUtil.setContentLength(httpResponse, response.body().length);
         }
         ctx.writeAndFlush(httpResponse).addListener(ignored -> {
-            bufferLimiter.release(reservedBytes);
+            unsentBytes -= reservedBytes;
             ctx.channel().config().setAutoRead(true);
         });
     }
@@ -238,7 +253,6 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static HttpResponse withHeaders(HttpResponse httpResponse, AdminResponse response) {
         httpResponse
                 .headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, response.contentType())
                 .set(HttpHeaderNames.CACHE_CONTROL, "no-store")
                 .set("Content-Security-Policy", POLICY)
                 .set("Referrer-Policy", "same-origin")

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +53,20 @@ record AdminRequest(List<String> path, QueryStringDecoder query, HttpHeaders hea
     Optional<String> parameter(String name) {
         List<String> values = query.parameters().get(name);
         return values == null ? Optional.empty() : Optional.of(values.get(values.size() - 1));
+    }
+
+    /**
+     * Returns the value whose label a query parameter contains; empty if the parameter is missing.
+     *
+     * @throws AdminException with status 400 if no value has this label
+     */
+    <T> Optional<T> choice(String name, List<T> values, Function<T, String> label) throws AdminException {
+        List<String> labels = values.stream().map(label).toList();
+        Optional<Integer> index = parameter(name).map(labels::indexOf);
+        if (index.isPresent() && index.get() < 0) {
+            throw AdminException.badRequest(name + ": expected one of " + String.join(", ", labels));
+        }
+        return index.map(values::get);
     }
 
     /** Returns whether a query parameter is present, with or without a value. */

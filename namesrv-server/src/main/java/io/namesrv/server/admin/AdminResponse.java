@@ -8,37 +8,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** An immutable HTTP response. */
-final class AdminResponse {
+/**
+ * An immutable HTTP response.
+ *
+ * @param body the body, which is not copied and must not be modified
+ * @param stream the writer of the body; empty if the response is not streamed
+ */
+@SuppressWarnings("ArrayRecordComponent") // responses are never compared
+record AdminResponse(
+        HttpResponseStatus status,
+        Map<String, String> headers,
+        byte[] body,
+        Optional<Consumer<ChannelHandlerContext>> stream) {
     static final String JSON_TYPE = "application/json; charset=utf-8";
 
-    private final HttpResponseStatus status;
-    private final String contentType;
-    private final byte[] body;
-    private final Map<String, String> headers;
-    private final Optional<Consumer<ChannelHandlerContext>> stream;
-
-    private AdminResponse(
-            HttpResponseStatus status,
-            String contentType,
-            byte[] body,
-            Map<String, String> headers,
-            Optional<Consumer<ChannelHandlerContext>> stream) {
-        this.status = status;
-        this.contentType = contentType;
-        this.body = body;
-        this.headers = headers;
-        this.stream = stream;
-    }
+    private record ErrorBody(String code, String message, String hint) {}
 
     private static AdminResponse of(HttpResponseStatus status, String contentType, byte[] body) {
-        return new AdminResponse(status, contentType, body, Map.of(), Optional.empty());
+        return new AdminResponse(status, Map.of("content-type", contentType), body, Optional.empty());
     }
 
-    /**
-     * Returns a response with status 200. The caller must not modify {@code body} afterwards, because the array is not
-     * copied.
-     */
+    /** Returns a response with status 200. */
     static AdminResponse of(String contentType, byte[] body) {
         return of(HttpResponseStatus.OK, contentType, body);
     }
@@ -66,14 +56,12 @@ final class AdminResponse {
      * @param writer writes the body; called on the event loop of the connection after the headers are written
      */
     static AdminResponse stream(String contentType, Consumer<ChannelHandlerContext> writer) {
-        return new AdminResponse(HttpResponseStatus.OK, contentType, new byte[0], Map.of(), Optional.of(writer));
+        return new AdminResponse(
+                HttpResponseStatus.OK, Map.of("content-type", contentType), new byte[0], Optional.of(writer));
     }
 
     static AdminResponse error(AdminException exception) {
-        Map<String, Object> error = new LinkedHashMap<>();
-        error.put("code", exception.code());
-        error.put("message", exception.message());
-        error.put("hint", exception.hint());
+        ErrorBody error = new ErrorBody(exception.code(), exception.message(), exception.hint());
         AdminResponse response = json(exception.status(), Map.of("error", error));
         return exception.status().equals(HttpResponseStatus.UNAUTHORIZED)
                 ? response.with("WWW-Authenticate", "Bearer") // required by RFC 9110, section 15.5.2
@@ -84,29 +72,6 @@ final class AdminResponse {
     AdminResponse with(String name, String value) {
         Map<String, String> extended = new LinkedHashMap<>(headers);
         extended.put(name, value);
-        return new AdminResponse(status, contentType, body, extended, stream);
-    }
-
-    HttpResponseStatus status() {
-        return status;
-    }
-
-    String contentType() {
-        return contentType;
-    }
-
-    /** Returns the body. The array must not be modified. */
-    byte[] body() {
-        return body;
-    }
-
-    /** Returns the headers that were added with {@link #with}. */
-    Map<String, String> headers() {
-        return headers;
-    }
-
-    /** Returns the writer of the body; empty if the response is not streamed. */
-    Optional<Consumer<ChannelHandlerContext>> stream() {
-        return stream;
+        return new AdminResponse(status, extended, body, stream);
     }
 }

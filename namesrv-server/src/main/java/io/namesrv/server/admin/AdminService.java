@@ -131,8 +131,8 @@ public final class AdminService implements AutoCloseable {
         AdminHandler handler = new AdminHandler(
                 router,
                 authorizer,
-                new AccessDenialLog(eventLog),
-                new ResponseBufferLimiter(limits.unsentBytes()),
+                eventLog,
+                limits.unsentBytes(),
                 status -> responses.labelValues(Integer.toString(status)).inc());
         return new AdminHttpServer(handler, limits, thread);
     }

@@ -2,17 +2,18 @@ package io.namesrv.server.admin;
 
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventLog;
-import io.namesrv.server.event.Timestamps;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,15 @@ public final class BrokerEndpoints {
             "addr", Comparator.comparing(BrokerLiveInfo::brokerAddr),
             "state", Comparator.comparing(BrokerLiveInfo::state),
             "lastSeen", Comparator.comparing(BrokerLiveInfo::lastSeen));
+
+    private record Cluster(String name, int groups, int brokers, int topics, Map<String, Integer> states) {}
+
+    private record GroupMembers(String name, List<?> members) {}
+
+    private record Group(
+            String name, Optional<String> cluster, List<?> members, List<String> topics, List<Event> events) {}
+
+    private record Version(long counter, long stateVersion, long timestamp) {}
 
     private final RouteInfoManager routes;
     private final RouteTableCache tables;
@@ -60,109 +70,86 @@ public final class BrokerEndpoints {
     }
 
     private AdminResponse clusters(AdminRequest request) throws AdminException {
-        List<String> names = tables.clusters().clusterAddrTable().keySet().stream()
+        RouteTableCopy copy = tables.copy();
+        List<String> names = copy.clusters().keySet().stream()
                 .filter(name -> Pagination.matches(request, name))
                 .toList();
         Map<String, Comparator<String>> orders = Map.of(
-                "name", Comparator.naturalOrder(), "topics", Comparator.comparing(tables.topicCounts()::ofCluster));
-        return Pagination.page(request, Pagination.sorted(request, names, orders), this::cluster);
+                "name", Comparator.naturalOrder(), "topics", Comparator.comparing(copy.topicCounts()::ofCluster));
+        return Pagination.page(request, Pagination.sorted(request, names, orders), name -> summarize(copy, name));
     }
 
-    private Map<String, @Nullable Object> cluster(String name) {
+    private static Cluster summarize(RouteTableCopy copy, String name) {
+        List<BrokerLiveInfo> brokers = copy.brokers().stream()
+                .filter(row -> row.clusterName().equals(name))
+                .toList();
         Map<String, Integer> states = new TreeMap<>();
-        int brokers = 0;
-        for (BrokerLiveInfo row : tables.brokers()) {
-            if (row.clusterName().equals(name)) {
-                brokers++;
-                states.merge(row.state().name(), 1, Integer::sum);
-            }
-        }
-        SortedSet<String> groups = tables.clusters().clusterAddrTable().get(name);
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("name", name);
-        fields.put("groups", groups == null ? 0 : groups.size());
-        fields.put("brokers", brokers);
-        fields.put("topics", tables.topicCounts().ofCluster(name));
-        fields.put("states", states);
-        return fields;
+        brokers.forEach(row -> states.merge(row.state().name(), 1, Integer::sum));
+        int groups = Objects.requireNonNull(copy.clusters().get(name)).size();
+        return new Cluster(name, groups, brokers.size(), copy.topicCounts().ofCluster(name), states);
     }
 
     private AdminResponse cluster(AdminRequest request) throws AdminException {
         String name = request.path().get(3);
-        SortedSet<String> groups = tables.clusters().clusterAddrTable().get(name);
+        RouteTableCopy copy = tables.copy();
+        Set<String> groups = copy.clusters().get(name);
         if (groups == null) {
-            throw AdminException.notFound(
-                    "cluster_not_found",
-                    "no broker of this cluster is registered",
-                    "clusters: "
-                            + String.join(
-                                    ", ", tables.clusters().clusterAddrTable().keySet()));
+            String hint = "clusters: " + String.join(", ", copy.clusters().keySet());
+            throw AdminException.notFound("cluster_not_found", "no broker of this cluster is registered", hint);
         }
-        Map<String, @Nullable Object> fields = cluster(name);
-        List<Object> members = new ArrayList<>();
-        for (String group : groups) {
-            Map<String, Object> groupFields = new LinkedHashMap<>();
-            groupFields.put("name", group);
-            groupFields.put("members", members(group));
-            members.add(groupFields);
-        }
+        List<GroupMembers> members = groups.stream()
+                .map(group -> new GroupMembers(group, members(copy, group)))
+                .toList();
+        Map<String, @Nullable Object> fields = JsonBodies.members(summarize(copy, name));
         fields.put("members", members);
         return AdminResponse.json(fields);
     }
 
     private AdminResponse brokers(AdminRequest request) throws AdminException {
-        List<BrokerLiveInfo> rows = tables.brokers().stream()
+        RouteTableCopy copy = tables.copy();
+        List<BrokerLiveInfo> rows = copy.brokers().stream()
                 .filter(row -> Pagination.matches(request, row.clusterName(), row.brokerName(), row.brokerAddr()))
                 .toList();
         return Pagination.page(
                 request,
                 Pagination.sorted(request, rows, ORDERS),
-                this::toJson,
-                Map.of("gone", departedBrokers.findMissing(tables.brokers())));
+                row -> toJson(row, copy.topicCounts()),
+                Map.of("gone", departedBrokers.findMissing(copy.brokers())));
     }
 
     private AdminResponse group(AdminRequest request) throws AdminException {
         String name = request.path().get(3);
-        List<Map<String, @Nullable Object>> members = members(name);
-        List<Map<String, @Nullable Object>> events = lastEvents(name);
+        List<Map<String, @Nullable Object>> members = members(tables.copy(), name);
+        List<Event> events = lastEvents(name);
         if (members.isEmpty() && events.isEmpty()) {
             throw AdminException.notFound(
                     "broker_not_found",
                     "no broker with this name is registered",
                     "see /api/v1/brokers for all brokers");
         }
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("name", name);
-        fields.put("cluster", members.isEmpty() ? null : members.get(0).get("cluster"));
-        fields.put("members", members);
-        fields.put("topics", routes.topicsOfBroker(name).stream().sorted().toList());
-        fields.put("events", events);
-        return AdminResponse.json(fields);
+        Optional<String> cluster = members.stream().findFirst().map(member -> (String) member.get("cluster"));
+        List<String> topics = routes.topicsOfBroker(name).stream().sorted().toList();
+        return AdminResponse.json(new Group(name, cluster, members, topics, events));
     }
 
     /** Returns the latest events of a broker group, newest last. */
-    private List<Map<String, @Nullable Object>> lastEvents(String group) {
+    private List<Event> lastEvents(String group) {
         List<Event> groupEvents = eventLog.after(0, Integer.MAX_VALUE).stream()
                 .filter(event -> group.equals(event.details().broker()))
                 .toList();
-        return groupEvents.subList(Math.max(0, groupEvents.size() - EVENTS_MAX), groupEvents.size()).stream()
-                .map(Event::toMap)
-                .toList();
+        return groupEvents.subList(Math.max(0, groupEvents.size() - EVENTS_MAX), groupEvents.size());
     }
 
-    private List<Map<String, @Nullable Object>> members(String group) {
-        return tables.brokers().stream()
+    private List<Map<String, @Nullable Object>> members(RouteTableCopy copy, String group) {
+        return copy.brokers().stream()
                 .filter(row -> row.brokerName().equals(group))
-                .map(this::toJson)
+                .map(row -> toJson(row, copy.topicCounts()))
                 .toList();
     }
 
-    private Map<String, @Nullable Object> toJson(BrokerLiveInfo row) {
+    private Map<String, @Nullable Object> toJson(BrokerLiveInfo row, TopicCounts counts) {
         long age = Math.max(0, row.silentMillis(monotonicClock.millis()));
-        Map<String, Object> version = new LinkedHashMap<>();
-        version.put("counter", row.dataVersion().counter());
-        version.put("stateVersion", row.dataVersion().stateVersion());
-        version.put("timestamp", row.dataVersion().timestamp());
+        DataVersion version = row.dataVersion();
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("cluster", row.clusterName());
         fields.put("name", row.brokerName());
@@ -172,15 +159,15 @@ public final class BrokerEndpoints {
         fields.put("haAddr", row.haServerAddr().isEmpty() ? null : row.haServerAddr());
         fields.put("zone", row.zoneName().isEmpty() ? null : row.zoneName());
         fields.put("state", row.state().name());
-        fields.put("lastSeen", Timestamps.format(clock.instant().minusMillis(age)));
+        fields.put("lastSeen", clock.instant().minusMillis(age));
         fields.put("ageMs", age);
         fields.put("timeoutMs", row.timeoutMillis());
         fields.put("misses", row.misses());
-        fields.put("dataVersion", version);
+        fields.put("dataVersion", new Version(version.counter(), version.stateVersion(), version.timestamp()));
         fields.put("connection", row.isRestored() ? null : row.connection().value());
-        fields.put("topics", tables.topicCounts().ofBroker(row.brokerName()));
+        fields.put("topics", counts.ofBroker(row.brokerName()));
         fields.put("registrations", row.registrations());
-        fields.put("writable", tables.topicCounts().isWritable(row.brokerName()));
+        fields.put("writable", counts.isWritable(row.brokerName()));
         return fields;
     }
 }

@@ -27,7 +27,7 @@ public final class ComparisonEndpoint {
         if (!comparisonJob.isEnabled()) {
             throw AdminException.notFound(
                     "no_peers",
-                    "no other name servers are configured to compare with",
+                    "comparePeers is empty or contains only this name server",
                     "set comparePeers to the other name servers, or run mqnamesrv compare");
         }
         ComparisonResult latest = comparisonJob

@@ -4,7 +4,6 @@ import io.namesrv.remoting.ConnectionStats;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.protocol.LanguageCode;
 import io.namesrv.remoting.protocol.RocketMQVersion;
-import io.namesrv.server.event.Timestamps;
 import io.namesrv.server.status.ConnectionStatsCache;
 import java.time.Instant;
 import java.util.Comparator;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoint for the open connections. */
@@ -27,6 +27,25 @@ public final class ConnectionEndpoints {
             "bytesOut", Comparator.comparing(ConnectionStats::bytesOut),
             "pendingBytes", Comparator.comparing(ConnectionStats::pendingBytes));
 
+    private static final List<PeerType> KINDS = Stream.of(PeerType.values())
+            .sorted(Comparator.comparing(PeerType::name))
+            .toList();
+
+    /** The attributes by which connections are grouped. */
+    private record Release(PeerType kind, Optional<LanguageCode> language, int version) {
+        static Release of(ConnectionStats connection) {
+            return new Release(connection.peerType(), connection.language(), connection.version());
+        }
+
+        Map<String, @Nullable Object> toJson() {
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+            fields.put("kind", ConnectionStatsCache.label(kind));
+            fields.put("language", language.map(LanguageCode::name));
+            fields.put("version", language.map(known -> RocketMQVersion.of(version)));
+            return fields;
+        }
+    }
+
     private final ConnectionStatsCache connections;
     private final RouteTableCache tables;
 
@@ -40,12 +59,8 @@ public final class ConnectionEndpoints {
     }
 
     private AdminResponse clients(AdminRequest request) throws AdminException {
-        Optional<String> kind = request.parameter("kind");
-        if (kind.isPresent() && !connections.countsByPeerType().containsKey(kind.get())) {
-            throw AdminException.badRequest("kind: expected one of "
-                    + String.join(", ", connections.countsByPeerType().keySet()));
-        }
-        Map<Long, List<String>> brokers = tables.brokersByConnection();
+        Optional<PeerType> kind = request.choice("kind", KINDS, ConnectionStatsCache::label);
+        Map<Long, List<String>> brokers = brokersByConnection();
         List<ConnectionStats> matching = connections.connections();
         if (request.parameter("q").isPresent()) {
             matching = matching.stream()
@@ -53,8 +68,7 @@ public final class ConnectionEndpoints {
                     .toList();
         }
         List<ConnectionStats> selected = matching.stream()
-                .filter(connection ->
-                        kind.isEmpty() || kind.get().equals(ConnectionStatsCache.label(connection.peerType())))
+                .filter(connection -> kind.isEmpty() || kind.get() == connection.peerType())
                 .toList();
         return Pagination.page(
                 request,
@@ -63,22 +77,13 @@ public final class ConnectionEndpoints {
                 Map.of("groups", groups(matching)));
     }
 
-    /** The attributes by which connections are grouped: peer type, language and version. */
-    private record Release(PeerType kind, Optional<LanguageCode> language, int version) {
-        static Release of(ConnectionStats connection) {
-            return new Release(connection.peerType(), connection.language(), connection.version());
-        }
-
-        Map<String, @Nullable Object> toJson(long count) {
-            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-            fields.put("kind", ConnectionStatsCache.label(kind));
-            fields.put("language", language.map(LanguageCode::name).orElse(null));
-            fields.put(
-                    "version",
-                    language.map(ignored -> RocketMQVersion.of(version)).orElse(null));
-            fields.put("count", count);
-            return fields;
-        }
+    /** Returns the brokers of each connection as name and ID, for example {@code broker-a/0}. */
+    private Map<Long, List<String>> brokersByConnection() {
+        return tables.brokers().stream()
+                .filter(row -> !row.isRestored())
+                .collect(Collectors.groupingBy(
+                        row -> row.connection().value(),
+                        Collectors.mapping(row -> row.brokerName() + "/" + row.brokerId(), Collectors.toList())));
     }
 
     /** Counts the connections by peer type, language and version, largest group first. */
@@ -88,7 +93,11 @@ public final class ConnectionEndpoints {
         return counts.entrySet().stream()
                 .sorted(Map.Entry.<Release, Long>comparingByValue().reversed())
                 .limit(GROUPS_MAX)
-                .map(group -> group.getKey().toJson(group.getValue()))
+                .map(group -> {
+                    Map<String, @Nullable Object> fields = group.getKey().toJson();
+                    fields.put("count", group.getValue());
+                    return fields;
+                })
                 .toList();
     }
 
@@ -104,14 +113,11 @@ public final class ConnectionEndpoints {
 
     private static Map<String, @Nullable Object> toJson(ConnectionStats connection, List<String> brokers) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        LanguageCode language = connection.language().orElse(null);
         fields.put("id", connection.id());
         fields.put("remote", connection.remote());
-        fields.put("kind", ConnectionStatsCache.label(connection.peerType()));
-        fields.put("language", language == null ? null : language.name());
-        fields.put("version", language == null ? null : RocketMQVersion.of(connection.version()));
+        fields.putAll(Release.of(connection).toJson());
         fields.put("tls", connection.tls());
-        fields.put("connectedAt", Timestamps.format(Instant.ofEpochMilli(connection.openedAtMillis())));
+        fields.put("connectedAt", Instant.ofEpochMilli(connection.openedAtMillis()));
         fields.put("idleMs", connection.idleMillis());
         fields.put("requests", connection.requests());
         fields.put("bytesIn", connection.bytesIn());

@@ -1,15 +1,16 @@
 package io.namesrv.server.admin;
 
+import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the files of the web console from the jar. Callers need no token for these files. The files contain no
@@ -31,28 +32,7 @@ public final class ConsoleFiles {
             "js", "text/javascript; charset=utf-8",
             "svg", "image/svg+xml");
 
-    /**
-     * The responses for a file.
-     *
-     * @param fullResponse the response with the content
-     * @param notModifiedResponse the response for callers that already have this version of the file
-     */
-    private record ConsoleFile(String etag, AdminResponse fullResponse, AdminResponse notModifiedResponse) {
-        static ConsoleFile of(String type, byte[] content) {
-            CRC32C sum = new CRC32C();
-            sum.update(content);
-            String tag = "\"" + Long.toHexString(sum.getValue()) + "-" + content.length + "\"";
-            AdminResponse unchanged = AdminResponse.notModified().with("Content-Type", type);
-            return new ConsoleFile(
-                    tag, withCacheHeaders(AdminResponse.of(type, content), tag), withCacheHeaders(unchanged, tag));
-        }
-
-        private static AdminResponse withCacheHeaders(AdminResponse response, String tag) {
-            return response.with("ETag", tag).with("Cache-Control", "no-cache");
-        }
-    }
-
-    private final Map<String, ConsoleFile> files = new HashMap<>();
+    private final Map<String, AdminResponse> files = new HashMap<>();
 
     public void addTo(Router router) {
         router.addUnauthenticated("/", request -> serve(request, INDEX))
@@ -61,25 +41,30 @@ public final class ConsoleFiles {
     }
 
     private AdminResponse serve(AdminRequest request, String name) throws AdminException {
-        ConsoleFile file = file(name)
-                .orElseThrow(() -> AdminException.notFound(
-                        "no_such_page", "the console has no such file", "open the console at /"));
-        return request.matchesEtag(file.etag()) ? file.notModifiedResponse() : file.fullResponse();
+        AdminResponse file = files.get(name);
+        if (file == null) {
+            file = load(name)
+                    .orElseThrow(() -> AdminException.notFound(
+                            "no_such_page", "the console has no such file", "open the console at /"));
+            files.put(name, file);
+        }
+        return request.matchesEtag(Objects.requireNonNull(file.headers().get("ETag")))
+                ? new AdminResponse(HttpResponseStatus.NOT_MODIFIED, file.headers(), new byte[0], Optional.empty())
+                : file;
     }
 
-    private Optional<ConsoleFile> file(String name) {
-        ConsoleFile cached = files.get(name);
-        if (cached != null) {
-            return Optional.of(cached);
-        }
+    private static Optional<AdminResponse> load(String name) {
         Matcher matcher = NAME.matcher(name);
-        @Nullable String type = matcher.matches() ? TYPES.get(matcher.group(1)) : null;
+        String type = matcher.matches() ? TYPES.get(matcher.group(1)) : null;
         if (type == null) {
             return Optional.empty();
         }
-        Optional<ConsoleFile> loaded = readResource("console/" + name).map(content -> ConsoleFile.of(type, content));
-        loaded.ifPresent(file -> files.put(name, file));
-        return loaded;
+        return readResource("console/" + name).map(content -> {
+            CRC32C checksum = new CRC32C();
+            checksum.update(content);
+            String tag = "\"" + Long.toHexString(checksum.getValue()) + "-" + content.length + "\"";
+            return AdminResponse.of(type, content).with("ETag", tag).with("Cache-Control", "no-cache");
+        });
     }
 
     /** Reads a resource of this package; empty if it does not exist. */

@@ -6,11 +6,8 @@ import io.namesrv.server.event.EventType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The endpoint for the events in memory. The endpoint returns the oldest events first, or the newest events first with
@@ -49,15 +46,9 @@ public final class EventEndpoint {
                 .filter(event -> newestFirst ? event.seq() < cursor : event.seq() > cursor)
                 .toList();
         List<Event> page = remaining.subList(0, Math.min(limit, remaining.size()));
-        Map<String, @Nullable Object> body = new LinkedHashMap<>();
-        body.put("items", page.stream().map(Event::toMap).toList());
-        body.put("total", matching.size());
-        body.put(
-                "next",
-                page.size() < remaining.size()
-                        ? Long.toString(page.get(page.size() - 1).seq())
-                        : null);
-        return AdminResponse.json(body);
+        String next =
+                remaining.size() > limit ? Long.toString(page.get(limit - 1).seq()) : null;
+        return AdminResponse.json(new Pagination.Page(page, matching.size(), next));
     }
 
     /**

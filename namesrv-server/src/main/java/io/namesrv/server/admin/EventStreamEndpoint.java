@@ -1,11 +1,10 @@
 package io.namesrv.server.admin;
 
-import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.status.StatusReport;
-import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -19,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The endpoint {@code /api/v1/stream}, which sends server-sent events. It sends {@code status} every second, {@code
@@ -39,11 +36,8 @@ public final class EventStreamEndpoint {
     private static final int STALLED_SECONDS = 30;
     private static final int COMMENT_SECONDS = 15;
 
-    /**
-     * The delay before new events are sent. All events that are recorded during the delay are sent together, so that a
-     * burst of events does not wake the event loop for each event.
-     */
-    private static final long BATCH_DELAY_MILLIS = 50;
+    /** How often open streams are checked for new events. The threads that record events do no work for streams. */
+    private static final long POLL_MILLIS = 50;
 
     private final EventLog eventLog;
     private final StatusReport status;
@@ -51,9 +45,7 @@ public final class EventStreamEndpoint {
     private final int max;
     private final List<Stream> streams = new ArrayList<>();
     private final Map<Long, byte[]> encoded = new HashMap<>();
-    private final AtomicBoolean deliveryScheduled = new AtomicBoolean();
-    private volatile @Nullable EventLoop loop;
-    private @Nullable Future<?> ticker;
+    private List<Future<?>> timers = List.of();
     private int tickCount;
 
     /** The state of one client that reads the event stream. */
@@ -83,7 +75,6 @@ public final class EventStreamEndpoint {
         this.status = status;
         this.heartbeatFeed = new HeartbeatFeed(tables, heartbeatClock);
         this.max = max;
-        eventLog.addListener(this::wake);
     }
 
     public void addTo(Router router) {
@@ -125,12 +116,13 @@ public final class EventStreamEndpoint {
     }
 
     private void startStream(Stream stream) {
-        streams.add(stream);
-        EventLoop eventLoop = stream.ctx.channel().eventLoop();
-        loop = eventLoop;
-        if (ticker == null) {
-            ticker = eventLoop.scheduleAtFixedRate(this::tick, 1, 1, TimeUnit.SECONDS);
+        if (streams.isEmpty()) {
+            EventLoop eventLoop = stream.ctx.channel().eventLoop();
+            timers = List.of(
+                    eventLoop.scheduleAtFixedRate(this::tick, 1, 1, TimeUnit.SECONDS),
+                    eventLoop.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS));
         }
+        streams.add(stream);
         stream.ctx.channel().closeFuture().addListener(ignored -> endStream(stream));
         write(stream, text("retry: 2000\n\n"));
         write(stream, status());
@@ -142,25 +134,18 @@ public final class EventStreamEndpoint {
 
     private void endStream(Stream stream) {
         streams.remove(stream);
-        Future<?> activeTicker = ticker;
-        if (streams.isEmpty() && activeTicker != null) {
-            activeTicker.cancel(false);
-            ticker = null;
-            loop = null;
+        if (streams.isEmpty()) {
+            timers.forEach(timer -> timer.cancel(false));
         }
     }
 
-    /** Schedules the delivery of new events. Runs on the thread that recorded the event. */
-    private void wake() {
-        EventLoop eventLoop = loop;
-        if (eventLoop != null && deliveryScheduled.compareAndSet(false, true)) {
-            var ignored = eventLoop.schedule(this::sendAll, BATCH_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+    private void poll() {
+        long last = eventLog.last();
+        for (Stream stream : List.copyOf(streams)) { // a failed write removes its stream
+            if (stream.lastSentSeq != last) {
+                send(stream);
+            }
         }
-    }
-
-    private void sendAll() {
-        deliveryScheduled.set(false);
-        streams.forEach(this::send);
         encoded.clear();
     }
 
@@ -198,7 +183,7 @@ public final class EventStreamEndpoint {
         List<List<Object>> brokers = stream.hasAllBrokers ? updates : heartbeatFeed.all();
         stream.hasAllBrokers = true;
         if (!brokers.isEmpty()) {
-            write(stream, frame("event: seen\ndata: ", JSON.toJSONBytes(Map.of("brokers", brokers))));
+            write(stream, frame("event: seen\ndata: ", JsonBodies.encode(Map.of("brokers", brokers))));
         }
     }
 
@@ -245,10 +230,7 @@ public final class EventStreamEndpoint {
     }
 
     private static byte[] frame(String head, byte[] data) {
-        ByteBuf buffer = Unpooled.wrappedBuffer(text(head), data, text("\n\n"));
-        byte[] bytes = new byte[buffer.readableBytes()];
-        buffer.readBytes(bytes);
-        return bytes;
+        return ByteBufUtil.getBytes(Unpooled.wrappedBuffer(text(head), data, text("\n\n")));
     }
 
     private static byte[] text(String text) {

@@ -2,6 +2,7 @@ package io.namesrv.server.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONWriter.Feature;
+import io.namesrv.server.event.Event;
 import io.namesrv.server.event.Timestamps;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
@@ -53,7 +54,9 @@ final class JsonBodies {
     }
 
     private static @Nullable Object toJson(@Nullable Object value) {
-        if (value instanceof Record body) {
+        if (value instanceof Event event) {
+            return event.toMap();
+        } else if (value instanceof Record body) {
             return toJson(members(body));
         } else if (value instanceof Map<?, ?> map) {
             Map<String, @Nullable Object> members = new LinkedHashMap<>();

@@ -1,22 +1,21 @@
 package io.namesrv.server.admin;
 
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Pagination, sorting and filtering of lists. A page is {@code {"items":[...],"total":n,"next":"cursor or null"}}; the
- * cursor is the position of the next item in the list.
- */
+/** Pagination, sorting and filtering of lists. The cursor is the position of the next item in the list. */
 final class Pagination {
     private static final int LIMIT_DEFAULT = 100;
     private static final int LIMIT_MAX = 1000;
+
+    /** A part of a list with {@code total} items. {@code next} is the cursor of the next page, if there is one. */
+    record Page(List<?> items, int total, @Nullable String next) {}
 
     private Pagination() {}
 
@@ -36,13 +35,9 @@ final class Pagination {
         int limit = limit(request);
         int start = Math.min(request.number("cursor", 0, 0, Integer.MAX_VALUE), elements.size());
         int end = Math.min(elements.size(), start + limit);
-        List<Object> items = new ArrayList<>(end - start);
-        elements.subList(start, end).forEach(element -> items.add(item.apply(element)));
-        @Nullable String next = end < elements.size() ? Integer.toString(end) : null;
-        Map<String, @Nullable Object> body = new LinkedHashMap<>();
-        body.put("items", items);
-        body.put("total", elements.size());
-        body.put("next", next);
+        List<?> items = elements.subList(start, end).stream().map(item).toList();
+        String next = end < elements.size() ? Integer.toString(end) : null;
+        Map<String, @Nullable Object> body = JsonBodies.members(new Page(items, elements.size(), next));
         body.putAll(additional);
         return AdminResponse.json(body);
     }
@@ -79,16 +74,9 @@ final class Pagination {
      * the request has no such parameter.
      */
     static boolean matches(AdminRequest request, String... texts) {
-        return request.parameter("q")
-                .map(q -> q.toLowerCase(Locale.ROOT))
-                .map(q -> {
-                    for (String text : texts) {
-                        if (text.toLowerCase(Locale.ROOT).contains(q)) {
-                            return true;
-                        }
-                    }
-                    return false;
-                })
-                .orElse(true);
+        String part = request.parameter("q").orElse("").toLowerCase(Locale.ROOT);
+        return part.isEmpty()
+                || Stream.of(texts)
+                        .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(part));
     }
 }

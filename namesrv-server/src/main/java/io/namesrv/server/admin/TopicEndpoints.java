@@ -1,6 +1,6 @@
 package io.namesrv.server.admin;
 
-import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
@@ -8,18 +8,19 @@ import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.TopicState;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
-import io.namesrv.server.event.Timestamps;
 import io.namesrv.server.query.RouteChangeMonitor;
 import io.namesrv.server.query.RouteQueryService;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,42 @@ public final class TopicEndpoints {
             "topic", TopicListItem.BY_NAME,
             "brokers", Comparator.comparing(topic -> topic.state().queues().size()),
             "changedAt", Comparator.comparing(topic -> topic.state().version()));
+
+    private record Summary(
+            String topic,
+            int brokers,
+            int writeQueues,
+            int readQueues,
+            String perm,
+            String kind,
+            long version,
+            Optional<Instant> changedAt) {}
+
+    /** A topic for which clients get a route. */
+    record Route(
+            String topic,
+            String version,
+            Optional<Instant> changedAt,
+            String kind,
+            List<Queues> queues,
+            List<Group> brokers,
+            Optional<String> orderConf,
+            Wire wire) {}
+
+    record Queues(
+            String broker,
+            int write,
+            int read,
+            int perm,
+            @Nullable Integer declaredPerm,
+            int sysFlag) {}
+
+    record Group(String cluster, String name, Map<Long, String> addrs) {}
+
+    record Wire(int code, int bytes) {}
+
+    /** A random text that is part of each ETag, so that ETags change after a restart even if version numbers repeat. */
+    private final String epoch = Long.toHexString(ThreadLocalRandom.current().nextLong());
 
     private final RouteInfoManager routes;
     private final RouteTableCache tables;
@@ -63,13 +100,13 @@ public final class TopicEndpoints {
     }
 
     private AdminResponse topics(AdminRequest request) throws AdminException {
-        RouteTableCache.VersionedCopy<List<TopicListItem>> allTopics = tables.versionedTopics();
-        String tag = tables.etag(allTopics);
+        RouteTableCopy copy = tables.copy();
+        String tag = "\"" + epoch + "-" + copy.version() + "\"";
         if (request.matchesEtag(tag)) {
             return AdminResponse.notModified().with("ETag", tag);
         }
-        Optional<TopicKind> kind = kind(request);
-        List<TopicListItem> matching = matching(request, allTopics.value());
+        Optional<TopicKind> kind = request.choice("kind", List.of(TopicKind.values()), TopicKind::label);
+        List<TopicListItem> matching = matching(request, copy.topics());
         Map<TopicKind, Integer> counts = matching.stream()
                 .collect(Collectors.groupingBy(TopicListItem::kind, Collectors.summingInt(topic -> 1)));
         Map<String, Integer> kinds = new LinkedHashMap<>();
@@ -82,15 +119,6 @@ public final class TopicEndpoints {
         return Pagination.page(
                         request, Pagination.sorted(request, selected, ORDERS), this::toSummary, Map.of("kinds", kinds))
                 .with("ETag", tag);
-    }
-
-    private static Optional<TopicKind> kind(AdminRequest request) throws AdminException {
-        Optional<String> label = request.parameter("kind");
-        Optional<TopicKind> kind = label.flatMap(TopicKind::ofLabel);
-        if (label.isPresent() && kind.isEmpty()) {
-            throw AdminException.badRequest("kind: expected one of normal, retry, dlq, system");
-        }
-        return kind;
     }
 
     /**
@@ -109,44 +137,35 @@ public final class TopicEndpoints {
                 .toList();
     }
 
-    private Map<String, @Nullable Object> toSummary(TopicListItem listed) {
+    private Summary toSummary(TopicListItem listed) {
         TopicState topic = listed.state();
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         int writeQueues = 0;
         int readQueues = 0;
         for (TopicQueueEntry queue : topic.queues()) {
             writeQueues += queue.declared().writeQueueNums();
             readQueues += queue.declared().readQueueNums();
         }
-        fields.put("topic", topic.topic());
-        fields.put("brokers", topic.queues().size());
-        fields.put("writeQueues", writeQueues);
-        fields.put("readQueues", readQueues);
-        fields.put("perm", permLabel(publishedPerm(topic.topic())));
-        fields.put("kind", listed.kind().label());
-        fields.put("version", topic.version());
-        fields.put(
-                "changedAt",
-                versionTimestamps.of(topic.version()).map(Timestamps::format).orElse(null));
-        return fields;
+        return new Summary(
+                topic.topic(),
+                topic.queues().size(),
+                writeQueues,
+                readQueues,
+                publishedPerm(topic.topic()),
+                listed.kind().label(),
+                topic.version(),
+                versionTimestamps.of(topic.version()));
     }
 
     /**
-     * Returns the permission bits that clients get for at least one broker of a topic. They can differ from the
-     * permission that the brokers registered, for example after the write permission of a broker was removed.
+     * Returns the permissions that clients get for at least one broker of a topic: {@code R}, {@code W}, both or none.
+     * They can differ from the registered ones, for example after the write permission of a broker was removed.
      */
-    private int publishedPerm(String topic) {
-        return routes.pickupTopicRouteData(topic, false).stream()
+    private String publishedPerm(String topic) {
+        int perm = routes.pickupTopicRouteData(topic, false).stream()
                 .flatMap(route -> route.queueDatas().stream())
                 .mapToInt(QueueData::perm)
                 .reduce(0, (first, second) -> first | second);
-    }
-
-    /**
-     * Returns the read and write permission as {@code R}, {@code W} or {@code RW}; an empty text if both are missing.
-     */
-    private static String permLabel(int perm) {
-        return ((perm & 4) == 0 ? "" : "R") + ((perm & 2) == 0 ? "" : "W");
+        return ((perm & PermName.READ) == 0 ? "" : "R") + ((perm & PermName.WRITE) == 0 ? "" : "W");
     }
 
     /**
@@ -163,8 +182,8 @@ public final class TopicEndpoints {
                         .filter(topic -> !Optional.of(topic.version()).equals(knownVersion))
                         .isPresent(),
                 Duration.ofSeconds(seconds));
-        CompletableFuture<AdminResponse> response = wait.thenApply(ended ->
-                findRoute(name).map(TopicEndpoints::toResponse).orElseGet(() -> AdminResponse.error(notFound(name))));
+        CompletableFuture<AdminResponse> response = wait.thenApply(
+                ended -> findRoute(name).map(AdminResponse::json).orElseGet(() -> AdminResponse.error(notFound(name))));
         // The response is cancelled when the caller disconnects.
         var ignored = response.whenComplete((result, failure) -> wait.cancel(false));
         return response;
@@ -172,81 +191,46 @@ public final class TopicEndpoints {
 
     private AdminResponse topic(AdminRequest request) throws AdminException {
         String name = request.path().get(3);
-        return findRoute(name).map(TopicEndpoints::toResponse).orElseThrow(() -> notFound(name));
+        return findRoute(name).map(AdminResponse::json).orElseThrow(() -> notFound(name));
     }
 
     private AdminException notFound(String name) {
         return AdminException.notFound("topic_not_found", "no route for this topic", similar(name));
     }
 
-    /** Returns the topic as JSON; empty if clients get no route for it. */
-    Optional<Map<String, @Nullable Object>> toJson(String name, RouteQueryService.Preview response) {
-        return describe(name, response).map(PublishedTopic::fields);
+    private Optional<Route> findRoute(String name) {
+        return toJson(name, routeQueryService.preview(name, Optional.empty()));
     }
 
-    /** A topic for which clients get a route. */
-    private record PublishedTopic(String version, Map<String, @Nullable Object> fields) {}
-
-    private static AdminResponse toResponse(PublishedTopic topic) {
-        return AdminResponse.json(topic.fields());
+    /** Describes a topic; empty if clients get no route for it. */
+    Optional<Route> toJson(String name, RouteQueryService.Preview response) {
+        return response.route()
+                .map(route -> new Route(
+                        name,
+                        response.version(),
+                        versionTimestamps.of(response.topicVersion()),
+                        TopicKind.of(name).label(),
+                        queues(route, routes.topic(name).map(TopicState::queues).orElse(List.of())),
+                        route.brokerDatas().stream()
+                                .map(group -> new Group(group.cluster(), group.brokerName(), group.brokerAddrs()))
+                                .toList(),
+                        kvConfig.getKVConfig(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, name),
+                        new Wire(response.code(), response.bytes())));
     }
 
-    private Optional<PublishedTopic> findRoute(String name) {
-        return describe(name, routeQueryService.preview(name, Optional.empty()));
-    }
-
-    private Optional<PublishedTopic> describe(String name, RouteQueryService.Preview response) {
-        TopicRouteData data = response.route().orElse(null);
-        if (data == null) {
-            return Optional.empty();
-        }
-        Map<String, TopicQueueEntry> declared = new LinkedHashMap<>();
-        routes.topic(name).ifPresent(topic -> topic.queues().forEach(queue -> declared.put(queue.brokerName(), queue)));
-        List<Object> queues = new ArrayList<>();
-        data.queueDatas().forEach(queue -> {
-            Map<String, @Nullable Object> queueFields = new LinkedHashMap<>();
-            TopicQueueEntry declaredQueue = declared.get(queue.brokerName());
-            queueFields.put("broker", queue.brokerName());
-            queueFields.put("write", queue.writeQueueNums());
-            queueFields.put("read", queue.readQueueNums());
-            queueFields.put("perm", queue.perm());
-            queueFields.put(
-                    "declaredPerm",
-                    declaredQueue == null ? null : declaredQueue.declared().perm());
-            queueFields.put("sysFlag", queue.topicSysFlag());
-            queues.add(queueFields);
-        });
-        List<Object> brokers = new ArrayList<>();
-        for (BrokerData group : data.brokerDatas()) {
-            Map<String, Object> brokerFields = new LinkedHashMap<>();
-            brokerFields.put("cluster", group.cluster());
-            brokerFields.put("name", group.brokerName());
-            Map<String, String> addrs = new LinkedHashMap<>();
-            group.brokerAddrs().forEach((id, addr) -> addrs.put(Long.toString(id), addr));
-            brokerFields.put("addrs", addrs);
-            brokers.add(brokerFields);
-        }
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("topic", name);
-        fields.put("version", response.version());
-        fields.put(
-                "changedAt",
-                versionTimestamps
-                        .of(response.topicVersion())
-                        .map(Timestamps::format)
-                        .orElse(null));
-        fields.put("kind", TopicKind.of(name).label());
-        fields.put("queues", queues);
-        fields.put("brokers", brokers);
-        fields.put(
-                "orderConf",
-                kvConfig.getKVConfig(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, name)
-                        .orElse(null));
-        Map<String, Object> responseFields = new LinkedHashMap<>();
-        responseFields.put("code", response.code());
-        responseFields.put("bytes", response.bytes());
-        fields.put("wire", responseFields);
-        return Optional.of(new PublishedTopic(response.version(), fields));
+    private static List<Queues> queues(TopicRouteData route, List<TopicQueueEntry> registered) {
+        Map<String, Integer> declaredPerms = new HashMap<>();
+        registered.forEach(
+                queue -> declaredPerms.put(queue.brokerName(), queue.declared().perm()));
+        return route.queueDatas().stream()
+                .map(queue -> new Queues(
+                        queue.brokerName(),
+                        queue.writeQueueNums(),
+                        queue.readQueueNums(),
+                        queue.perm(),
+                        declaredPerms.get(queue.brokerName()),
+                        queue.topicSysFlag()))
+                .toList();
     }
 
     /**
@@ -255,7 +239,7 @@ public final class TopicEndpoints {
      */
     private String similar(String name) {
         String lowerName = name.toLowerCase(Locale.ROOT);
-        List<String> names = tables.topics().stream()
+        List<String> names = tables.copy().topics().stream()
                 .filter(topic -> topic.lowerName().contains(lowerName)
                         || (topic.name().length() > 2 && lowerName.contains(topic.lowerName())))
                 .map(TopicListItem::name)

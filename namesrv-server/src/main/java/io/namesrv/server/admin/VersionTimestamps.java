@@ -27,9 +27,6 @@ public final class VersionTimestamps implements RouteChangePublisher.Listener {
 
     @Override
     public void changed(RouteChange change, String peer) {
-        if (change.isEmpty()) {
-            return;
-        }
         Instant now = clock.instant();
         if (lastRecordedAt.isAfter(now.minus(MIN_INTERVAL))) {
             return;
@@ -46,7 +43,6 @@ public final class VersionTimestamps implements RouteChangePublisher.Listener {
      * change is too old or happened before the server started.
      */
     Optional<Instant> of(long version) {
-        Map.Entry<Long, Instant> entry = times.floorEntry(version);
-        return entry == null ? Optional.empty() : Optional.of(entry.getValue());
+        return Optional.ofNullable(times.floorEntry(version)).map(Map.Entry::getValue);
     }
 }

@@ -4,8 +4,10 @@ import io.namesrv.core.Listeners;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /**
  * Keeps the latest events in a ring buffer. Readers format and write the events later, so that recording an event is
@@ -17,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventLog {
     private final Clock clock;
-    private final @Nullable Event[] ring;
+    private final Event[] ring;
     private final long first;
-    private final Listeners<Runnable> listeners = new Listeners<>();
+    private final Map<EventType, Listeners<Consumer<Event>>> listeners = new ConcurrentHashMap<>();
     private long next;
 
     /**
@@ -36,12 +38,16 @@ public final class EventLog {
 
     /** Records an event and calls the listeners. */
     public void record(EventDetails details) {
+        Event event;
         synchronized (this) {
-            ring[slot(next)] = new Event(next, clock.instant(), details);
-            next++;
+            event = new Event(next++, clock.instant(), details);
+            ring[slot(event.seq())] = event;
             notifyAll();
         }
-        listeners.forEach(Runnable::run);
+        Listeners<Consumer<Event>> interested = listeners.get(details.kind());
+        if (interested != null) {
+            interested.forEach(listener -> listener.accept(event));
+        }
     }
 
     private int slot(long seq) {
@@ -49,11 +55,11 @@ public final class EventLog {
     }
 
     /**
-     * Registers a listener that is called after each event, on the thread that recorded the event. The listener must
-     * not block.
+     * Registers a listener for the events of a type. The listener runs on the thread that recorded the event, so it
+     * must not block, and concurrent events can arrive out of order.
      */
-    public void addListener(Runnable listener) {
-        listeners.add(listener);
+    public void addListener(EventType type, Consumer<Event> listener) {
+        listeners.computeIfAbsent(type, ignored -> new Listeners<>()).add(listener);
     }
 
     /** Returns the sequence number of the last event. If there are no events yet, returns {@link #first()} minus 1. */
@@ -91,10 +97,7 @@ public final class EventLog {
         List<Event> events = new ArrayList<>();
         long start = seq < next ? Math.max(seq + 1, oldest()) : oldest();
         for (long current = start; current < next && events.size() < max; current++) {
-            Event event = ring[slot(current)];
-            if (event != null) {
-                events.add(event);
-            }
+            events.add(ring[slot(current)]);
         }
         return events;
     }

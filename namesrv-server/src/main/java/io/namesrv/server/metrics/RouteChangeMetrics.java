@@ -39,9 +39,6 @@ public final class RouteChangeMetrics implements RouteChangePublisher.Listener {
 
     @Override
     public void changed(RouteChange change, String peer) {
-        if (change.isEmpty()) {
-            return;
-        }
         changes.labelValues(kind(change.cause())).inc();
         String reason = REMOVAL_REASONS.get(change.cause());
         if (reason != null) {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Removes (205) and restores (327) the write permission of brokers.
  *
  * <p>With {@code permWipeSticky}, a removal is stored in the key/value configuration, and {@link
- * io.namesrv.server.route.StickyWritePermListener} applies it to the route tables. The response is sent after the
+ * io.namesrv.server.route.KVConfigRouteListener} applies it to the route tables. The response is sent after the
  * removal has been written to disk. Without {@code permWipeSticky}, the removal affects only the current topics of the
  * broker, and ends when the broker sends a changed registration. Request 327 restores the permission even if {@code
  * permWipeSticky} was changed after the removal.

@@ -55,7 +55,9 @@ public final class BrokerProcessor {
 
     private HeartbeatResult heartbeat(String cluster, String addr, RequestContext context) {
         HeartbeatResult result = routes.heartbeat(cluster, addr);
-        publisher.heartbeatReceived(result, context.remote());
+        if (!result.change().isEmpty()) {
+            publisher.heartbeatReceived(result, context.remote());
+        }
         return result;
     }
 

@@ -8,7 +8,6 @@ import io.namesrv.core.data.HeartbeatResult;
 import io.namesrv.core.data.MinBrokerIdChange;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.RegistrationConflict;
-import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Edit;
 import io.namesrv.core.data.RouteChange.MemberEdit;
@@ -19,6 +18,8 @@ import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.UntrustedText;
 import java.time.Duration;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +37,7 @@ public final class RouteChangePublisher {
     @FunctionalInterface
     public interface Listener {
         /**
-         * Called after each transaction, even if it changed nothing.
+         * Called after each transaction that changed the tables.
          *
          * @param peer the origin of the change: a remote address, or the name of a server component
          */
@@ -66,12 +67,14 @@ public final class RouteChangePublisher {
     }
 
     private void notifyListeners(RouteChange change, String peer) {
-        listeners.forEach(listener -> listener.changed(change, peer));
+        if (!change.isEmpty()) {
+            listeners.forEach(listener -> listener.changed(change, peer));
+        }
     }
 
     private void publishMinBrokerIds(List<MinBrokerIdChange> changes, String peer) {
-        Listeners.call(() -> notifier.notifyMinBrokerIdChanged(changes));
         if (!changes.isEmpty()) {
+            Listeners.call(() -> notifier.notifyMinBrokerIdChanged(changes));
             listeners.forEach(listener -> listener.minBrokerIdChanged(changes, peer));
         }
     }
@@ -79,13 +82,10 @@ public final class RouteChangePublisher {
     /** Publishes an accepted registration. */
     public void registered(Registered result, String peer) {
         changed(result.change(), peer);
-        for (Kind kind : Kind.values()) {
-            List<RegistrationConflict> conflicts = result.conflicts().stream()
-                    .filter(conflict -> conflict.kind() == kind)
-                    .toList();
-            if (!conflicts.isEmpty()) {
-                warn(conflicts, peer);
-            }
+        if (!result.conflicts().isEmpty()) {
+            result.conflicts().stream()
+                    .collect(Collectors.groupingBy(RegistrationConflict::kind, TreeMap::new, Collectors.toList()))
+                    .forEach((kind, conflicts) -> warn(conflicts, peer));
         }
         publishMinBrokerIds(result.minBrokerIdChanges(), peer);
     }
@@ -95,20 +95,16 @@ public final class RouteChangePublisher {
      * a conflict for each of its topics.
      */
     private void warn(List<RegistrationConflict> conflicts, String peer) {
-        int suppressed = conflictWarnings.tryAcquire();
-        if (suppressed < 0) {
-            return;
-        }
         RegistrationConflict first = conflicts.get(0);
-        log.warn(
-                "registration conflict kind={} count={} subject={} before={} after={} from={}{}",
+        conflictWarnings.warn(
+                log,
+                "registration conflict kind={} count={} subject={} before={} after={} from={}",
                 first.kind(),
                 conflicts.size(),
                 UntrustedText.sanitizeForLog(first.subject()),
                 UntrustedText.sanitizeForLog(first.before()),
                 UntrustedText.sanitizeForLog(first.after()),
-                peer,
-                LogRateLimiter.suppressedField(suppressed));
+                peer);
     }
 
     /** Publishes the removal of brokers that unregistered or whose connection closed. */
@@ -117,12 +113,10 @@ public final class RouteChangePublisher {
         publishMinBrokerIds(result.minBrokerIdChanges(), peer);
     }
 
-    /** Publishes the change that a heartbeat has caused, if any, for example the recovery of an expired broker. */
+    /** Publishes the change that a heartbeat has caused, for example the recovery of an expired broker. */
     public void heartbeatReceived(HeartbeatResult result, String peer) {
-        if (!result.change().isEmpty()) {
-            changed(result.change(), peer);
-            publishMinBrokerIds(result.minBrokerIdChanges(), peer);
-        }
+        changed(result.change(), peer);
+        publishMinBrokerIds(result.minBrokerIdChanges(), peer);
     }
 
     /**
@@ -133,12 +127,8 @@ public final class RouteChangePublisher {
     public void scanCompleted(ScanResult result, long now, int evictionMisses) {
         for (BrokerLiveInfo broker : result.expired()) {
             log.warn(
-                    "broker expired cluster={} broker={} id={} address={} silentMs={} timeoutMs={} misses={}/{}"
-                            + " state={}",
-                    UntrustedText.sanitizeForLog(broker.clusterName()),
-                    UntrustedText.sanitizeForLog(broker.brokerName()),
-                    broker.brokerId(),
-                    UntrustedText.sanitizeForLog(broker.brokerAddr()),
+                    "broker expired {} silentMs={} timeoutMs={} misses={}/{} state={}",
+                    logFields(broker),
                     broker.silentMillis(now),
                     broker.timeoutMillis(),
                     broker.misses(),
@@ -147,11 +137,8 @@ public final class RouteChangePublisher {
         }
         for (BrokerLiveInfo broker : result.removal().brokers()) {
             log.warn(
-                    "broker evicted cluster={} broker={} id={} address={} silentMs={} timeoutMs={}",
-                    UntrustedText.sanitizeForLog(broker.clusterName()),
-                    UntrustedText.sanitizeForLog(broker.brokerName()),
-                    broker.brokerId(),
-                    UntrustedText.sanitizeForLog(broker.brokerAddr()),
+                    "broker evicted {} silentMs={} timeoutMs={}",
+                    logFields(broker),
                     broker.silentMillis(now),
                     broker.timeoutMillis());
         }
@@ -217,17 +204,21 @@ public final class RouteChangePublisher {
         String event = describe(edit);
         BrokerLiveInfo broker = edit.after().or(edit::before).orElseThrow();
         log.info(
-                "{} cluster={} broker={} id={} address={} dataVersion={}/{}/{} cause={} from={}",
+                "{} {} dataVersion={}/{}/{} cause={} from={}",
                 event,
-                UntrustedText.sanitizeForLog(broker.clusterName()),
-                UntrustedText.sanitizeForLog(broker.brokerName()),
-                broker.brokerId(),
-                UntrustedText.sanitizeForLog(broker.brokerAddr()),
+                logFields(broker),
                 broker.dataVersion().stateVersion(),
                 broker.dataVersion().timestamp(),
                 broker.dataVersion().counter(),
                 change.cause(),
                 peer);
+    }
+
+    private static String logFields(BrokerLiveInfo broker) {
+        return "cluster=" + UntrustedText.sanitizeForLog(broker.clusterName())
+                + " broker=" + UntrustedText.sanitizeForLog(broker.brokerName())
+                + " id=" + broker.brokerId()
+                + " address=" + UntrustedText.sanitizeForLog(broker.brokerAddr());
     }
 
     private static String describe(MemberEdit edit) {

@@ -28,13 +28,13 @@ import java.util.TreeMap;
  */
 public final class RouteEventRecorder implements RouteChangePublisher.Listener {
     /** The maximum number of topic events per change. */
-    static final int TOPICS_MAX = 100;
+    private static final int TOPICS_MAX = 100;
 
     /**
      * The maximum number of topic events per change if the change adds or removes a broker. Few topic events are enough
      * in this case, because the event for the broker already shows that its topics were added or removed.
      */
-    static final int TOPICS_OF_BROKER_MAX = 20;
+    private static final int TOPICS_OF_BROKER_MAX = 20;
 
     private final EventLog eventLog;
 
@@ -44,9 +44,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
 
     @Override
     public void changed(RouteChange change, String peer) {
-        if (!change.isEmpty()) {
-            new ChangeRecorder(change, peer).recordChange();
-        }
+        new ChangeRecorder(change, peer).recordChange();
     }
 
     @Override
@@ -87,12 +85,10 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                     record(EventDetails.of(EventType.BROKER_CHANGED, "filter servers changed")
                             .group(servers.brokerName()));
                 } else if (edit instanceof WritePermEdit perm) {
-                    record(EventDetails.of(
-                                    perm.withheld() ? EventType.PERM_WIPED : EventType.PERM_RESTORED,
-                                    perm.withheld()
-                                            ? "write permission removed until it is restored"
-                                            : "write permission restored")
-                            .group(perm.brokerName()));
+                    EventDetails event = perm.withheld()
+                            ? EventDetails.of(EventType.PERM_WIPED, "write permission removed until it is restored")
+                            : EventDetails.of(EventType.PERM_RESTORED, "write permission restored");
+                    record(event.group(perm.brokerName()));
                 }
             }
             for (Edit edit : change.edits()) {
@@ -102,11 +98,8 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                     recordTopic(EventType.TOPIC_CHANGED, mapping.topic(), "", "static topic mapping changed");
                 }
             }
-            omittedTopics.forEach((type, count) -> {
-                if (count > 0) {
-                    record(EventDetails.of(type, count + " more topics in the same transaction"));
-                }
-            });
+            omittedTopics.forEach(
+                    (type, count) -> record(EventDetails.of(type, count + " more topics in the same transaction")));
             wipedTopics.forEach((broker, count) -> recordPermission(EventType.PERM_WIPED, broker, count, "removed"));
             restoredTopics.forEach(
                     (broker, count) -> recordPermission(EventType.PERM_RESTORED, broker, count, "restored"));
@@ -117,35 +110,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             if (edit.before().isEmpty() || edit.after().isEmpty()) {
                 namedTopicsMax = TOPICS_OF_BROKER_MAX;
             }
-            if (edit.before().isEmpty()) {
-                record(EventDetails.of(EventType.BROKER_REGISTERED, "registered")
-                        .broker(broker));
-            } else if (edit.after().isEmpty()) {
-                record(EventDetails.of(removalType(change.cause()), removalText(change.cause()))
-                        .broker(broker));
-            } else {
-                recordMemberChange(edit.before().get(), broker);
-            }
-        }
-
-        private void recordMemberChange(BrokerLiveInfo before, BrokerLiveInfo after) {
-            if (before.state() == after.state()) {
-                record(EventDetails.of(
-                                EventType.BROKER_CHANGED,
-                                "registered changed data, data version "
-                                        + after.dataVersion().counter())
-                        .broker(after));
-                return;
-            }
-            EventDetails event = switch (after.state()) {
-                case ALIVE -> EventDetails.of(EventType.BROKER_RECOVERED, "was " + before.state());
-                case SUSPECT -> EventDetails.of(EventType.BROKER_SUSPECT, "no heartbeat within the timeout");
-                case NOT_AVAILABLE ->
-                    EventDetails.of(EventType.BROKER_NOT_AVAILABLE, "still no heartbeat, removed from routes");
-                case PROVISIONAL ->
-                    EventDetails.of(EventType.BROKER_CONNECTION_CLOSED, "connection closed, kept provisionally");
-            };
-            record(event.broker(after));
+            record(describeMemberEdit(edit, change.cause()).broker(broker));
         }
 
         private void recordQueueEdit(QueueEdit edit) {
@@ -168,7 +133,6 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
         }
 
         private void recordTopic(EventType type, String name, String broker, String text) {
-            omittedTopics.merge(type, 0, Integer::sum);
             if (namedTopics++ < namedTopicsMax) {
                 EventDetails event = EventDetails.of(type, text).topic(name);
                 record(broker.isEmpty() ? event : event.group(broker));
@@ -204,20 +168,31 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
         };
     }
 
-    private static EventType removalType(Cause cause) {
-        return switch (cause) {
-            case CONNECTION_CLOSED -> EventType.BROKER_CONNECTION_CLOSED;
-            case EXPIRED -> EventType.BROKER_EVICTED;
-            default -> EventType.BROKER_UNREGISTERED;
-        };
-    }
-
-    private static String removalText(Cause cause) {
-        return switch (cause) {
-            case CONNECTION_CLOSED -> "connection closed";
-            case EXPIRED -> "no heartbeat within the timeout";
-            case UNREGISTER -> "unregistered by the broker";
-            default -> "replaced by another registration";
+    private static EventDetails describeMemberEdit(MemberEdit edit, Cause cause) {
+        if (edit.before().isEmpty()) {
+            return EventDetails.of(EventType.BROKER_REGISTERED, "registered");
+        }
+        if (edit.after().isEmpty()) {
+            return switch (cause) {
+                case CONNECTION_CLOSED -> EventDetails.of(EventType.BROKER_CONNECTION_CLOSED, "connection closed");
+                case EXPIRED -> EventDetails.of(EventType.BROKER_EVICTED, "no heartbeat within the timeout");
+                case UNREGISTER -> EventDetails.of(EventType.BROKER_UNREGISTERED, "unregistered by the broker");
+                default -> EventDetails.of(EventType.BROKER_UNREGISTERED, "replaced by another registration");
+            };
+        }
+        BrokerLiveInfo before = edit.before().get();
+        BrokerLiveInfo after = edit.after().get();
+        if (before.state() == after.state()) {
+            long version = after.dataVersion().counter();
+            return EventDetails.of(EventType.BROKER_CHANGED, "registered changed data, data version " + version);
+        }
+        return switch (after.state()) {
+            case ALIVE -> EventDetails.of(EventType.BROKER_RECOVERED, "was " + before.state());
+            case SUSPECT -> EventDetails.of(EventType.BROKER_SUSPECT, "no heartbeat within the timeout");
+            case NOT_AVAILABLE ->
+                EventDetails.of(EventType.BROKER_NOT_AVAILABLE, "still no heartbeat, removed from routes");
+            case PROVISIONAL ->
+                EventDetails.of(EventType.BROKER_CONNECTION_CLOSED, "connection closed, kept provisionally");
         };
     }
 }

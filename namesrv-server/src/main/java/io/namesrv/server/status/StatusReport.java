@@ -103,13 +103,14 @@ public final class StatusReport {
 
     /** Returns the status summary for {@code /api/v1/status}. */
     public Map<String, @Nullable Object> status() {
+        String phaseLabel = phase.label();
         RouteTableStats stats = routeTableStats.stats();
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("version", BuildInfo.properties().get("version"));
         fields.put("host", host);
         fields.put("port", phase.state().port());
-        fields.put("ready", phase.state().isReady());
-        fields.put("phase", phase.label());
+        fields.put("ready", phaseLabel.equals("ready"));
+        fields.put("phase", phaseLabel);
         fields.put("loading", phase.snapshots().loading());
         fields.put("serviceWaitMs", phase.startupGate().remainingMillis());
         fields.put("uptimeMs", uptimeMillis());

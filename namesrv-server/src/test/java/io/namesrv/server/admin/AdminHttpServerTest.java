@@ -47,8 +47,8 @@ class AdminHttpServerTest {
                             .addAsync("/later", request -> pendingResponse)
                             .add("/stream", request -> AdminResponse.stream("text/plain", streams::add)),
                     AdminAuthorizer.UNRESTRICTED,
-                    new AccessDenialLog(new EventLog(1, Clock.systemUTC())),
-                    new ResponseBufferLimiter(limits.unsentBytes()),
+                    new EventLog(1, Clock.systemUTC()),
+                    limits.unsentBytes(),
                     this::recordStatus),
             limits,
             "admin-test");

@@ -36,8 +36,8 @@ class AdminRequestFuzzTest {
             new AdminHandler(
                     endpoints(),
                     new AdminAuthorizer(Set.of("localhost"), Optional.of("secret"), true),
-                    new AccessDenialLog(new EventLog(1, Clock.systemUTC())),
-                    new ResponseBufferLimiter(1 << 20),
+                    new EventLog(1, Clock.systemUTC()),
+                    1 << 20,
                     statuses::add),
             AdminLimits.of(1),
             "admin-test");
@@ -46,7 +46,7 @@ class AdminRequestFuzzTest {
         RouteInfoManager routes = new RouteInfoManager(() -> 0);
         EventLog eventLog = new EventLog(16, Clock.systemUTC());
         Router router = new Router();
-        new BrokerEndpoints(routes, new RouteTableCache(routes, Set::of, () -> 0), eventLog, () -> 0, Clock.systemUTC())
+        new BrokerEndpoints(routes, new RouteTableCache(routes, () -> 0), eventLog, () -> 0, Clock.systemUTC())
                 .addTo(router);
         new EventEndpoint(eventLog).addTo(router);
         return router.add(

@@ -25,6 +25,15 @@ class PeerComparisonDaemonTest {
 
     private static final int PEER = Http.freePort();
 
+    private static final int ALONE = Http.freePort();
+    private static final int ALONE_ADMIN = Http.freePort();
+
+    @RegisterExtension
+    final TestDaemon alone = new TestDaemon()
+            .with("listenPort", ALONE)
+            .with("adminPort", ALONE_ADMIN)
+            .with("comparePeers", "127.0.0.1:" + ALONE);
+
     @RegisterExtension
     final TestDaemon peer = new TestDaemon().with("listenPort", PEER).with("adminPort", PLAIN_ADMIN);
 
@@ -61,6 +70,15 @@ class PeerComparisonDaemonTest {
                 .contains("rocketmq_namesrv_compare_differences{peer=\"" + DOWN + "\"} 1.0")
                 .containsPattern("rocketmq_namesrv_compare_failures_total\\{peer=\"" + DOWN + "\"} [1-9]")
                 .contains("rocketmq_namesrv_compare_last_success_seconds{peer=\"" + DOWN + "\"} 0.0");
+    }
+
+    @Test
+    void daemon_that_is_its_only_peer_explains_why_it_has_no_comparison() throws Exception {
+        Http http = new Http(ALONE_ADMIN);
+
+        assertThat(http.get("/api/v1/compare").statusCode()).isEqualTo(404);
+        assertThat(http.json("/api/v1/compare").getJSONObject("error"))
+                .containsEntry("message", "comparePeers is empty or contains only this name server");
     }
 
     @Test

@@ -8,7 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
@@ -70,13 +71,32 @@ class EventLogTest {
     }
 
     @Test
-    void listeners_are_notified_of_each_event() {
-        AtomicInteger notifications = new AtomicInteger();
-        eventLog.addListener(notifications::incrementAndGet);
+    void listeners_are_notified_of_each_event_of_their_type() {
+        List<String> received = new ArrayList<>();
+        eventLog.addListener(
+                EventType.KV_CHANGED, event -> received.add(event.details().text()));
 
         record("a", "b");
+        eventLog.record(EventDetails.of(EventType.CLOCK_JUMP, "c"));
 
-        assertThat(notifications).hasValue(2);
+        assertThat(received).containsExactly("a", "b");
+    }
+
+    @Test
+    void failing_listener_affects_neither_the_caller_nor_other_listeners() throws Exception {
+        List<String> calls = new ArrayList<>();
+        eventLog.addListener(EventType.KV_CHANGED, event -> {
+            throw new IllegalStateException("failed");
+        });
+        eventLog.addListener(
+                EventType.KV_CHANGED, event -> calls.add(event.details().text()));
+        Thread caller = new Thread(() -> record("a", "b"));
+        caller.setUncaughtExceptionHandler((thread, e) -> calls.add(e.getMessage()));
+
+        caller.start();
+        caller.join();
+
+        assertThat(calls).containsExactly("failed", "a", "failed", "b");
     }
 
     @Test

@@ -22,8 +22,8 @@ import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.query.RouteQuery.BodyVariant;
+import io.namesrv.server.route.KVConfigRouteListener;
 import io.namesrv.server.route.MinBrokerIdNotifier;
-import io.namesrv.server.route.OrderTopicConfListener;
 import io.namesrv.server.route.RouteChangePublisher;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -110,7 +110,7 @@ class RouteVersionPropertyTest {
             publisher = new RouteChangePublisher(
                     Mockito.mock(MinBrokerIdNotifier.class),
                     List.of((change, peer) -> watchers.monitor().onRouteChange(change)));
-            kvConfig.addListener(new OrderTopicConfListener(routes, publisher));
+            KVConfigRouteListener.subscribe(kvConfig, routes, publisher);
             config.addListener(watchers::onSettingsChanged);
             Mockito.when(connection.isOpen()).thenReturn(true);
             Mockito.when(connection.isWritable()).thenReturn(true);

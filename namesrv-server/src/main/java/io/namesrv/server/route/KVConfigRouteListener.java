@@ -3,23 +3,27 @@ package io.namesrv.server.route;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.protocol.UntrustedText;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Updates the route tables when the key/value configuration says that a broker has lost or regained its write
- * permission. One namespace of the configuration lists the names of the brokers without write permission. An entry
- * remains in effect after the broker has unregistered, and after a restart of the name server.
+ * Applies the two namespaces of the key/value configuration that affect routes. One contains the order configuration of
+ * topics, which is part of their routes. The other lists the brokers without write permission. Its entries remain in
+ * effect after a broker has unregistered, and after a restart of the name server.
  */
-public final class StickyWritePermListener implements KVConfigManager.Listener {
-    private static final Logger log = LoggerFactory.getLogger(StickyWritePermListener.class);
+public final class KVConfigRouteListener implements KVConfigManager.Listener {
+    private static final Logger log = LoggerFactory.getLogger(KVConfigRouteListener.class);
+
+    private static final String ORIGIN = "key/value settings";
 
     private final RouteInfoManager routes;
     private final RouteChangePublisher publisher;
 
-    private StickyWritePermListener(RouteInfoManager routes, RouteChangePublisher publisher) {
+    private KVConfigRouteListener(RouteInfoManager routes, RouteChangePublisher publisher) {
         this.routes = routes;
         this.publisher = publisher;
     }
@@ -29,7 +33,7 @@ public final class StickyWritePermListener implements KVConfigManager.Listener {
      * server accepts requests.
      */
     public static void subscribe(KVConfigManager kvConfig, RouteInfoManager routes, RouteChangePublisher publisher) {
-        StickyWritePermListener listener = new StickyWritePermListener(routes, publisher);
+        KVConfigRouteListener listener = new KVConfigRouteListener(routes, publisher);
         kvConfig.getKVListByNamespace(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED)
                 .ifPresent(brokers -> {
                     log.info(
@@ -48,9 +52,22 @@ public final class StickyWritePermListener implements KVConfigManager.Listener {
         if (current != previous) {
             withhold(current.keySet());
         }
+        updateOrderTopics(
+                before.getOrDefault(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, Map.of()),
+                after.getOrDefault(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, Map.of()));
+    }
+
+    /** Gives new route versions to the topics whose order configuration has changed. */
+    private void updateOrderTopics(Map<String, String> previous, Map<String, String> current) {
+        if (current != previous) {
+            Set<String> topics = new HashSet<>(previous.keySet());
+            topics.addAll(current.keySet());
+            topics.removeIf(topic -> Objects.equals(previous.get(topic), current.get(topic)));
+            publisher.changed(routes.orderConfigChanged(topics), ORIGIN);
+        }
     }
 
     private void withhold(Set<String> brokerNames) {
-        publisher.changed(routes.withholdWritePerm(brokerNames), "key/value settings");
+        publisher.changed(routes.withholdWritePerm(brokerNames), ORIGIN);
     }
 }
