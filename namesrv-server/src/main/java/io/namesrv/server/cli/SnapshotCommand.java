@@ -67,9 +67,9 @@ final class SnapshotCommand {
         }
         KeyValueTable table = new KeyValueTable().add("directory", StyledText.of(directory));
         Optional<Counts> loaded = report.loaded();
-        table.add(
-                "start loads",
-                StyledText.of(loaded.isEmpty() ? "nothing" : "full-" + report.seq() + ".json and its changes"));
+        String files =
+                report.seq() == 0 ? "the changes in inc-0.log" : "full-" + report.seq() + ".json and its changes";
+        table.add("start loads", StyledText.of(loaded.isEmpty() ? "nothing" : files));
         loaded.ifPresent(counts -> addCounts(table, counts));
         return printVerdict(table, report.notes(), report.faults(), "no damage found");
     }

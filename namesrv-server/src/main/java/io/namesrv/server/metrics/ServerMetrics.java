@@ -51,18 +51,20 @@ public final class ServerMetrics {
         metrics.gauge(
                 "snapshot_last_success_seconds",
                 "Unix time of the last snapshot write, or 0",
-                () -> snapshots.lastSuccess() / MILLIS_PER_SECOND);
-        metrics.counter("snapshot_errors_total", "Failed snapshot writes", snapshots::errors);
+                () -> snapshots.status().lastSuccess() / MILLIS_PER_SECOND);
+        metrics.counter("snapshot_errors_total", "Failed snapshot writes", snapshots.status()::errors);
         metrics.gauge(
                 "snapshot_write_seconds",
                 "Duration of the last full snapshot write, or 0",
-                () -> snapshots.writeNanos() / NANOS_PER_SECOND);
+                () -> snapshots.status().writeNanos() / NANOS_PER_SECOND);
         metrics.gauge(
                 "snapshot_load_seconds",
                 "Duration of loading the snapshot at startup, or 0",
                 () -> snapshots.loadNanos() / NANOS_PER_SECOND);
         metrics.gauge(
-                "snapshot_bytes", "Size of the last full snapshot and the changes since, in bytes", snapshots::bytes);
+                "snapshot_bytes",
+                "Size of the last full snapshot and the changes since, in bytes",
+                snapshots.status()::bytes);
     }
 
     /** Registers the metrics about comparisons with the name servers in {@code comparePeers}. */

@@ -2,8 +2,6 @@ package io.namesrv.server.snapshot;
 
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.server.file.FileOperations;
-import io.namesrv.server.snapshot.SnapshotWriter.Probe;
-import io.namesrv.server.snapshot.SnapshotWriter.Step;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -23,7 +21,6 @@ final class ChangeLogFile implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ChangeLogFile.class);
 
     private final Path path;
-    private final Probe probe;
     private long lines;
     private long bytes;
     private SnapshotChangeLog unsaved;
@@ -36,9 +33,8 @@ final class ChangeLogFile implements AutoCloseable {
      * @param content the changes that the file already contains
      * @param outdated whether the file lacks changes
      */
-    ChangeLogFile(Path path, Probe probe, SnapshotChangeLog content, boolean outdated) {
+    ChangeLogFile(Path path, SnapshotChangeLog content, boolean outdated) {
         this.path = path;
-        this.probe = probe;
         this.lines = content.last();
         this.bytes = content.length();
         this.unsaved = new SnapshotChangeLog(lines);
@@ -55,10 +51,9 @@ final class ChangeLogFile implements AutoCloseable {
     }
 
     private static FileChannel open(Path path) throws IOException {
-        Path directory = path.resolveSibling("");
-        FileOperations.createDirectories(directory);
+
         FileOperations.createIfMissing(path);
-        FileOperations.syncDirectory(directory);
+        FileOperations.syncDirectory(path.resolveSibling(""));
         return FileChannel.open(path, StandardOpenOption.WRITE);
     }
 
@@ -126,7 +121,6 @@ final class ChangeLogFile implements AutoCloseable {
                 current.position(bytes);
             }
             FileOperations.writeAll(current, ByteBuffer.wrap(unsaved.bytes()));
-            probe.reached(Step.APPENDED);
             current.force(false);
         } catch (IOException e) {
             close();
@@ -135,7 +129,6 @@ final class ChangeLogFile implements AutoCloseable {
         bytes += unsaved.length();
         lines = unsaved.last();
         unsaved = new SnapshotChangeLog(lines);
-        probe.reached(Step.SYNCED);
     }
 
     /** Closes the file. The next {@link #flush} opens it again. */

@@ -8,11 +8,9 @@ import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
-import io.namesrv.server.file.AtomicFile;
 import io.namesrv.server.file.DataFileLock;
 import io.namesrv.server.file.FileOperations;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -46,14 +44,6 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
     public record Settings(
             boolean enable, Path directory, Duration fullInterval, int changeThreshold, Duration maxAge) {}
 
-    private static final SnapshotWriter.Probe NO_PROBE = new SnapshotWriter.Probe() {
-        @Override
-        public void reached(AtomicFile.Step step) {}
-
-        @Override
-        public void reached(SnapshotWriter.Step step) {}
-    };
-
     private final Settings settings;
     private final RouteInfoManager routes;
     private final DataFileLock lock;
@@ -61,7 +51,9 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
     private final String version;
     private final EventLog eventLog;
     private volatile @Nullable SnapshotWriter writer;
-    private final SnapshotRecoveryListener recoveryListener = new SnapshotRecoveryListener(Clock.systemUTC());
+    private final Clock clock = Clock.systemUTC();
+    private final SnapshotLoader loader;
+    private final SnapshotWriteStatus status;
 
     /** The number of edits since the last call of {@link #run}. */
     private final AtomicInteger newEdits = new AtomicInteger();
@@ -90,6 +82,12 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
         this.monotonicClock = monotonicClock;
         this.version = version;
         this.eventLog = eventLog;
+        this.loader = new SnapshotLoader(
+                new SnapshotDirectory(settings.directory()),
+                settings.maxAge(),
+                clock,
+                finding -> finding.handle(clock));
+        this.status = new SnapshotWriteStatus(settings.directory(), clock, eventLog);
     }
 
     /**
@@ -102,28 +100,16 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
         if (!settings.enable() || lock.whyReadOnly().isPresent()) {
             return Optional.empty();
         }
-        SnapshotDirectory directory = new SnapshotDirectory(settings.directory());
-        SnapshotLoader loader = new SnapshotLoader(directory, settings.maxAge(), Clock.systemUTC(), recoveryListener);
+
         loading = true;
-        Optional<RestoreResult> result = load(loader, brokerExpiredTime);
+        Optional<RestoreResult> result = load(brokerExpiredTime);
         loading = false;
         routes.collectChanges(SnapshotWriter.CHANGES_MAX);
-        SnapshotWriter newWriter = new SnapshotWriter(
-                routes,
-                directory,
-                new SnapshotWriter.Options(settings.fullInterval(), settings.changeThreshold(), version),
-                loader.newerFormats(),
-                loader.loadedNumber(),
-                isEmpty(directory),
-                monotonicClock,
-                Clock.systemUTC(),
-                eventLog,
-                NO_PROBE);
-        writer = newWriter;
+        writer = new SnapshotWriter(routes, settings, version, loader, monotonicClock, clock, status);
         return result;
     }
 
-    private Optional<RestoreResult> load(SnapshotLoader loader, Duration brokerExpiredTime) {
+    private Optional<RestoreResult> load(Duration brokerExpiredTime) {
         long startNanos = System.nanoTime();
         try {
             Optional<RouteSnapshot> snapshot = loader.load();
@@ -151,14 +137,6 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
                     FileOperations.reason(e));
             eventLog.record(EventDetails.of(EventType.SNAPSHOT_FAILED, "cannot read: " + FileOperations.reason(e)));
             return Optional.empty();
-        }
-    }
-
-    private static boolean isEmpty(SnapshotDirectory directory) {
-        try {
-            return directory.highest() == 0 && !Files.exists(directory.inc(0));
-        } catch (IOException ignored) {
-            return false;
         }
     }
 
@@ -208,7 +186,7 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
 
     /** Returns the progress while the snapshot is being loaded, otherwise an empty value. */
     public Optional<LoadProgress> loading() {
-        return loading ? Optional.of(recoveryListener.progress()) : Optional.empty();
+        return loading ? Optional.of(loader.progress()) : Optional.empty();
     }
 
     /**
@@ -229,16 +207,9 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
         return isActive() ? routes.pendingChanges() : 0;
     }
 
-    /** Returns the number of failed writes. */
-    public long errors() {
-        SnapshotWriter current = writer;
-        return current == null ? 0 : current.status().errors();
-    }
-
-    /** Returns whether the routes, or a part of their changes, cannot be written at the moment. */
-    public boolean isFailing() {
-        SnapshotWriter current = writer;
-        return current != null && current.status().isFailing();
+    /** Returns the results of the writes. */
+    public SnapshotWriteStatus status() {
+        return status;
     }
 
     /** Returns whether routes are being persisted. */
@@ -246,33 +217,9 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
         return writer != null;
     }
 
-    /**
-     * Returns the wall-clock time, in milliseconds, at which the files were last known to be up to date, or 0 if there
-     * was no successful write.
-     */
-    public long lastSuccess() {
-        SnapshotWriter current = writer;
-        return current == null ? 0 : current.status().lastSuccess();
-    }
-
     /** Returns how long loading at startup took, in nanoseconds, or 0 if nothing was loaded. */
     public long loadNanos() {
         return loadNanos;
-    }
-
-    /** Returns how long it took to write the last full snapshot, in nanoseconds, or 0 if there was none. */
-    public long writeNanos() {
-        SnapshotWriter current = writer;
-        return current == null ? 0 : current.fullNanos();
-    }
-
-    /**
-     * Returns the size, in bytes, of the snapshot files that this process has written: the last full snapshot and its
-     * change log.
-     */
-    public long bytes() {
-        SnapshotWriter current = writer;
-        return current == null ? 0 : current.bytes();
     }
 
     /**

@@ -7,13 +7,13 @@ import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.server.file.AtomicFile.BadContentException;
+import io.namesrv.server.protocol.TopicJson;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,12 +24,6 @@ import java.util.function.IntConsumer;
  * contradict each other. The route tables skip contradictory rows when they load the result.
  */
 final class SnapshotBuilder {
-    private static final class Group {
-        String cluster = "";
-        boolean actingMaster;
-        String zoneName = "";
-        final SortedMap<Long, SnapshotRow> members = new TreeMap<>();
-    }
 
     private static final int PROGRESS_INTERVAL = 1_000;
 
@@ -40,10 +34,12 @@ final class SnapshotBuilder {
      * The names of the topics in {@link #topics}, grouped by broker group. The set of a group can contain topics that
      * the group no longer has. This index is built on first use.
      */
-    private Optional<Map<String, Set<String>>> topicsByBroker = Optional.empty();
+    private final Map<String, Set<String>> topicsByBroker = new HashMap<>();
 
+    private boolean indexed;
     private long changes;
-    private final Map<String, Group> groups = new TreeMap<>();
+    private final Map<String, SnapshotRow> groups = new TreeMap<>();
+    private final Map<String, SortedMap<Long, SnapshotRow>> members = new HashMap<>();
     private final Map<String, List<TopicQueueEntry>> topics = new LinkedHashMap<>();
     private final Map<String, Map<String, TopicQueueMappingInfo>> mappings = new HashMap<>();
 
@@ -57,32 +53,30 @@ final class SnapshotBuilder {
     }
 
     /** Reads the payload of a full snapshot file. */
-    void readPayload(JsonReader reader) {
+    void readPayload(byte[] content, int offset, int length) {
+        JsonReader reader = newReader(content, offset, length);
         reader.beginObject();
         while (reader.nextMember()) {
             switch (reader.name()) {
-                case "groups" -> forEachRow(reader, this::addGroup);
-                case "topics" -> forEachRow(reader, this::addTopic);
-                case "mappings" -> forEachRow(reader, row -> putMapping(row.mapping()));
+                case "groups" -> forEachRow(reader, () -> addGroup(SnapshotRow.of(reader, parseCache)));
+                case "topics" -> forEachRow(reader, () -> addTopic(SnapshotRow.of(reader, parseCache)));
+                case "mappings" -> forEachRow(reader, () -> putMapping(reader));
                 default -> reader.skip();
             }
         }
+        reader.end();
     }
 
-    private interface RowHandler {
-        void add(SnapshotRow row);
-    }
-
-    private void forEachRow(JsonReader reader, RowHandler handler) {
+    private static void forEachRow(JsonReader reader, Runnable readRow) {
         reader.beginArray();
         while (reader.nextElement()) {
-            handler.add(SnapshotRow.of(reader, parseCache));
+            readRow.run();
         }
     }
 
     private void addGroup(SnapshotRow row) {
-        Group group = putGroup(row);
-        row.members.forEach(member -> group.members.put(member.id, member));
+        groups.put(row.brokerName, row);
+        row.members.forEach(member -> membersOf(row.brokerName).put(member.id, member));
     }
 
     private void addTopic(SnapshotRow row) {
@@ -92,8 +86,7 @@ final class SnapshotBuilder {
         }
     }
 
-    /** Creates a reader for a part of a file. */
-    JsonReader newReader(byte[] content, int offset, int length) {
+    private JsonReader newReader(byte[] content, int offset, int length) {
         return JsonReader.withInterner(parseCache.names, content, offset, length, SnapshotRow.MAX_DEPTH);
     }
 
@@ -102,7 +95,8 @@ final class SnapshotBuilder {
      *
      * @param expectedNumber the sequence number that the change must have
      */
-    void apply(JsonReader reader, long expectedNumber) throws BadContentException {
+    void apply(byte[] content, int offset, int length, long expectedNumber) throws BadContentException {
+        JsonReader reader = newReader(content, offset, length);
         SnapshotRow change = SnapshotRow.of(reader, parseCache);
         reader.end();
         if (change.n != expectedNumber) {
@@ -116,7 +110,7 @@ final class SnapshotBuilder {
                 if (change.removed) {
                     removeGroup(change.brokerName);
                 } else {
-                    putGroup(change);
+                    groups.put(change.brokerName, change);
                 }
             }
             case "putQueue" -> putQueue(change.topic, parseCache.intern(change.queue()));
@@ -125,8 +119,8 @@ final class SnapshotBuilder {
                 change.topics.forEach(topic -> putQueue(topic, queue));
             }
             case "removeQueue" -> removeQueue(change.topic, change.brokerName);
-            case "putMapping" -> putMapping(change.mapping());
-            case "removeMapping" -> removeMapping(change.topic, change.bname);
+            case "putMapping" -> putMapping(newReader(content, offset, length));
+            case "removeMapping" -> mappingsOf(change.brokerName).remove(change.topic);
             default -> throw new BadContentException("line " + expectedNumber + " has an unknown operation");
         }
         changes++;
@@ -142,44 +136,40 @@ final class SnapshotBuilder {
     }
 
     private void putMember(SnapshotRow change) {
-        Group group = group(change.brokerName);
-        group.cluster = change.cluster;
-        for (SnapshotRow member : List.copyOf(group.members.values())) {
-            if (member.addr.equals(change.addr)) {
-                change.filterServers = member.filterServers; // they are updated by separate changes
-                group.members.remove(member.id);
-            }
-        }
-        group.members.put(change.id, change);
+        // The line of a new or moved group follows the line of its member, and can be lost in a crash.
+        groups.computeIfAbsent(change.brokerName, name -> change).cluster = change.cluster;
+        membersAt(change.brokerName, change).forEach(previous -> change.filterServers = previous.filterServers);
+        removeMember(change);
+        membersOf(change.brokerName).put(change.id, change);
     }
 
     private void removeMember(SnapshotRow change) {
-        Group group = group(change.brokerName);
-        if (group.cluster.equals(change.cluster)) {
-            group.members.values().removeIf(member -> member.addr.equals(change.addr));
-        }
+        membersOf(change.brokerName).values().removeAll(membersAt(change.brokerName, change));
     }
 
     private void putFilterServers(SnapshotRow change) {
-        for (Group group : groups.values()) {
-            for (SnapshotRow member : group.members.values()) {
-                if (group.cluster.equals(change.cluster) && member.addr.equals(change.addr)) {
-                    member.filterServers = change.filterServers;
-                }
-            }
+        for (String brokerName : groups.keySet()) {
+            membersAt(brokerName, change).forEach(member -> member.filterServers = change.filterServers);
         }
     }
 
-    private Group putGroup(SnapshotRow row) {
-        Group group = group(row.brokerName);
-        group.cluster = row.cluster;
-        group.actingMaster = row.enableActingMaster;
-        group.zoneName = row.zoneName;
-        return group;
+    /** Returns the members of a group that have the cluster and the address of a change. */
+    private List<SnapshotRow> membersAt(String brokerName, SnapshotRow change) {
+        SnapshotRow group = groups.get(brokerName);
+        if (group == null || !group.cluster.equals(change.cluster)) {
+            return List.of();
+        }
+        return membersOf(brokerName).values().stream()
+                .filter(member -> member.addr.equals(change.addr))
+                .toList();
     }
 
-    private Group group(String brokerName) {
-        return groups.computeIfAbsent(brokerName, name -> new Group());
+    private SortedMap<Long, SnapshotRow> membersOf(String brokerName) {
+        return members.computeIfAbsent(brokerName, name -> new TreeMap<>());
+    }
+
+    private Map<String, TopicQueueMappingInfo> mappingsOf(String brokerName) {
+        return mappings.computeIfAbsent(brokerName, name -> new HashMap<>());
     }
 
     private void putQueue(String topic, TopicQueueEntry queue) {
@@ -191,8 +181,7 @@ final class SnapshotBuilder {
             }
         }
         queues.add(queue);
-        topicsByBroker.ifPresent(index -> index.computeIfAbsent(queue.brokerName(), name -> new HashSet<>())
-                .add(topic));
+        index(topic, queue);
     }
 
     private void removeQueue(String topic, String brokerName) {
@@ -202,50 +191,39 @@ final class SnapshotBuilder {
         }
     }
 
-    private void removeMapping(String topic, String brokerName) {
-        Map<String, TopicQueueMappingInfo> rows = mappings.getOrDefault(topic, Map.of());
-        if (rows.containsKey(brokerName)) {
-            rows.remove(brokerName);
-            if (rows.isEmpty()) {
-                mappings.remove(topic);
-            }
-        }
-    }
-
     private void removeGroup(String brokerName) {
         groups.remove(brokerName);
-        Set<String> brokerTopics = topicIndex().getOrDefault(brokerName, Set.of());
-        brokerTopics.forEach(topic -> removeQueue(topic, brokerName));
-        topicIndex().remove(brokerName);
-        List.copyOf(mappings.keySet()).forEach(topic -> removeMapping(topic, brokerName));
-    }
-
-    private Map<String, Set<String>> topicIndex() {
-        if (topicsByBroker.isEmpty()) {
-            Map<String, Set<String>> index = new HashMap<>();
-            topics.forEach((topic, queues) ->
-                    queues.forEach(queue -> index.computeIfAbsent(queue.brokerName(), name -> new HashSet<>())
-                            .add(topic)));
-            topicsByBroker = Optional.of(index);
+        members.remove(brokerName);
+        mappings.remove(brokerName);
+        if (!indexed) {
+            indexed = true;
+            topics.forEach((topic, queues) -> queues.forEach(queue -> index(topic, queue)));
         }
-        return topicsByBroker.get();
+        topicsByBroker.getOrDefault(brokerName, Set.of()).forEach(topic -> removeQueue(topic, brokerName));
+        topicsByBroker.remove(brokerName);
     }
 
-    private void putMapping(TopicQueueMappingInfo mapping) {
-        mappings.computeIfAbsent(mapping.topic(), topic -> new TreeMap<>()).put(mapping.bname(), mapping);
+    private void index(String topic, TopicQueueEntry queue) {
+        if (indexed) {
+            topicsByBroker
+                    .computeIfAbsent(queue.brokerName(), name -> new HashSet<>())
+                    .add(topic);
+        }
+    }
+
+    private void putMapping(JsonReader reader) {
+        TopicQueueMappingInfo mapping = TopicJson.readMapping(reader, () -> {});
+        mappingsOf(mapping.bname()).put(mapping.topic(), mapping);
     }
 
     /** Returns the snapshot. */
     RouteSnapshot build() {
-        List<Member> members = new ArrayList<>();
-        groups.forEach((name, group) -> group.members
-                .values()
-                .forEach(
-                        member -> members.add(member.member(group.cluster, name, group.actingMaster, group.zoneName))));
+        List<Member> brokers = new ArrayList<>();
+        groups.forEach((name, group) -> membersOf(name).values().forEach(row -> brokers.add(row.memberOf(group))));
         List<Topic> rows = new ArrayList<>(topics.size());
         topics.forEach((topic, queues) -> rows.add(new Topic(topic, List.copyOf(queues))));
         List<TopicQueueMappingInfo> mappingRows = new ArrayList<>();
-        mappings.values().forEach(byName -> mappingRows.addAll(byName.values()));
-        return new RouteSnapshot(0, members, rows, mappingRows);
+        mappings.values().forEach(byTopic -> mappingRows.addAll(byTopic.values()));
+        return new RouteSnapshot(0, brokers, rows, mappingRows);
     }
 }

@@ -1,6 +1,7 @@
 package io.namesrv.server.snapshot;
 
-import com.alibaba.fastjson2.JSONWriter;
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Edit;
@@ -11,8 +12,10 @@ import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.server.file.AtomicFile.BadContentException;
+import io.namesrv.server.protocol.TopicJson;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,9 +24,9 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -33,7 +36,7 @@ import java.util.zip.CRC32C;
  * when a broker registers tens of thousands of topics.
  */
 final class SnapshotChangeLog {
-    static final int CHECKSUM_DIGITS = 8;
+    private static final int CHECKSUM_DIGITS = 8;
 
     /** The maximum number of topics in a {@code putQueues} line. */
     private static final int TOPICS_PER_LINE = 1_000;
@@ -110,14 +113,12 @@ final class SnapshotChangeLog {
     }
 
     private void putQueues(TopicQueueEntry queue, List<String> topics) {
-        line(topics.size() == 1 ? "putQueue" : "putQueues", writer -> {
-            if (topics.size() == 1) {
-                SnapshotJson.text(writer, "topic", topics.get(0));
-            } else {
-                SnapshotJson.writeStrings(writer, "topics", topics);
-            }
-            SnapshotJson.queue(writer, queue);
-        });
+        JSONObject row = SnapshotJson.queue(queue);
+        if (topics.size() == 1) {
+            line("putQueue", row.fluentPut("topic", topics.get(0)));
+        } else {
+            line("putQueues", row.fluentPut("topics", topics));
+        }
     }
 
     /**
@@ -130,93 +131,49 @@ final class SnapshotChangeLog {
         } else if (edit instanceof GroupEdit group) {
             add(group);
         } else if (edit instanceof QueueEdit queue) {
-            addRemoval("removeQueue", queue.topic(), "brokerName", brokerName(queue), removedGroups);
+            String brokerName = queue.before().orElseThrow().brokerName();
+            if (!removedGroups.contains(brokerName)) {
+                line("removeQueue", JSONObject.of("topic", queue.topic(), "brokerName", brokerName));
+            }
         } else if (edit instanceof MappingEdit mapping) {
-            mapping.after()
-                    .ifPresentOrElse(
-                            after -> line("putMapping", writer -> SnapshotJson.mapping(writer, after)),
-                            () -> addRemoval(
-                                    "removeMapping",
-                                    mapping.topic(),
-                                    "bname",
-                                    mapping.before().orElseThrow().bname(),
-                                    removedGroups));
+            TopicQueueMappingInfo row = mapping.after().or(mapping::before).orElseThrow();
+            if (mapping.after().isPresent()) {
+                line("putMapping", TopicJson.toJson(row));
+            } else if (!removedGroups.contains(row.bname())) {
+                line("removeMapping", JSONObject.of("topic", row.topic(), "bname", row.bname()));
+            }
         } else if (edit instanceof FilterServerEdit servers) {
-            line("putFilterServers", writer -> {
-                SnapshotJson.broker(writer, servers.broker());
-                SnapshotJson.writeStrings(writer, "filterServers", servers.after());
-            });
-        }
-    }
-
-    private static String brokerName(QueueEdit edit) {
-        return edit.before().orElseThrow().brokerName();
-    }
-
-    private void addRemoval(String op, String topic, String brokerField, String brokerName, Set<String> removedGroups) {
-        if (!removedGroups.contains(brokerName)) {
-            line(op, writer -> {
-                SnapshotJson.text(writer, "topic", topic);
-                SnapshotJson.text(writer, brokerField, brokerName);
-            });
+            line("putFilterServers", SnapshotJson.key(servers.broker()).fluentPut("filterServers", servers.after()));
         }
     }
 
     private void add(MemberEdit edit) {
+        BrokerLiveInfo row = edit.after().or(edit::before).orElseThrow();
+        JSONObject fields = JSONObject.of("cluster", row.clusterName(), "brokerName", row.brokerName());
+        // Filter servers have their own edits, and the state of a broker is not persisted.
+        Member member = Member.of(row, List.of());
+        Optional<Member> previous = edit.before().map(before -> Member.of(before, List.of()));
         if (edit.after().isEmpty()) {
-            BrokerLiveInfo before = edit.before().orElseThrow();
-            line("removeMember", writer -> {
-                SnapshotJson.broker(writer, before.key());
-                SnapshotJson.text(writer, "brokerName", before.brokerName());
-                SnapshotJson.number(writer, "id", before.brokerId());
-            });
-            return;
+            line("removeMember", fields.fluentPut("id", row.brokerId()).fluentPut("addr", row.brokerAddr()));
+        } else if (!previous.equals(Optional.of(member))) {
+            fields.putAll(SnapshotJson.member(member));
+            line("putMember", fields);
         }
-        Member after = withoutFilterServers(edit.after().get());
-        if (edit.before()
-                .map(SnapshotChangeLog::withoutFilterServers)
-                .filter(after::equals)
-                .isPresent()) {
-            return; // only the state of the broker has changed, and it is not persisted
-        }
-        line("putMember", writer -> {
-            SnapshotJson.text(writer, "cluster", after.broker().clusterName());
-            SnapshotJson.text(writer, "brokerName", after.broker().brokerName());
-            SnapshotJson.member(writer, after);
-        });
-    }
-
-    /** Returns a broker without its filter servers, which are written to the change log as separate edits. */
-    private static Member withoutFilterServers(BrokerLiveInfo row) {
-        return Member.of(row, List.of());
     }
 
     private void add(GroupEdit edit) {
-        edit.after()
-                .ifPresentOrElse(
-                        after -> line(
-                                "group",
-                                writer -> SnapshotJson.group(
-                                        writer,
-                                        after.cluster(),
-                                        after.brokerName(),
-                                        after.enableActingMaster(),
-                                        after.zoneName())),
-                        () -> line("group", writer -> {
-                            SnapshotJson.text(
-                                    writer,
-                                    "brokerName",
-                                    edit.before().orElseThrow().brokerName());
-                            SnapshotJson.flag(writer, "removed", true);
-                        }));
+        BrokerData row = edit.after().or(edit::before).orElseThrow();
+        line(
+                "group",
+                edit.after().isPresent()
+                        ? SnapshotJson.group(row.cluster(), row.brokerName(), row.enableActingMaster(), row.zoneName())
+                        : JSONObject.of("brokerName", row.brokerName(), "removed", true));
     }
 
-    private void line(String op, Consumer<JSONWriter> members) {
-        byte[] json = SnapshotJson.object(writer -> {
-            SnapshotJson.number(writer, "n", ++last);
-            SnapshotJson.text(writer, "op", op);
-            members.accept(writer);
-        });
+    private void line(String op, Map<String, Object> members) {
+        JSONObject change = JSONObject.of("n", ++last, "op", op);
+        change.putAll(members);
+        byte[] json = SnapshotJson.encode(change);
         lines.writeBytes(json);
         lines.write(' ');
         lines.writeBytes(checksum(json, 0, json.length).getBytes(StandardCharsets.US_ASCII));
@@ -230,14 +187,9 @@ final class SnapshotChangeLog {
     }
 
     /** Returns whether the given bytes are followed by one separator byte and their checksum. */
-    static boolean isChecksum(byte[] bytes, int offset, int length) {
-        String checksum = checksum(bytes, offset, length);
-        for (int i = 0; i < CHECKSUM_DIGITS; i++) {
-            if (bytes[offset + length + 1 + i] != checksum.charAt(i)) {
-                return false;
-            }
-        }
-        return true;
+    private static boolean isChecksum(byte[] bytes, int offset, int length) {
+        String stored = new String(bytes, offset + length + 1, CHECKSUM_DIGITS, StandardCharsets.US_ASCII);
+        return stored.equals(checksum(bytes, offset, length));
     }
 
     // ---- replay
@@ -271,8 +223,8 @@ final class SnapshotChangeLog {
             throw new BadContentException("line " + lineNumber + " has a wrong checksum");
         }
         try {
-            builder.apply(builder.newReader(content, start, jsonLength), lineNumber);
-        } catch (JsonFormatException | ArithmeticException | NumberFormatException e) {
+            builder.apply(content, start, jsonLength, lineNumber);
+        } catch (JsonFormatException e) {
             throw new BadContentException("line " + lineNumber + " is invalid: " + e.getMessage());
         }
     }

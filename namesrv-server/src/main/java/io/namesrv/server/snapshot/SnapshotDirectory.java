@@ -20,11 +20,11 @@ import java.util.regex.Pattern;
  * the time at which the server was last running.
  */
 final class SnapshotDirectory {
-    private static final Pattern NAME =
-            Pattern.compile("(?:(full)-(0|[1-9][0-9]{0,17})\\.json|(inc)-(0|[1-9][0-9]{0,17})\\.log)");
+    private static final Pattern FULL = Pattern.compile("full-(0|[1-9][0-9]{0,17})\\.json");
+    private static final Pattern INC = Pattern.compile("inc-(0|[1-9][0-9]{0,17})\\.log");
 
     /** The names of temporary files of full snapshots. Temporary files can remain after a crash. */
-    private static final Pattern TEMPORARY_FILE = Pattern.compile("full-[0-9]+\\.json\\" + AtomicFile.TEMPORARY);
+    private static final Pattern TEMPORARY_FILE = Pattern.compile(FULL + Pattern.quote(AtomicFile.TEMPORARY));
 
     private final Path path;
     private final AtomicFile aliveFile;
@@ -48,24 +48,33 @@ final class SnapshotDirectory {
 
     /** Returns the sequence numbers of the full snapshots, newest first. */
     List<Long> fulls() throws IOException {
-        return numbers("full");
+        return numbers(FULL);
     }
 
     /** Returns the highest sequence number in use, or 0. */
     long highest() throws IOException {
         return Math.max(
                 fulls().stream().findFirst().orElse(0L),
-                numbers("inc").stream().findFirst().orElse(0L));
+                numbers(INC).stream().findFirst().orElse(0L));
     }
 
-    private List<Long> numbers(String kind) throws IOException {
+    /** Returns whether the directory is known to contain neither a full snapshot nor a change log. */
+    boolean isEmpty() {
+        try {
+            return highest() == 0 && !Files.exists(inc(0));
+        } catch (IOException ignored) {
+            return false;
+        }
+    }
+
+    private List<Long> numbers(Pattern pattern) throws IOException {
         List<Long> numbers = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(path)) {
             for (Path file : files) {
-                Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
-                int group = kind.equals("full") ? 1 : 3;
-                if (name.matches() && name.group(group) != null) {
-                    numbers.add(Long.parseLong(name.group(group + 1)));
+                Matcher name = pattern.matcher(String.valueOf(file.getFileName()));
+
+                if (name.matches()) {
+                    numbers.add(Long.parseLong(name.group(1)));
                 }
             }
         } catch (NoSuchFileException ignored) {
@@ -83,19 +92,13 @@ final class SnapshotDirectory {
      */
     void deleteUnfinished(long seq) throws IOException {
         List<Long> fulls = fulls();
-        for (long number : numbers("inc")) {
+        for (long number : numbers(INC)) {
             if (number > seq && !fulls.contains(number)) {
                 Files.deleteIfExists(inc(number));
             }
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(path)) {
-            for (Path file : files) {
-                if (TEMPORARY_FILE.matcher(String.valueOf(file.getFileName())).matches()) {
-                    Files.deleteIfExists(file);
-                }
-            }
-        } catch (NoSuchFileException ignored) {
-            // The next write creates the directory.
+        for (long number : numbers(TEMPORARY_FILE)) {
+            Files.deleteIfExists(path.resolve(full(number).getFileName() + AtomicFile.TEMPORARY));
         }
     }
 
@@ -104,10 +107,10 @@ final class SnapshotDirectory {
      * {@code retained} are not deleted, because they have a newer format.
      */
     void deleteOlderThan(long seq, List<Long> retained) throws IOException {
-        for (String kind : List.of("full", "inc")) {
+        for (Pattern kind : List.of(FULL, INC)) {
             for (long number : numbers(kind)) {
                 if (number < seq && !retained.contains(number)) {
-                    Files.deleteIfExists(kind.equals("full") ? full(number) : inc(number));
+                    Files.deleteIfExists(kind == FULL ? full(number) : inc(number));
                 }
             }
         }

@@ -1,23 +1,30 @@
 package io.namesrv.server.snapshot;
 
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.data.RouteSnapshot.Topic;
-import io.namesrv.core.data.TopicQueueMappingInfo;
+import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.FileOperations;
+import io.namesrv.server.protocol.TopicJson;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
@@ -31,6 +38,7 @@ final class SnapshotFile {
 
     private static final int HEADER_LENGTH = 256;
     private static final int CHUNK = 64 << 10;
+    private static final int ENCODED_QUEUES_MAX = 4096;
 
     /** The content of the first line. Files of older server versions do not contain the number of topics. */
     record Header(
@@ -52,7 +60,8 @@ final class SnapshotFile {
     private final FileChannel channel;
     private final ChunkListener listener;
     private final CRC32C checksum = new CRC32C();
-    private final ByteBuffer buffer = ByteBuffer.allocate(2 * CHUNK);
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream(2 * CHUNK);
+    private final Map<TopicQueueEntry, byte[]> encodedQueues = new HashMap<>();
     private long length;
 
     private SnapshotFile(FileChannel channel, ChunkListener listener) {
@@ -74,125 +83,93 @@ final class SnapshotFile {
         channel.position(HEADER_LENGTH);
         file.payload(snapshot);
         channel.position(0);
-        file.write(file.header(seq, version, savedAt, snapshot.topics().size()));
-        file.flush();
+        byte[] header = file.header(seq, version, savedAt, snapshot.topics().size());
+        FileOperations.writeAll(channel, ByteBuffer.wrap(header));
     }
 
     private byte[] header(long seq, String version, long savedAt, int topics) {
-        String json = new String(
-                SnapshotJson.object(writer -> {
-                    SnapshotJson.number(writer, "format", FORMAT);
-                    SnapshotJson.text(writer, "version", version);
-                    SnapshotJson.number(writer, "seq", seq);
-                    SnapshotJson.number(writer, "savedAt", savedAt);
-                    SnapshotJson.number(writer, "topics", topics);
-                    SnapshotJson.number(writer, "length", length);
-                    SnapshotJson.text(writer, "crc32c", HexFormat.of().toHexDigits((int) checksum.getValue()));
-                }),
-                StandardCharsets.UTF_8);
-        byte[] line = (json + " ".repeat(Math.max(0, HEADER_LENGTH - 1 - json.length())) + "\n")
-                .getBytes(StandardCharsets.UTF_8);
-        if (line.length != HEADER_LENGTH) {
-            throw new IllegalStateException("snapshot header has " + line.length + " bytes, expected " + HEADER_LENGTH);
+        byte[] json = SnapshotJson.encode(JSONObject.of("format", FORMAT, "version", version, "seq", seq)
+                .fluentPut("savedAt", savedAt)
+                .fluentPut("topics", topics)
+                .fluentPut("length", length)
+                .fluentPut("crc32c", HexFormat.of().toHexDigits((int) checksum.getValue())));
+        if (json.length >= HEADER_LENGTH) {
+            throw new IllegalStateException("snapshot header is too long: " + json.length + " bytes");
         }
+        byte[] line = Arrays.copyOf(json, HEADER_LENGTH);
+        Arrays.fill(line, json.length, HEADER_LENGTH, (byte) ' ');
+        line[HEADER_LENGTH - 1] = '\n';
         return line;
     }
 
     private void payload(RouteSnapshot snapshot) throws IOException {
+        Map<String, List<Member>> groups = snapshot.members().stream()
+                .sorted(Comparator.comparingLong(member -> member.broker().brokerId()))
+                .collect(Collectors.groupingBy(member -> member.broker().brokerName()));
         append("{\"groups\":[");
-        String separator = "\n";
-        for (List<Member> group : groups(snapshot.members())) {
-            append(separator);
-            append(group(group));
-            separator = ",\n";
-        }
+        appendRows(groups.values(), this::appendGroup);
         append("],\n\"topics\":[");
-        separator = "\n";
-        for (Topic topic : snapshot.topics()) {
-            append(separator);
-            append(SnapshotJson.topic(topic));
-            separator = ",\n";
-        }
+        appendRows(snapshot.topics(), this::appendTopic);
         append("],\n\"mappings\":[");
-        separator = "\n";
-        for (TopicQueueMappingInfo mapping : snapshot.mappings()) {
-            append(separator);
-            append(SnapshotJson.object(writer -> SnapshotJson.mapping(writer, mapping)));
-            separator = ",\n";
-        }
+        appendRows(snapshot.mappings(), mapping -> appendJson(TopicJson.toJson(mapping)));
         append("]}\n");
         flush();
     }
 
-    private static Iterable<List<Member>> groups(List<Member> members) {
-        Map<String, List<Member>> groups = new LinkedHashMap<>();
-        for (Member member : members) {
-            groups.computeIfAbsent(member.broker().brokerName(), name -> new ArrayList<>())
-                    .add(member);
-        }
-        return groups.values();
-    }
-
-    /**
-     * Encodes a broker group. The acting master flag and the zone are taken from the member with the smallest broker
-     * ID.
-     */
-    private static byte[] group(List<Member> members) {
-        Member smallest = members.stream()
-                .min((first, second) ->
-                        Long.compare(first.broker().brokerId(), second.broker().brokerId()))
-                .orElseThrow();
-        return SnapshotJson.object(writer -> {
-            SnapshotJson.group(
-                    writer,
-                    smallest.broker().clusterName(),
-                    smallest.broker().brokerName(),
-                    smallest.broker().enableActingMaster(),
-                    smallest.broker().zoneName());
-            writer.writeName("members");
-            writer.writeColon();
-            writer.startArray();
-            for (int i = 0; i < members.size(); i++) {
-                if (i > 0) {
-                    writer.writeComma();
-                }
-                writer.startObject();
-                SnapshotJson.member(writer, members.get(i));
-                writer.endObject();
+    private <T> void appendRows(Iterable<T> rows, Consumer<T> encoder) throws IOException {
+        String separator = "\n";
+        for (T row : rows) {
+            append(separator);
+            encoder.accept(row);
+            separator = ",\n";
+            if (buffer.size() > CHUNK) {
+                flush();
+                listener.onChunkWritten();
             }
-            writer.endArray();
-        });
-    }
-
-    private void append(String text) throws IOException {
-        append(text.getBytes(StandardCharsets.US_ASCII));
-    }
-
-    private void append(byte[] bytes) throws IOException {
-        checksum.update(bytes);
-        length += bytes.length;
-        write(bytes);
-        if (buffer.position() > CHUNK) {
-            flush();
-            listener.onChunkWritten();
         }
     }
 
-    private void write(byte[] bytes) throws IOException {
-        if (bytes.length > buffer.remaining()) {
-            flush();
+    /** Appends a group, with the acting-master flag and the zone of its first member, which has the smallest id. */
+    private void appendGroup(List<Member> members) {
+        Broker first = members.get(0).broker();
+        JSONObject group = SnapshotJson.group(
+                first.clusterName(), first.brokerName(), first.enableActingMaster(), first.zoneName());
+        group.put("members", members.stream().map(SnapshotJson::member).toList());
+        appendJson(group);
+    }
+
+    /** Appends a topic. Most topics of a broker have equal queues, which are encoded only once. */
+    private void appendTopic(Topic topic) {
+        if (encodedQueues.size() > ENCODED_QUEUES_MAX) {
+            encodedQueues.clear();
         }
-        if (bytes.length > buffer.remaining()) {
-            FileOperations.writeAll(channel, ByteBuffer.wrap(bytes));
-        } else {
-            buffer.put(bytes);
+        append("{\"topic\":");
+        appendJson(topic.topic());
+        append(",\"queues\":[");
+        String separator = "";
+        for (TopicQueueEntry queue : topic.queues()) {
+            append(separator);
+            buffer.writeBytes(
+                    encodedQueues.computeIfAbsent(queue, row -> SnapshotJson.encode(SnapshotJson.queue(row))));
+            separator = ",";
         }
+        append("]}");
+    }
+
+    private void appendJson(Object value) {
+        buffer.writeBytes(SnapshotJson.encode(value));
+    }
+
+    private void append(String text) {
+        buffer.writeBytes(text.getBytes(StandardCharsets.US_ASCII));
     }
 
     private void flush() throws IOException {
-        buffer.flip();
-        FileOperations.writeAll(channel, buffer);
-        buffer.clear();
+        byte[] chunk = buffer.toByteArray();
+        buffer.reset();
+        checksum.update(chunk);
+        length += chunk.length;
+        FileOperations.writeAll(channel, ByteBuffer.wrap(chunk));
     }
 
     // ---- reading
@@ -249,10 +226,9 @@ final class SnapshotFile {
             throw new BadContentException("the payload has a wrong checksum");
         }
         try {
-            JsonReader reader = builder.newReader(content, header.end(), content.length - header.end());
-            builder.readPayload(reader);
-            reader.end();
-        } catch (JsonFormatException | ArithmeticException | NumberFormatException e) {
+            builder.readPayload(content, header.end(), content.length - header.end());
+
+        } catch (JsonFormatException e) {
             throw new BadContentException("the payload is invalid: " + e.getMessage());
         }
     }

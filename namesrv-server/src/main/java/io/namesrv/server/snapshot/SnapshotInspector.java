@@ -2,7 +2,6 @@ package io.namesrv.server.snapshot;
 
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.server.file.AtomicFile.BadContentException;
-import io.namesrv.server.file.FileOperations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -12,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -77,7 +75,7 @@ public final class SnapshotInspector {
      * The report on a snapshot directory.
      *
      * @param loaded the numbers of rows that the server would load; absent if it would start with empty tables
-     * @param seq the sequence number of the snapshot that would be loaded
+     * @param seq the sequence number of the full snapshot that would be loaded; 0 if there is none
      * @param notes messages that do not indicate damage, for example about an incomplete last line
      * @param faults messages about problems, such as damaged files
      */
@@ -101,7 +99,7 @@ public final class SnapshotInspector {
         Optional<Head> head = Optional.empty();
         Counts counts = Counts.NONE;
         if (CHANGES.matcher(nameOf(file)).matches()) {
-            replay(file, content, builder, notes, faults);
+            SnapshotLoader.replay(file, content, builder).addTo(notes, faults);
         } else {
             try {
                 SnapshotFile.Header header = SnapshotFile.header(content);
@@ -109,9 +107,11 @@ public final class SnapshotInspector {
                 checkFormat(header.format());
                 SnapshotFile.read(content, header, builder);
                 counts = Counts.of(builder.build());
-                Optional<Path> changeLog = findChangeLog(file);
-                if (changeLog.isPresent()) {
-                    replay(changeLog.get(), SnapshotLoader.readContent(changeLog.get()), builder, notes, faults);
+                Matcher name = FULL.matcher(nameOf(file));
+                if (name.matches()) {
+                    Path changeLog = file.resolveSibling("inc-" + name.group(1) + ".log");
+                    SnapshotLoader.replay(changeLog, SnapshotLoader.readContent(changeLog), builder)
+                            .addTo(notes, faults);
                 }
             } catch (BadContentException e) {
                 faults.add(file + ": " + e.getMessage());
@@ -131,34 +131,6 @@ public final class SnapshotInspector {
         }
     }
 
-    private static Optional<Path> findChangeLog(Path full) {
-        Matcher name = FULL.matcher(nameOf(full));
-        return name.matches()
-                ? Optional.of(full.resolveSibling("inc-" + name.group(1) + ".log"))
-                        .filter(Files::exists)
-                : Optional.empty();
-    }
-
-    private static void replay(
-            Path file, byte[] content, SnapshotBuilder builder, List<String> notes, List<String> faults) {
-        try {
-            OptionalLong truncatedLine = SnapshotChangeLog.replay(content, builder);
-            if (truncatedLine.isPresent()) {
-                notes.add(truncatedText(file, truncatedLine.getAsLong()));
-            }
-        } catch (BadContentException e) {
-            faults.add(corruptTailText(file, String.valueOf(e.getMessage())));
-        }
-    }
-
-    private static String truncatedText(Path file, long line) {
-        return file + ": line " + line + " is incomplete, as after a crash; the lines before it are valid";
-    }
-
-    private static String corruptTailText(Path file, String reason) {
-        return file + ": " + reason + "; the lines before it are valid";
-    }
-
     /**
      * Reports what the server would load from a directory at startup.
      *
@@ -172,75 +144,14 @@ public final class SnapshotInspector {
         SnapshotDirectory directory = new SnapshotDirectory(path);
         for (int attempt = 1; ; attempt++) {
             long before = directory.highest();
-            DirectoryReport report = inspect(directory, maxAge, clock);
-            if (report.faults().isEmpty() || attempt == ATTEMPTS_MAX || before == directory.highest()) {
-                return report;
+            List<String> notes = new ArrayList<>();
+            List<String> faults = new ArrayList<>();
+            SnapshotLoader loader =
+                    new SnapshotLoader(directory, maxAge, clock, finding -> finding.addTo(notes, faults));
+            Optional<Counts> loaded = loader.load().map(Counts::of);
+            if (faults.isEmpty() || attempt == ATTEMPTS_MAX || before == directory.highest()) {
+                return new DirectoryReport(loaded, loader.loadedNumber(), notes, faults);
             }
-        }
-    }
-
-    private static DirectoryReport inspect(SnapshotDirectory directory, Duration maxAge, Clock clock)
-            throws IOException {
-        ReportCollector collector = new ReportCollector();
-        SnapshotLoader loader = new SnapshotLoader(directory, maxAge, clock, collector);
-        Optional<Counts> loaded = loader.load().map(Counts::of);
-        return new DirectoryReport(loaded, loader.loadedNumber(), collector.notes, collector.faults);
-    }
-
-    /** Collects the messages for a report while a loader reads the snapshots. */
-    private static final class ReportCollector implements SnapshotLoadListener {
-        private final List<String> notes = new ArrayList<>();
-        private final List<String> faults = new ArrayList<>();
-
-        @Override
-        public void onLoading(Path file, long bytes, OptionalLong topics) {}
-
-        @Override
-        public void onProgress(Path directory, int topics) {}
-
-        @Override
-        public void onChangesApplied(Path file, long bytes) {}
-
-        @Override
-        public void onTruncated(Path file, long line) {
-            notes.add(truncatedText(file, line));
-        }
-
-        @Override
-        public void onCorrupt(Path file, String reason) {
-            faults.add(file + ": " + reason);
-        }
-
-        @Override
-        public void onCorruptTail(Path file, String reason) {
-            faults.add(corruptTailText(file, reason));
-        }
-
-        @Override
-        public void onReadError(Path file, IOException reason) {
-            faults.add(file + ": cannot read file: " + FileOperations.reason(reason));
-        }
-
-        @Override
-        public void onNewerFormat(Path file, long format) {
-            notes.add(file + ": format " + format + " is newer than the supported one; the file is ignored");
-        }
-
-        @Override
-        public void onExpired(Path directory, Duration age, Duration maxAge) {
-            notes.add("the server was last running " + age.toMinutes()
-                    + " minutes ago, which exceeds routeSnapshotMaxAgeMinutes=" + maxAge.toMinutes());
-        }
-
-        @Override
-        public void onClockSetBack(Path directory, Duration ahead) {
-            notes.add("the snapshot is not loaded, because it is " + ahead.toMinutes()
-                    + " minutes newer than the system time; check the system time");
-        }
-
-        @Override
-        public void onNoUsableSnapshot(Path directory) {
-            faults.add("no usable snapshot found");
         }
     }
 }

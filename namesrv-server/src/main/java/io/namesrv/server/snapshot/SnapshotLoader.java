@@ -2,6 +2,7 @@ package io.namesrv.server.snapshot;
 
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.server.file.AtomicFile.BadContentException;
+import io.namesrv.server.snapshot.SnapshotFinding.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -13,11 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * Loads the newest usable snapshot: a full snapshot file and its change log, up to the first invalid change. If the
- * newest full snapshot is corrupt, the loader uses the previous one. Findings are reported to a {@link
- * SnapshotLoadListener}. The loader itself does not change any file.
+ * newest full snapshot is corrupt, the loader uses the previous one. The loader reports {@linkplain
+ * SnapshotFinding findings}, but does not change any file.
  */
 final class SnapshotLoader {
     /** If the wall clock was set back by more than this time since the server last ran, the snapshot is not loaded. */
@@ -25,18 +27,28 @@ final class SnapshotLoader {
 
     private static final int FIRST_LINE_MAX = 4096;
 
+    /** The minimum time between two progress messages in the log. */
+    private static final long PROGRESS_NANOS = 1_000_000_000;
+
     private final SnapshotDirectory directory;
     private final Duration maxAge;
     private final Clock clock;
-    private final SnapshotLoadListener listener;
+    private final Consumer<SnapshotFinding> findings;
     private final List<Long> newerFormats = new ArrayList<>();
     private long loadedNumber;
+    private long lastProgressNanos = System.nanoTime();
+    private volatile LoadProgress progress = LoadProgress.NONE;
 
-    SnapshotLoader(SnapshotDirectory directory, Duration maxAge, Clock clock, SnapshotLoadListener listener) {
+    SnapshotLoader(SnapshotDirectory directory, Duration maxAge, Clock clock, Consumer<SnapshotFinding> findings) {
         this.directory = directory;
         this.maxAge = maxAge;
         this.clock = clock;
-        this.listener = listener;
+        this.findings = findings;
+    }
+
+    /** Returns the current progress. Thread-safe. */
+    LoadProgress progress() {
+        return progress;
     }
 
     /** Returns the sequence numbers of files with a newer format, which must not be changed. */
@@ -63,7 +75,7 @@ final class SnapshotLoader {
         if (!isFresh(fulls)) {
             return Optional.empty();
         }
-        boolean anyCorrupt = false;
+
         for (long seq : fulls) {
             if (newerFormats.contains(seq)) {
                 continue;
@@ -75,11 +87,11 @@ final class SnapshotLoader {
                 loadedNumber = seq;
                 return Optional.of(builder.build());
             } catch (BadContentException e) {
-                anyCorrupt = true;
-                listener.onCorrupt(directory.full(seq), String.valueOf(e.getMessage()));
+
+                findings.accept(SnapshotFinding.corrupt(directory.full(seq), e));
             } catch (IOException e) {
-                anyCorrupt = true;
-                listener.onReadError(directory.full(seq), e);
+
+                findings.accept(SnapshotFinding.unreadable(directory.full(seq), e));
             }
         }
         if (Files.exists(directory.inc(0))) {
@@ -87,14 +99,24 @@ final class SnapshotLoader {
             replay(0, builder);
             return Optional.of(builder.build());
         }
-        if (anyCorrupt) {
-            listener.onNoUsableSnapshot(directory.path());
+        if (fulls.size() > newerFormats.size()) {
+            findings.accept(new SnapshotFinding(
+                    Kind.ERROR,
+                    directory.path(),
+                    "no usable route snapshot, starting with empty tables dir=" + directory.path(),
+                    "no usable snapshot found"));
         }
         return Optional.empty();
     }
 
     private void reportProgress(int topics) {
-        listener.onProgress(directory.path(), topics);
+        progress = new LoadProgress(topics, progress.total());
+        long now = System.nanoTime();
+        if (now - lastProgressNanos > PROGRESS_NANOS) {
+            lastProgressNanos = now;
+            findings.accept(SnapshotFinding.progress(
+                    directory.path(), "loading route snapshot dir=" + directory.path() + " topics=" + topics));
+        }
     }
 
     private boolean isFresh(List<Long> fulls) throws IOException {
@@ -102,11 +124,23 @@ final class SnapshotLoader {
         long lastActive = lastAlive.isPresent() ? lastAlive.getAsLong() : lastModified(fulls);
         Duration age = Duration.ofMillis(clock.millis() - lastActive);
         if (age.compareTo(CLOCK_SKEW_MAX.negated()) < 0) {
-            listener.onClockSetBack(directory.path(), age.negated());
+            findings.accept(new SnapshotFinding(
+                    Kind.WARNING,
+                    directory.path(),
+                    "route snapshot is from the future, not loaded, check the system time dir=" + directory.path()
+                            + " aheadSeconds=" + age.negated().toSeconds(),
+                    "the snapshot is not loaded, because it is " + age.negated().toMinutes()
+                            + " minutes newer than the system time; check the system time"));
             return false;
         }
         if (age.compareTo(maxAge) > 0) {
-            listener.onExpired(directory.path(), age, maxAge);
+            findings.accept(new SnapshotFinding(
+                    Kind.NOTE,
+                    directory.path(),
+                    "route snapshot is too old, not loaded dir=" + directory.path() + " ageSeconds=" + age.toSeconds()
+                            + " maxAgeSeconds=" + maxAge.toSeconds(),
+                    "the server was last running " + age.toMinutes()
+                            + " minutes ago, which exceeds routeSnapshotMaxAgeMinutes=" + maxAge.toMinutes()));
             return false;
         }
         return true;
@@ -118,9 +152,8 @@ final class SnapshotLoader {
      */
     private long lastModified(List<Long> fulls) throws IOException {
         long lastModified = 0;
-        for (Path file : List.of(
-                directory.full(fulls.isEmpty() ? 0 : fulls.get(0)),
-                directory.inc(fulls.isEmpty() ? 0 : fulls.get(0)))) {
+        long seq = fulls.isEmpty() ? 0 : fulls.get(0);
+        for (Path file : List.of(directory.full(seq), directory.inc(seq))) {
             if (Files.exists(file)) {
                 lastModified =
                         Math.max(lastModified, Files.getLastModifiedTime(file).toMillis());
@@ -132,12 +165,18 @@ final class SnapshotLoader {
     /** Reads the first line of each full snapshot, to find the files with a newer format. */
     private void findNewerFormats(List<Long> fulls) {
         for (long seq : fulls) {
-            try (InputStream input = Files.newInputStream(directory.full(seq))) {
+            Path file = directory.full(seq);
+            try (InputStream input = Files.newInputStream(file)) {
                 long format =
                         SnapshotFile.header(input.readNBytes(FIRST_LINE_MAX)).format();
                 if (format > SnapshotFile.FORMAT) {
                     newerFormats.add(seq);
-                    listener.onNewerFormat(directory.full(seq), format);
+                    findings.accept(new SnapshotFinding(
+                            Kind.WARNING,
+                            file,
+                            "route snapshot has a newer format, ignored file=" + file + " format=" + format
+                                    + " supported=" + SnapshotFile.FORMAT,
+                            file + ": format " + format + " is newer than the supported one; the file is ignored"));
                 }
             } catch (IOException | BadContentException ignored) {
                 // Reported when the whole file is read.
@@ -146,9 +185,12 @@ final class SnapshotLoader {
     }
 
     private void readFull(long seq, SnapshotBuilder builder) throws IOException, BadContentException {
-        byte[] content = readContent(directory.full(seq));
+        Path file = directory.full(seq);
+        byte[] content = readContent(file);
         SnapshotFile.Header header = SnapshotFile.header(content);
-        listener.onLoading(directory.full(seq), content.length, header.topics());
+        progress = new LoadProgress(0, header.topics());
+        findings.accept(
+                SnapshotFinding.progress(file, "loading route snapshot file=" + file + " bytes=" + content.length));
         SnapshotFile.read(content, header, builder);
         reportProgress(builder.topics());
     }
@@ -174,17 +216,29 @@ final class SnapshotLoader {
     private void replay(long seq, SnapshotBuilder builder) {
         Path file = directory.inc(seq);
         try {
-            byte[] content = readContent(file);
-            OptionalLong truncatedLine = SnapshotChangeLog.replay(content, builder);
-            if (truncatedLine.isPresent()) {
-                listener.onTruncated(file, truncatedLine.getAsLong());
-            } else {
-                listener.onChangesApplied(file, content.length);
-            }
-        } catch (BadContentException e) {
-            listener.onCorruptTail(file, String.valueOf(e.getMessage()));
+            findings.accept(replay(file, readContent(file), builder));
         } catch (IOException e) {
-            listener.onReadError(file, e);
+            findings.accept(SnapshotFinding.unreadable(file, e));
+        }
+    }
+
+    static SnapshotFinding replay(Path file, byte[] content, SnapshotBuilder builder) {
+        try {
+            OptionalLong truncated = SnapshotChangeLog.replay(content, builder);
+            if (truncated.isEmpty()) {
+                return SnapshotFinding.progress(
+                        file, "route snapshot changes applied file=" + file + " bytes=" + content.length);
+            }
+            long line = truncated.getAsLong();
+            return new SnapshotFinding(
+                    Kind.NOTE,
+                    file,
+                    "last change of route snapshot is incomplete, ignored file=" + file + " line=" + line,
+                    file + ": line " + line + " is incomplete, as after a crash; the lines before it are valid");
+        } catch (BadContentException e) {
+            String reason = String.valueOf(e.getMessage());
+            return new SnapshotFinding(
+                    Kind.CORRUPT_TAIL, file, reason, file + ": " + reason + "; the lines before it are valid");
         }
     }
 }

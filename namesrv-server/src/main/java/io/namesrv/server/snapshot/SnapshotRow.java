@@ -8,17 +8,16 @@ import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
-import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.remoting.json.JsonReader;
+import io.namesrv.server.protocol.TopicJson;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
- * A row of a snapshot, decoded from the JSON that {@link SnapshotJson} writes. This class represents all kinds of rows,
- * and each kind uses only some of the fields. Missing and null JSON members get default values. Unknown members are
- * skipped, so that later versions can add members.
+ * A row of a snapshot, decoded from the JSON that {@link SnapshotJson} writes. This class represents all kinds of rows
+ * except mappings, and each kind uses only some of the fields. Missing and null JSON members get default values.
+ * Unknown members are skipped, so that later versions can add members.
  */
 final class SnapshotRow {
     /** The maximum nesting depth of the JSON. Valid rows never exceed it. */
@@ -51,13 +50,6 @@ final class SnapshotRow {
     private int sysFlag;
     private boolean wiped;
 
-    String bname = "";
-    private String scope = "";
-    private int totalQueues;
-    private long epoch;
-    private boolean dirty;
-    private final SortedMap<Integer, Integer> currIdMap = new TreeMap<>();
-
     private SnapshotRow() {}
 
     /**
@@ -80,7 +72,7 @@ final class SnapshotRow {
             case "op" -> op = reader.sharedString();
             case "removed" -> removed = reader.booleanValue();
             case "cluster" -> cluster = reader.sharedString();
-            case "brokerName" -> brokerName = reader.sharedString();
+            case "brokerName", "bname" -> brokerName = reader.sharedString();
             case "enableActingMaster" -> enableActingMaster = reader.booleanValue();
             case "zoneName" -> zoneName = reader.sharedString();
             case "members" -> members = list(reader, () -> of(reader, parseCache));
@@ -89,7 +81,7 @@ final class SnapshotRow {
             case "filterServers" -> filterServers = list(reader, reader::string);
             case "ha" -> ha = reader.string();
             case "timeoutMillis" -> timeoutMillis = reader.longValue();
-            case "dataVersion" -> dataVersion = version(reader);
+            case "dataVersion" -> dataVersion = TopicJson.readDataVersion(reader);
             case "topic" -> topic = reader.string();
             case "topics" -> topics = list(reader, reader::string);
             case "queues" -> queues = list(reader, () -> parseCache.queue(reader));
@@ -99,67 +91,26 @@ final class SnapshotRow {
             case "declaredPerm" -> declaredPerm = reader.intValue();
             case "sysFlag" -> sysFlag = reader.intValue();
             case "wiped" -> wiped = reader.booleanValue();
-            case "bname" -> bname = reader.sharedString();
-            case "scope" -> scope = reader.sharedString();
-            case "totalQueues" -> totalQueues = reader.intValue();
-            case "epoch" -> epoch = reader.longValue();
-            case "dirty" -> dirty = reader.booleanValue();
-            case "currIdMap" -> readQueueIds(reader);
             default -> reader.skip();
         }
     }
 
-    private interface Element<T> {
-        T read();
-    }
-
-    private static <T> List<T> list(JsonReader reader, Element<T> element) {
+    private static <T> List<T> list(JsonReader reader, Supplier<T> element) {
         List<T> list = new ArrayList<>(4);
         reader.beginArray();
         while (reader.nextElement()) {
-            list.add(element.read());
+            list.add(element.get());
         }
         return list;
     }
 
-    private static DataVersion version(JsonReader reader) {
-        long stateVersion = 0;
-        long timestamp = 0;
-        long counter = 0;
-        reader.beginObject();
-        while (reader.nextMember()) {
-            switch (reader.name()) {
-                case "stateVersion" -> stateVersion = reader.longValue();
-                case "timestamp" -> timestamp = reader.longValue();
-                case "counter" -> counter = reader.longValue();
-                default -> reader.skip();
-            }
-        }
-        return new DataVersion(stateVersion, timestamp, counter);
-    }
-
-    private void readQueueIds(JsonReader reader) {
-        reader.beginObject();
-        while (reader.nextMember()) {
-            int logical = Integer.parseInt(reader.name());
-            currIdMap.put(logical, reader.intValue());
-        }
-    }
-
-    /** Returns the broker that this row describes. The parameters are values from the row of the broker group. */
-    Member member(String clusterName, String groupName, boolean actingMaster, String zone) {
-        return new Member(
-                new Broker(
-                        clusterName,
-                        groupName,
-                        id,
-                        addr,
-                        ha,
-                        actingMaster ? ActingMasterSupport.ENABLED : ActingMasterSupport.DISABLED,
-                        zone,
-                        timeoutMillis),
-                dataVersion,
-                List.copyOf(filterServers));
+    /** Returns the broker that this row describes, as a member of a group. */
+    Member memberOf(SnapshotRow group) {
+        ActingMasterSupport actingMaster =
+                group.enableActingMaster ? ActingMasterSupport.ENABLED : ActingMasterSupport.DISABLED;
+        Broker broker =
+                new Broker(group.cluster, group.brokerName, id, addr, ha, actingMaster, group.zoneName, timeoutMillis);
+        return new Member(broker, dataVersion, List.copyOf(filterServers));
     }
 
     /**
@@ -175,9 +126,5 @@ final class SnapshotRow {
             return perm == PermName.withoutWrite(declaredPerm) ? PermOverride.WIPED : PermOverride.ADDED_THEN_WIPED;
         }
         return perm == declaredPerm ? PermOverride.NONE : PermOverride.ADDED;
-    }
-
-    TopicQueueMappingInfo mapping() {
-        return new TopicQueueMappingInfo(topic, scope, totalQueues, bname, epoch, dirty, currIdMap);
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>One thread at a time may report results. Any thread may read them.
  */
-final class SnapshotWriteStatus {
+public final class SnapshotWriteStatus {
     private static final Logger log = LoggerFactory.getLogger(SnapshotWriteStatus.class);
 
     /** The kinds of writes. */
@@ -39,6 +40,8 @@ final class SnapshotWriteStatus {
     private volatile boolean failing;
     private final AtomicLong errors = new AtomicLong();
     private volatile long lastSuccess;
+    private volatile long writeNanos;
+    private volatile long bytes;
 
     SnapshotWriteStatus(Path directory, Clock clock, EventLog eventLog) {
         this.directory = directory;
@@ -59,6 +62,26 @@ final class SnapshotWriteStatus {
             failing = false;
             log.info("route snapshot writes recovered dir={}", directory);
         }
+    }
+
+    /** Records a full snapshot. {@code peer} is the address of the operator who requested it, if any. */
+    void fullWritten(Path file, long nanos, @Nullable String peer) {
+        writeNanos = nanos;
+        succeeded(Kind.FULL);
+        long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+        EventDetails event = EventDetails.of(
+                EventType.SNAPSHOT_WRITTEN, "all routes, to " + file.getFileName() + " in " + millis + " ms");
+        if (peer == null) {
+            log.debug("route snapshot written file={} ms={}", file, millis);
+            eventLog.record(event);
+        } else {
+            log.info("route snapshot written file={} ms={} from={}", file, millis, peer);
+            eventLog.record(event.by(peer));
+        }
+    }
+
+    void setBytes(long bytes) {
+        this.bytes = bytes;
     }
 
     /**
@@ -86,12 +109,12 @@ final class SnapshotWriteStatus {
     }
 
     /** Returns whether any kind of write fails. */
-    boolean isFailing() {
+    public boolean isFailing() {
         return failing;
     }
 
     /** Returns the number of failed writes. */
-    long errors() {
+    public long errors() {
         return errors.get();
     }
 
@@ -99,7 +122,20 @@ final class SnapshotWriteStatus {
      * Returns the wall-clock time, in milliseconds, of the last successful write after which no kind of write failed; 0
      * if there was none.
      */
-    long lastSuccess() {
+    public long lastSuccess() {
         return lastSuccess;
+    }
+
+    /** Returns how long it took to write the last full snapshot, in nanoseconds, or 0 if there was none. */
+    public long writeNanos() {
+        return writeNanos;
+    }
+
+    /**
+     * Returns the size, in bytes, of the snapshot files that this process has written: the last full snapshot and its
+     * change log.
+     */
+    public long bytes() {
+        return bytes;
     }
 }

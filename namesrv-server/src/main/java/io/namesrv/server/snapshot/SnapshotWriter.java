@@ -5,15 +5,12 @@ import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChangeBatch;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.route.RouteInfoManager;
-import io.namesrv.server.event.EventDetails;
-import io.namesrv.server.event.EventLog;
-import io.namesrv.server.event.EventType;
 import io.namesrv.server.file.AtomicFile;
+import io.namesrv.server.snapshot.RouteSnapshotManager.Settings;
 import io.namesrv.server.snapshot.SnapshotWriteStatus.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,31 +66,14 @@ final class SnapshotWriter implements Runnable {
      */
     private static final int URGENT_FULL_PAUSE_FACTOR = 2;
 
-    /** The options of a writer. */
-    record Options(Duration fullInterval, int changeThreshold, String version) {}
-
-    /** The stages of a write, for tests. {@link AtomicFile.Step} defines further stages for full snapshots. */
-    enum Step {
-        APPENDED,
-        SYNCED,
-        FULL_WRITTEN,
-        OLD_DELETED
-    }
-
-    /** Called after each stage. Tests throw an exception here to simulate a crash. */
-    interface Probe extends AtomicFile.StepListener {
-        void reached(Step step) throws IOException;
-    }
-
     private final RouteInfoManager routes;
     private final SnapshotDirectory directory;
-    private final Options options;
+    private final Settings settings;
+    private final String version;
     private final List<Long> retained;
     private final MonotonicClock monotonicClock;
     private final Clock clock;
-    private final EventLog eventLog;
     private final SnapshotWriteStatus status;
-    private final Probe probe;
 
     /** The sequence number of the current full snapshot and its change log. */
     private long seq;
@@ -115,41 +95,34 @@ final class SnapshotWriter implements Runnable {
     private long urgentFullAt;
     private long nextStampAt;
     private long retryAt;
-    private volatile long fullNanos;
     private long fullBytes;
-    private volatile long bytes;
 
     /**
      * Creates a writer.
      *
-     * @param retained the sequence numbers of files that must not be deleted
-     * @param loadedSeq the sequence number of the snapshot that the tables were restored from; 0 if they are empty
-     * @param startsEmpty whether the snapshot directory is empty; changes can then be logged before the first full
-     *     snapshot
+     * @param version the version of this server, which is written to the files for information
+     * @param loader the loader that has read the directory at startup
      */
     SnapshotWriter(
             RouteInfoManager routes,
-            SnapshotDirectory directory,
-            Options options,
-            List<Long> retained,
-            long loadedSeq,
-            boolean startsEmpty,
+            Settings settings,
+            String version,
+            SnapshotLoader loader,
             MonotonicClock monotonicClock,
             Clock clock,
-            EventLog eventLog,
-            Probe probe) {
+            SnapshotWriteStatus status) {
         this.routes = routes;
-        this.directory = directory;
-        this.options = options;
-        this.retained = retained;
-        this.seq = loadedSeq;
-        this.changeLog = new ChangeLogFile(directory.inc(loadedSeq), probe, new SnapshotChangeLog(0), !startsEmpty);
-        this.changedSinceFull = !startsEmpty;
+        this.directory = new SnapshotDirectory(settings.directory());
+        this.settings = settings;
+        this.version = version;
+        this.retained = loader.newerFormats();
+        this.seq = loader.loadedNumber();
+        // Only in an empty directory can changes be logged before the first full snapshot.
+        this.changedSinceFull = !directory.isEmpty();
+        this.changeLog = new ChangeLogFile(directory.inc(seq), new SnapshotChangeLog(0), changedSinceFull);
         this.monotonicClock = monotonicClock;
         this.clock = clock;
-        this.eventLog = eventLog;
-        this.status = new SnapshotWriteStatus(directory.path(), clock, eventLog);
-        this.probe = probe;
+        this.status = status;
         long now = monotonicClock.millis();
         this.lastAppendAt = now;
         this.lastFullAt = now;
@@ -157,21 +130,6 @@ final class SnapshotWriter implements Runnable {
         this.urgentFullAt = now;
         this.nextStampAt = now;
         this.retryAt = now;
-    }
-
-    /** Returns the results of the writes. */
-    SnapshotWriteStatus status() {
-        return status;
-    }
-
-    /** Returns how long it took to write the last full snapshot, in nanoseconds, or 0 if there was none. */
-    long fullNanos() {
-        return fullNanos;
-    }
-
-    /** Returns the total size of the current full snapshot and its change log, in bytes. */
-    long bytes() {
-        return bytes;
     }
 
     /** Writes pending changes, and a full snapshot if it is due. Does not read the route tables if nothing has changed. */
@@ -262,7 +220,7 @@ final class SnapshotWriter implements Runnable {
                 && (changeLog.isOutdated()
                         || changeLog.lines() > CHANGE_LOG_LINES_MAX
                         || changeLog.bytes() > CHANGE_LOG_BYTES_MAX
-                        || now - lastFullAt >= options.fullInterval().toMillis());
+                        || now - lastFullAt >= settings.fullInterval().toMillis());
     }
 
     /** Causes a full snapshot if somebody has deleted or truncated the current files. */
@@ -286,10 +244,10 @@ final class SnapshotWriter implements Runnable {
      * Adds the changes since the last call to {@link #changeLog}, without writing them.
      *
      * @param nextChangeLog the change log of the full snapshot that is being written. It receives only the changes
-     *     after {@code version}, because the snapshot contains the earlier changes. If it is null, the changes are
+     *     after {@code snapshotVersion}, because the snapshot contains the others. If it is null, the changes are
      *     added only to the current change log.
      */
-    private void drainChanges(@Nullable SnapshotChangeLog nextChangeLog, long version) {
+    private void drainChanges(@Nullable SnapshotChangeLog nextChangeLog, long snapshotVersion) {
         drainedVersion = routes.publishedVersion();
         lastAppendAt = monotonicClock.millis();
         RouteChangeBatch batch = routes.drainChanges();
@@ -302,7 +260,7 @@ final class SnapshotWriter implements Runnable {
             for (RouteChange change : batch.changes()) {
                 changedSinceFull = true;
                 changeLog.add(change);
-                if (nextChangeLog != null && change.version() > version) {
+                if (nextChangeLog != null && change.version() > snapshotVersion) {
                     nextChangeLog.add(change);
                 }
             }
@@ -324,7 +282,7 @@ final class SnapshotWriter implements Runnable {
     private void flushChangeLog() throws IOException {
         if (changeLog.unsavedBytes() > 0) {
             changeLog.flush();
-            bytes = fullBytes + changeLog.bytes();
+            status.setBytes(fullBytes + changeLog.bytes());
             status.succeeded(Kind.CHANGES);
         }
     }
@@ -354,50 +312,38 @@ final class SnapshotWriter implements Runnable {
         long nextSeq = Math.max(directory.highest(), seq) + 1;
         SnapshotChangeLog nextChangeLog = new SnapshotChangeLog(0);
         complete = true;
-        AtomicFile.forNewFile(directory.full(nextSeq), probe).write(channel -> {
+        AtomicFile.forNewFile(directory.full(nextSeq)).write(channel -> {
             SnapshotFile.write(
                     channel,
                     snapshot,
                     nextSeq,
-                    options.version(),
+                    version,
                     clock.millis(),
                     () -> appendPendingChanges(nextChangeLog, snapshot));
             appendPendingChanges(nextChangeLog, snapshot);
             // Written before the snapshot gets its final name, so that both always exist together.
             ChangeLogFile.write(directory.inc(nextSeq), nextChangeLog);
         });
-        probe.reached(Step.FULL_WRITTEN);
         long previousSeq = seq;
         changeLog.close();
         seq = nextSeq;
-        changeLog = new ChangeLogFile(directory.inc(nextSeq), probe, nextChangeLog, !complete);
+        changeLog = new ChangeLogFile(directory.inc(nextSeq), nextChangeLog, !complete);
         fullBytes = Files.size(directory.full(nextSeq));
-        bytes = fullBytes + changeLog.bytes();
-        fullNanos = System.nanoTime() - startNanos;
+        status.setBytes(fullBytes + changeLog.bytes());
+
         changedSinceFull = changeLog.lines() > 0 || !complete;
         directory.deleteOlderThan(previousSeq, retained);
-        probe.reached(Step.OLD_DELETED);
         long now = monotonicClock.millis();
         lastFullAt = now;
         nextFullAt = now + Math.max(APPEND_AFTER_MILLIS, FULL_PAUSE_FACTOR * (now - startMillis));
         urgentFullAt = now + Math.max(APPEND_AFTER_MILLIS, URGENT_FULL_PAUSE_FACTOR * (now - startMillis));
-        status.succeeded(Kind.FULL);
-        EventDetails event = EventDetails.of(
-                EventType.SNAPSHOT_WRITTEN,
-                "all routes, to " + directory.full(nextSeq).getFileName() + " in " + (now - startMillis) + " ms");
-        if (peer == null) {
-            log.debug("route snapshot written file={} ms={}", directory.full(nextSeq), now - startMillis);
-            eventLog.record(event);
-        } else {
-            log.info("route snapshot written file={} ms={} from={}", directory.full(nextSeq), now - startMillis, peer);
-            eventLog.record(event.by(peer));
-        }
+        status.fullWritten(directory.full(nextSeq), System.nanoTime() - startNanos, peer);
     }
 
     /** Persists pending changes while a full snapshot is being written, so that the snapshot does not delay them. */
     private void appendPendingChanges(SnapshotChangeLog nextChangeLog, RouteSnapshot snapshot) throws IOException {
         boolean due = monotonicClock.millis() - lastAppendAt >= APPEND_AFTER_MILLIS
-                || routes.pendingChanges() >= options.changeThreshold();
+                || routes.pendingChanges() >= settings.changeThreshold();
         if (due && hasChanges()) {
             drainChanges(complete ? nextChangeLog : null, snapshot.version());
             flushChangeLog();

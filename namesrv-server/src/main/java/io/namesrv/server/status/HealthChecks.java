@@ -72,7 +72,7 @@ public final class HealthChecks {
                 port(phase),
                 serviceWait(phase.startupGate().remainingMillis()),
                 eviction(scanner.isSuppressed()),
-                snapshot(phase.snapshots().isFailing()),
+                snapshot(phase.snapshots().status().isFailing()),
                 connections(sampler.increaseInLastMinute(ThroughputSampler.REJECTED_CONNECTIONS)),
                 queues(executors),
                 memory(executors)));

@@ -185,15 +185,15 @@ public final class StatusReport {
     public Map<String, @Nullable Object> snapshot() {
         RouteSnapshotManager snapshots = phase.snapshots();
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        long lastSuccessMillis = snapshots.lastSuccess();
+        long lastSuccessMillis = snapshots.status().lastSuccess();
         fields.put("enabled", snapshots.isActive());
         fields.put("dir", config.get(ConfigKeys.ROUTE_SNAPSHOT_DIR).toString());
-        fields.put("fails", snapshots.isFailing());
-        fields.put("errors", snapshots.errors());
+        fields.put("fails", snapshots.status().isFailing());
+        fields.put("errors", snapshots.status().errors());
         fields.put("lastWrite", lastSuccessMillis == 0 ? null : Instant.ofEpochMilli(lastSuccessMillis));
         fields.put("ageMs", lastSuccessMillis == 0 ? null : Math.max(0, clock.millis() - lastSuccessMillis));
-        fields.put("bytes", snapshots.bytes());
-        fields.put("writeMs", Duration.ofNanos(snapshots.writeNanos()).toMillis());
+        fields.put("bytes", snapshots.status().bytes());
+        fields.put("writeMs", Duration.ofNanos(snapshots.status().writeNanos()).toMillis());
         fields.put("loadMs", Duration.ofNanos(snapshots.loadNanos()).toMillis());
         fields.put("pendingChanges", snapshots.pendingChanges());
         return fields;

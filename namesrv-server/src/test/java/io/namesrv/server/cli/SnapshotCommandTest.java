@@ -124,4 +124,21 @@ final class SnapshotCommandTest {
         assertThat(run("snapshot", "verify", home.resolve("none").toString()))
                 .isEqualTo(new Result(1, "", home.resolve("none") + ": no such directory\n"));
     }
+
+    @Test
+    void directory_without_a_full_snapshot_shows_the_change_log_to_load() throws IOException {
+        Files.delete(full);
+        Files.delete(directory.resolve("inc-1.log"));
+
+        assertThat(run("snapshot", "verify", directory.toString()))
+                .isEqualTo(new Result(0, """
+                directory    %s
+                start loads  the changes in inc-0.log
+                groups       1
+                brokers      1
+                topics       2
+                mappings     0
+                result       no damage found
+                """.formatted(directory), ""));
+    }
 }

@@ -172,7 +172,7 @@ final class WarmRestartDaemonTest {
 
         daemon.register(master());
         assertThat(daemon.request(ROUTE).code()).isZero();
-        await().until(() -> daemon.controller().snapshots().errors() > 0);
+        await().until(() -> daemon.controller().snapshots().status().errors() > 0);
         daemon.restart();
 
         assertThat(daemon.brokerGroups()).isEmpty();

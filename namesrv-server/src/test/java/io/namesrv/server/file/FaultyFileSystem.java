@@ -39,6 +39,7 @@ public final class FaultyFileSystem extends FileSystem {
     public enum Operation {
         CREATE,
         WRITE,
+        SYNC,
         LINK,
         MOVE,
         DELETE
@@ -110,7 +111,7 @@ public final class FaultyFileSystem extends FileSystem {
             } else if (options.contains(StandardOpenOption.WRITE) || options.contains(StandardOpenOption.APPEND)) {
                 fault.before(Operation.WRITE, real(path));
             }
-            return FileChannel.open(real(path), options, attributes);
+            return new FaultyChannel(FileChannel.open(real(path), options, attributes), real(path), fault);
         }
 
         @Override

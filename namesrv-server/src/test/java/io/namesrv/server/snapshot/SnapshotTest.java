@@ -19,7 +19,7 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.route.RouteInvariants;
 import io.namesrv.server.event.EventLog;
-import io.namesrv.server.file.AtomicFile;
+import io.namesrv.server.file.FaultyFileSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,51 +57,43 @@ final class SnapshotTest {
 
     private long millis = 1_000_000;
     private final RouteInfoManager routes = new RouteInfoManager(() -> millis);
-    private final FailingProbe probe = new FailingProbe();
+    private final FailingDisk disk = new FailingDisk();
+    private final SnapshotWriteStatus status =
+            new SnapshotWriteStatus(Path.of("routeinfo"), clock(NOW), new EventLog(16, Clock.systemUTC()));
 
-    /** Throws an exception after a number of steps or at a given step, to simulate a crash or a full disk. */
-    private static final class FailingProbe implements SnapshotWriter.Probe {
+    /** Fails after a number of operations or at a given operation, to simulate a crash or a full disk. */
+    private static final class FailingDisk implements FaultyFileSystem.Fault {
         private int remainingSteps = Integer.MAX_VALUE;
         private String failingStep = "";
         private String actionStep = "";
         private Runnable action = () -> {};
 
         @Override
-        public void reached(AtomicFile.Step step) throws IOException {
-            reached(step.name());
-        }
-
-        @Override
-        public void reached(SnapshotWriter.Step step) throws IOException {
-            reached(step.name());
-        }
-
-        private void reached(String step) throws IOException {
+        public void before(FaultyFileSystem.Operation operation, Path target) throws IOException {
+            String step = operation + " " + target.getFileName();
             if (step.equals(actionStep)) {
                 actionStep = "";
                 action.run();
             }
-            if (--remainingSteps < 0 || step.equals(failingStep)) {
-                throw new IOException("ended at " + step);
+            if (--remainingSteps < 0 || step.matches(failingStep)) {
+                throw new IOException("failed at " + step);
             }
         }
     }
 
-    private SnapshotWriter newWriter() throws IOException {
-        SnapshotDirectory directory = directory();
+    private SnapshotWriter newWriter() {
         routes.collectChanges(SnapshotWriter.CHANGES_MAX);
-        boolean startsEmpty = directory.highest() == 0 && !Files.exists(directory.inc(0));
-        return new SnapshotWriter(
-                routes,
-                directory,
-                new SnapshotWriter.Options(Duration.ofMinutes(10), 100, "test"),
-                List.of(),
-                0,
-                startsEmpty,
-                () -> millis,
-                clock(NOW),
-                new EventLog(16, Clock.systemUTC()),
-                probe);
+        return newWriter(newLoader());
+    }
+
+    private SnapshotWriter newWriter(SnapshotLoader loader) {
+        Path path = FaultyFileSystem.wrap(directory().path(), disk);
+        var settings = new RouteSnapshotManager.Settings(true, path, Duration.ofMinutes(10), 100, MAX_AGE);
+        return new SnapshotWriter(routes, settings, "test", loader, () -> millis, clock(NOW), status);
+    }
+
+    private SnapshotLoader newLoader() {
+        return new SnapshotLoader(directory(), MAX_AGE, clock(NOW), finding -> finding.handle(clock(NOW)));
     }
 
     private SnapshotDirectory directory() {
@@ -113,7 +105,7 @@ final class SnapshotTest {
     }
 
     private Optional<RouteSnapshot> load() throws IOException {
-        return new SnapshotLoader(directory(), MAX_AGE, clock(NOW), new SnapshotRecoveryListener(clock(NOW))).load();
+        return newLoader().load();
     }
 
     /** Returns a description of the routes that another server would restore from the files. */
@@ -225,6 +217,37 @@ final class SnapshotTest {
     }
 
     @Test
+    void changes_of_mappings_and_members_are_replayed() throws Exception {
+        SnapshotWriter writer = newWriter();
+        for (int number = 1; number <= 3; number++) {
+            List<TopicQueueMappingInfo> mappings = List.of(mapping(number));
+            routes.registerBroker(
+                    broker(
+                            number,
+                            2,
+                            table -> new TopicTable(
+                                    table.dataVersion(), table.size(), table.topics(), Set.of(), mappings)),
+                    CONNECTION,
+                    false);
+        }
+        routes.deleteTopic("shared-0", "c0", CONNECTION);
+        routes.unregisterBroker("c1", "b3", "10.0.0.3:10911", CONNECTION);
+        Registration first = broker(1, 2, table -> table);
+        routes.registerBroker(
+                new Registration(first.broker().inCluster("c9"), TopicTable.NONE, FilterServers.UNSPECIFIED),
+                CONNECTION,
+                false);
+
+        flush(writer);
+
+        assertThat(fileNames()).containsExactly("alive", "inc-0.log");
+        RouteSnapshot loaded = load().orElseThrow();
+        assertThat(loaded.mappings()).containsExactly(mapping(1));
+        assertThat(loaded.members())
+                .containsExactlyInAnyOrderElementsOf(routes.snapshot().members());
+    }
+
+    @Test
     void random_changes_are_restored() throws Exception {
         Random random = new Random(7);
         SnapshotWriter writer = newWriter();
@@ -244,7 +267,7 @@ final class SnapshotTest {
                 assertThat(describeRestored()).isEqualTo(describe(routes));
             }
         }
-        assertThat(writer.status().errors()).isZero();
+        assertThat(status.errors()).isZero();
     }
 
     @Test
@@ -341,7 +364,7 @@ final class SnapshotTest {
         String first = describeRestored();
         register(2, 3);
         String second = describe(routes);
-        probe.remainingSteps = steps;
+        disk.remainingSteps = steps;
 
         flush(writer);
         String afterChanges = describeRestored();
@@ -354,7 +377,7 @@ final class SnapshotTest {
         if (afterChanges.equals(second)) {
             assertThat(afterFull).isEqualTo(second);
         }
-        return probe.remainingSteps < 0;
+        return disk.remainingSteps < 0;
     }
 
     @Test
@@ -364,8 +387,8 @@ final class SnapshotTest {
         runAfter(writer, 600_000);
         runAfter(writer, 1_000);
         register(2, 3);
-        probe.actionStep = AtomicFile.Step.TEMPORARY_CREATED.name();
-        probe.action = () -> {
+        disk.actionStep = "WRITE full-2.json.tmp";
+        disk.action = () -> {
             register(3, 60); // enough changes to be written immediately
             routes.unregisterBroker("c1", "b1", "10.0.0.1:10911", CONNECTION);
             routes.wipeWritePermOfBroker("b2", CONNECTION);
@@ -386,11 +409,11 @@ final class SnapshotTest {
     void failed_write_is_retried() throws Exception {
         SnapshotWriter writer = newWriter();
         register(1, 3);
-        probe.remainingSteps = 0;
+        disk.failingStep = "SYNC inc-0.log"; // after the lines were appended
         flush(writer);
-        assertThat(writer.status().errors()).isPositive();
+        assertThat(status.errors()).isPositive();
         register(2, 3);
-        probe.remainingSteps = Integer.MAX_VALUE;
+        disk.failingStep = "";
 
         runAfter(writer, 5_000);
         runAfter(writer, 5_000);
@@ -400,25 +423,15 @@ final class SnapshotTest {
 
     @Test
     void directory_that_cannot_be_created_is_counted_as_an_error() throws Exception {
+        SnapshotWriter writer = newWriter();
         Files.writeString(home.resolve("routeinfo"), "in the way");
-        SnapshotWriter writer = new SnapshotWriter(
-                routes,
-                directory(),
-                new SnapshotWriter.Options(Duration.ofMinutes(10), 100, "test"),
-                List.of(),
-                0,
-                true,
-                () -> millis,
-                clock(NOW),
-                new EventLog(16, Clock.systemUTC()),
-                probe);
         register(1, 3);
 
         flush(writer);
-        assertThat(writer.status().errors()).isEqualTo(1);
+        assertThat(status.errors()).isEqualTo(1);
         runAfter(writer, 5_000);
 
-        assertThat(writer.status().errors()).isEqualTo(2);
+        assertThat(status.errors()).isEqualTo(2);
     }
 
     @Test
@@ -426,20 +439,20 @@ final class SnapshotTest {
         SnapshotWriter writer = newWriter();
         register(1, 3);
         flush(writer);
-        probe.failingStep = AtomicFile.Step.TEMPORARY_WRITTEN.name();
+        disk.failingStep = "MOVE full-.*";
         runAfter(writer, 600_000);
-        assertThat(writer.status().isFailing()).isTrue();
+        assertThat(status.isFailing()).isTrue();
 
         for (int i = 0; i < 5; i++) {
             register(2, i);
             runAfter(writer, 5_000); // writes the changes and the file "alive"
-            assertThat(writer.status().isFailing()).isTrue();
+            assertThat(status.isFailing()).isTrue();
         }
         assertThat(describeRestored()).isEqualTo(describe(routes));
 
-        probe.failingStep = "";
+        disk.failingStep = "";
         runAfter(writer, 30_000);
-        assertThat(writer.status().isFailing()).isFalse();
+        assertThat(status.isFailing()).isFalse();
     }
 
     @Test
@@ -450,13 +463,13 @@ final class SnapshotTest {
         runAfter(writer, 1_000);
         List<String> previous = fileNames();
         register(2, 3);
-        probe.failingStep = AtomicFile.Step.TEMPORARY_WRITTEN.name();
+        disk.failingStep = "MOVE full-.*";
 
         for (int i = 0; i < 3; i++) {
             runAfter(writer, 600_000);
         }
 
-        assertThat(writer.status().errors()).isEqualTo(3);
+        assertThat(status.errors()).isEqualTo(3);
         assertThat(fileNames()).isEqualTo(previous);
     }
 
@@ -488,7 +501,7 @@ final class SnapshotTest {
 
     // ---- corrupt files
 
-    private SnapshotWriter twoPairs() throws IOException {
+    private void twoPairs() throws IOException {
         SnapshotWriter writer = newWriter();
         register(1, 2);
         runAfter(writer, 600_000);
@@ -497,7 +510,6 @@ final class SnapshotTest {
         runAfter(writer, 600_000);
         register(3, 2);
         flush(writer);
-        return writer;
     }
 
     private interface Damage {
@@ -605,32 +617,21 @@ final class SnapshotTest {
 
     @Test
     void newer_format_is_retained_and_the_previous_snapshot_loaded() throws Exception {
-        SnapshotWriter writer = twoPairs();
+        twoPairs();
         Path newerFile = directory().full(7);
         Files.writeString(newerFile, "{\"format\":2,\"seq\":7}\nwhatever it holds");
 
-        SnapshotLoader loader =
-                new SnapshotLoader(directory(), MAX_AGE, clock(NOW), new SnapshotRecoveryListener(clock(NOW)));
+        SnapshotLoader loader = newLoader();
         assertThat(loader.load()).isPresent();
         assertThat(loader.newerFormats()).containsExactly(7L);
         assertThat(loader.loadedNumber()).isEqualTo(2);
 
-        SnapshotWriter nextWriter = new SnapshotWriter(
-                routes,
-                directory(),
-                new SnapshotWriter.Options(Duration.ofMinutes(10), 100, "test"),
-                loader.newerFormats(),
-                loader.loadedNumber(),
-                false,
-                () -> millis,
-                clock(NOW),
-                new EventLog(16, Clock.systemUTC()),
-                probe);
+        SnapshotWriter nextWriter = newWriter(loader);
         runAfter(nextWriter, 1_000);
         register(4, 1);
         runAfter(nextWriter, 600_000);
         runAfter(nextWriter, 1_000);
-        assertThat(writer.status().errors() + nextWriter.status().errors()).isZero();
+        assertThat(status.errors()).isZero();
         assertThat(fileNames())
                 .contains("full-7.json", "full-8.json", "full-9.json")
                 .doesNotContain("full-1.json");
