@@ -57,7 +57,7 @@ final class NamesrvProcessors {
         this.state = state;
         this.routeModule = routeModule;
         this.access = access;
-        this.rules = new NameValidator(config.names());
+        this.rules = new NameValidator(config);
         this.bodies = new RegistrationBodyParser(
                 rules,
                 config.get(LimitKeys.JSON_MAX_DEPTH),

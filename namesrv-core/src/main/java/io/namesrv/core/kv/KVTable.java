@@ -1,5 +1,7 @@
 package io.namesrv.core.kv;
 
+import static io.namesrv.core.data.LimitExceeded.check;
+
 import io.namesrv.core.data.LimitExceeded;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,17 +50,12 @@ record KVTable(SortedMap<String, Map<String, String>> values, int keys, long byt
     /** Returns the limits that this table exceeds. */
     List<LimitExceeded> exceeded(KVConfigManager.Limits limits) {
         List<LimitExceeded> exceeded = new ArrayList<>();
-        addIfExceeded("kvNamespacesMax", values.size(), limits.namespaces(), exceeded);
-        addIfExceeded("kvKeysMax", keys, limits.keys(), exceeded);
-        addIfExceeded("kvNamespaceMax", usage().namespaceBytes(), limits.namespaceBytes(), exceeded);
-        addIfExceeded("kvTotalMax", bytes, limits.bytes(), exceeded);
+        check("kvNamespacesMax", 0, values.size(), limits.namespaces()).ifPresent(exceeded::add);
+        check("kvKeysMax", 0, keys, limits.keys()).ifPresent(exceeded::add);
+        check("kvNamespaceMax", 0, usage().namespaceBytes(), limits.namespaceBytes())
+                .ifPresent(exceeded::add);
+        check("kvTotalMax", 0, bytes, limits.bytes()).ifPresent(exceeded::add);
         return exceeded;
-    }
-
-    private static void addIfExceeded(String key, long size, long max, List<LimitExceeded> exceeded) {
-        if (size > max) {
-            exceeded.add(new LimitExceeded(key, max));
-        }
     }
 
     private static boolean isRetained(String namespace, Map<String, String> values) {
@@ -121,15 +118,14 @@ record KVTable(SortedMap<String, Map<String, String>> values, int keys, long byt
             int moreKeys = (value.isPresent() ? 1 : 0) - (before == null ? 0 : 1);
             long moreBytes =
                     value.map(KVTable::bytes).orElse(0L) - (before == null ? 0 : bytes(before)) + moreKeys * bytes(key);
-            if (value.isPresent()) {
-                Optional<LimitExceeded> exceeded =
-                        exceededLimit(existed ? 0 : 1, moreKeys, moreBytes + (existed ? 0 : bytes(namespace)));
-                if (exceeded.isEmpty() && moreBytes > 0 && bytesOf(namespace) + moreBytes > limits.namespaceBytes()) {
-                    exceeded = Optional.of(new LimitExceeded("kvNamespaceMax", limits.namespaceBytes()));
-                }
-                if (exceeded.isPresent()) {
-                    return new KVUpdateResult(Optional.ofNullable(before), exceeded);
-                }
+            long nameBytes = existed ? 0 : bytes(namespace);
+            Optional<LimitExceeded> exceeded = check(
+                            "kvNamespacesMax", namespaces, existed ? 0 : 1, limits.namespaces())
+                    .or(() -> check("kvKeysMax", keys, moreKeys, limits.keys()))
+                    .or(() -> check("kvTotalMax", bytes, moreBytes + nameBytes, limits.bytes()))
+                    .or(() -> check("kvNamespaceMax", bytesOf(namespace), moreBytes, limits.namespaceBytes()));
+            if (exceeded.isPresent()) {
+                return new KVUpdateResult(Optional.ofNullable(before), exceeded);
             }
             Map<String, String> copy = touched.computeIfAbsent(namespace, name -> new TreeMap<>(currentValues));
             value.ifPresentOrElse(text -> copy.put(key, text), () -> copy.remove(key));
@@ -148,19 +144,6 @@ record KVTable(SortedMap<String, Map<String, String>> values, int keys, long byt
         private boolean exists(String namespace) {
             Map<String, String> values = touched.get(namespace);
             return values == null ? previous.values().containsKey(namespace) : isRetained(namespace, values);
-        }
-
-        private Optional<LimitExceeded> exceededLimit(int moreNamespaces, int moreKeys, long moreBytes) {
-            if (moreNamespaces > 0 && namespaces >= limits.namespaces()) {
-                return Optional.of(new LimitExceeded("kvNamespacesMax", limits.namespaces()));
-            }
-            if (moreKeys > 0 && keys >= limits.keys()) {
-                return Optional.of(new LimitExceeded("kvKeysMax", limits.keys()));
-            }
-            if (moreBytes > 0 && bytes + moreBytes > limits.bytes()) {
-                return Optional.of(new LimitExceeded("kvTotalMax", limits.bytes()));
-            }
-            return Optional.empty();
         }
 
         KVTable build() {

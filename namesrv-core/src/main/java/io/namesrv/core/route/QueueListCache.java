@@ -1,8 +1,8 @@
 package io.namesrv.core.route;
 
 import io.namesrv.core.data.TopicQueueEntry;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,14 +58,15 @@ final class QueueListCache {
 
     private static List<TopicQueueEntry> replace(
             List<TopicQueueEntry> source, @Nullable TopicQueueEntry before, @Nullable TopicQueueEntry after) {
-        List<TopicQueueEntry> result = new ArrayList<>(source);
-        if (before != null) {
-            result.remove(indexOf(result, before.brokerName()));
+        int index = indexOf(
+                source, Objects.requireNonNull(before == null ? after : before).brokerName());
+        int position = index < 0 ? -index - 1 : index;
+        int growth = (after == null ? 0 : 1) - (before == null ? 0 : 1);
+        TopicQueueEntry[] result = new TopicQueueEntry[source.size() + growth];
+        for (int i = 0; i < result.length; i++) {
+            result[i] = i == position && after != null ? after : source.get(i < position ? i : i - growth);
         }
-        if (after != null) {
-            result.add(-indexOf(result, after.brokerName()) - 1, after);
-        }
-        return List.copyOf(result);
+        return List.of(result);
     }
 
     /**

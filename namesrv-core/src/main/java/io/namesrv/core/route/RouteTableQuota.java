@@ -1,5 +1,7 @@
 package io.namesrv.core.route;
 
+import static io.namesrv.core.data.LimitExceeded.check;
+
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
@@ -141,9 +143,5 @@ final class RouteTableQuota {
 
     private Optional<LimitExceeded> checkBytes(long added) {
         return check("routeTablesMax", tables.bytes(), added, limits.bytes());
-    }
-
-    private static Optional<LimitExceeded> check(String setting, long current, long added, long max) {
-        return added > 0 && current + added > max ? Optional.of(new LimitExceeded(setting, max)) : Optional.empty();
     }
 }

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TopicQueueTable {
     private final TopicHashSet rows = new TopicHashSet();
-    private final Map<String, BrokerTopics> byBroker = new HashMap<>();
+    final Map<String, BrokerTopics> byBroker = new HashMap<>();
     private final QueueListCache queueLists = new QueueListCache();
     private long additions;
     private int restored;
@@ -41,11 +40,6 @@ final class TopicQueueTable {
     /** Returns a view of all topics. The table must not change during an iteration. */
     Collection<TopicEntry> rows() {
         return Collections.unmodifiableCollection(rows);
-    }
-
-    /** Returns the names of all broker groups that have at least one topic. */
-    Set<String> brokerNames() {
-        return Collections.unmodifiableSet(byBroker.keySet());
     }
 
     /** Returns the topics of a broker group, or null if it has none. */

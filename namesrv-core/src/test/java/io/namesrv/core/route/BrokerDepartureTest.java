@@ -348,7 +348,7 @@ class BrokerDepartureTest {
         BrokerRemoval.apply(tables, tables.brokersOn(new ConnectionId(3)), Cause.CONNECTION_CLOSED, Optional.empty());
 
         assertThat(tables.brokersOfConnection).isEmpty();
-        assertThat(tables.topicQueueTable.brokerNames()).isEmpty();
+        assertThat(tables.topicQueueTable.byBroker.keySet()).isEmpty();
         assertThat(tables.mappedTopicsOfBroker).isEmpty();
     }
 

@@ -169,7 +169,7 @@ public final class RouteInvariants {
                         .forEach(queue -> topics.computeIfAbsent(queue.brokerName(), name -> new HashSet<>())
                                 .add(row.topic())));
         Map<String, Set<String>> index = new HashMap<>();
-        tables.topicQueueTable.brokerNames().forEach(name -> index.put(name, topicsOf(name)));
+        tables.topicQueueTable.byBroker.keySet().forEach(name -> index.put(name, topicsOf(name)));
         require(topics.equals(index), "wrong index of topics, expected brokers", topics.keySet());
 
         Map<String, Set<String>> mappedTopics = new HashMap<>();

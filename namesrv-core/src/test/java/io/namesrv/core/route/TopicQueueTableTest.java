@@ -80,7 +80,7 @@ class TopicQueueTableTest {
         assertThat(removed).containsExactly("orders4", "ordersbroker-2");
         assertThat(table.bytes()).isZero();
         assertThat(table.size()).isZero();
-        assertThat(table.brokerNames()).isEmpty();
+        assertThat(table.byBroker.keySet()).isEmpty();
     }
 
     @Test

@@ -12,7 +12,7 @@ import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.GlobalInboundQuota;
-import io.namesrv.server.config.NamesrvConfig.Names;
+import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
@@ -47,8 +47,11 @@ public class TableBenchmark {
 
     private final RouteInfoManager routes = new RouteInfoManager(() -> 0);
     private final GlobalInboundQuota inboundQuota = new GlobalInboundQuota(0, "registrationInFlightMax");
-    private final RegistrationBodyParser parser =
-            new RegistrationBodyParser(new NameValidator(new Names(false, 127, 127, 127, 255)), 32, 64, 1_000_000);
+    private final RegistrationBodyParser parser = new RegistrationBodyParser(
+            new NameValidator(TestConfig.of("topicNameMax=127", "brokerNameMax=127", "clusterNameMax=127")),
+            32,
+            64,
+            1_000_000);
     private byte[] json = {};
     private long counter;
 

@@ -100,18 +100,6 @@ public final class NamesrvConfig {
                 get(ConfigKeys.RETURN_ORDER_TOPIC_CONFIG_TO_BROKER));
     }
 
-    /** The maximum lengths of names and addresses in UTF-8 bytes, and whether unusual characters are rejected. */
-    public record Names(boolean strict, int topicMax, int brokerMax, int clusterMax, int addressMax) {}
-
-    public Names names() {
-        return new Names(
-                get(ConfigKeys.NAME_CHECK) == Strictness.STRICT,
-                get(LimitKeys.TOPIC_NAME_MAX),
-                get(LimitKeys.BROKER_NAME_MAX),
-                get(LimitKeys.CLUSTER_NAME_MAX),
-                get(LimitKeys.ADDRESS_MAX));
-    }
-
     /** Returns the value of a setting in the normalized form in which it is written to a file. */
     String text(ConfigKey<?> key) {
         return setting(key.name()).text();

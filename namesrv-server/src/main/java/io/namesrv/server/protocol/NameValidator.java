@@ -4,7 +4,10 @@ import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.UntrustedText;
-import io.namesrv.server.config.NamesrvConfig.Names;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.LimitKeys;
+import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.config.Strictness;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,14 +39,22 @@ public final class NameValidator {
     private static final Logger log = LoggerFactory.getLogger(NameValidator.class);
 
     private final LogRateLimiter warnings = new LogRateLimiter(5, Duration.ofMinutes(1));
-    private final Names limits;
+    private final boolean strict;
+    private final int topicMax;
+    private final int brokerMax;
+    private final int clusterMax;
+    private final int addressMax;
 
-    public NameValidator(Names limits) {
-        this.limits = limits;
+    public NameValidator(NamesrvConfig config) {
+        this.strict = config.get(ConfigKeys.NAME_CHECK) == Strictness.STRICT;
+        this.topicMax = config.get(LimitKeys.TOPIC_NAME_MAX);
+        this.brokerMax = config.get(LimitKeys.BROKER_NAME_MAX);
+        this.clusterMax = config.get(LimitKeys.CLUSTER_NAME_MAX);
+        this.addressMax = config.get(LimitKeys.ADDRESS_MAX);
     }
 
     public Optional<String> checkTopic(String name) {
-        return checkName(name, limits.topicMax(), "topicNameMax");
+        return checkName(name, topicMax, "topicNameMax");
     }
 
     /**
@@ -51,15 +62,15 @@ public final class NameValidator {
      * cheaper than {@link #checkTopic}, but misses some long names with non-ASCII characters.
      */
     public boolean exceedsTopicLength(String name) {
-        return name.length() > limits.topicMax();
+        return name.length() > topicMax;
     }
 
     public Optional<String> checkBroker(String name) {
-        return checkName(name, limits.brokerMax(), "brokerNameMax");
+        return checkName(name, brokerMax, "brokerNameMax");
     }
 
     public Optional<String> checkCluster(String name) {
-        return checkName(name, limits.clusterMax(), "clusterNameMax");
+        return checkName(name, clusterMax, "clusterNameMax");
     }
 
     private Optional<String> checkName(String name, int maxBytes, String key) {
@@ -70,10 +81,10 @@ public final class NameValidator {
             return Optional.of("is blank");
         }
         Optional<String> reason = checkText(name, maxBytes, " (" + key + ")");
-        if (reason.isPresent() || name.chars().allMatch(NameValidator::isStandardCharacter)) {
+        if (reason.isPresent()) {
             return reason;
         }
-        if (limits.strict()) {
+        if (strict) {
             return Optional.of("contains a character other than letters, digits and " + PUNCTUATION);
         }
 
@@ -159,7 +170,7 @@ public final class NameValidator {
      * an IPv6 address are optional.
      */
     public Optional<String> checkAddress(String address) {
-        Optional<String> reason = checkText(address, limits.addressMax(), " (addressMax)");
+        Optional<String> reason = checkText(address, addressMax, " (addressMax)");
         if (reason.isPresent()) {
             return reason;
         }

@@ -106,7 +106,11 @@ class ConfigLoaderTest {
         assertThat(loaded.config().routeTableLimits())
                 .isEqualTo(new RouteTableLimits(500_000, 100_000, 10_000, 1000, 64, 1000, 512 << 20));
         assertThat(loaded.config().kvLimits()).isEqualTo(new KVConfigManager.Limits(1000, 100_000, 4 << 20, 64 << 20));
-        assertThat(loaded.config().names()).isEqualTo(new NamesrvConfig.Names(false, 512, 255, 255, 255));
+        assertThat(loaded.config().get(ConfigKeys.NAME_CHECK)).isEqualTo(Strictness.WARN);
+        assertThat(loaded.config().get(LimitKeys.TOPIC_NAME_MAX)).isEqualTo(512);
+        assertThat(loaded.config().get(LimitKeys.BROKER_NAME_MAX)).isEqualTo(255);
+        assertThat(loaded.config().get(LimitKeys.CLUSTER_NAME_MAX)).isEqualTo(255);
+        assertThat(loaded.config().get(LimitKeys.ADDRESS_MAX)).isEqualTo(255);
     }
 
     @Test

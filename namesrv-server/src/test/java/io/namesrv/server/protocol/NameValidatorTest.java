@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.remoting.protocol.UntrustedText;
-import io.namesrv.server.config.NamesrvConfig.Names;
+import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.daemon.LogLines;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class NameValidatorTest {
-    private final NameValidator warn = new NameValidator(new Names(false, 512, 255, 255, 255));
-    private final NameValidator strict = new NameValidator(new Names(true, 512, 255, 255, 255));
+    private final NameValidator warn = new NameValidator(TestConfig.of());
+    private final NameValidator strict = new NameValidator(TestConfig.of("nameCheck=strict"));
 
     @ParameterizedTest
     @ValueSource(strings = {"T1", "%RETRY%group", "rmq_sys_X", "a-b+c.d:e@f#g|h", "9"})
@@ -43,12 +43,26 @@ class NameValidatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"", " ", "\t", "a\nb", "a\rb", "a\u001b[2J", "a\u0000", "a\u007f", "a\u0085", "\ud800", "\udc00x"
-            })
-    void blank_names_control_characters_and_unpaired_surrogates_are_invalid(String name) {
-        assertThat(warn.checkTopic(name)).isPresent();
-        assertThat(strict.checkTopic(name)).isPresent();
+    @ValueSource(strings = {"", " ", "\t"})
+    void blank_names_are_invalid(String name) {
+        assertInvalid(name, "is blank");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a\nb", "a\rb", "a\u001b[2J", "a\u0000", "a\u007f", "a\u0085"})
+    void control_characters_are_invalid(String name) {
+        assertInvalid(name, "contains a control character");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\ud800", "\udc00x"})
+    void unpaired_surrogates_are_invalid(String name) {
+        assertInvalid(name, "contains an unpaired surrogate");
+    }
+
+    private void assertInvalid(String name, String reason) {
+        assertThat(warn.checkTopic(name)).contains(reason);
+        assertThat(strict.checkTopic(name)).contains(reason);
     }
 
     @Test
@@ -61,7 +75,8 @@ class NameValidatorTest {
 
     @Test
     void each_kind_of_name_has_its_own_limit() {
-        NameValidator validator = new NameValidator(new Names(false, 40, 30, 20, 10));
+        NameValidator validator = new NameValidator(
+                TestConfig.of("topicNameMax=40", "brokerNameMax=30", "clusterNameMax=20", "addressMax=10"));
 
         assertThat(validator.checkTopic("t".repeat(41))).contains("has more than 40 bytes (topicNameMax)");
         assertThat(validator.checkBroker("b".repeat(31))).contains("has more than 30 bytes (brokerNameMax)");
@@ -102,27 +117,28 @@ class NameValidatorTest {
                 "a:000001"
             })
     void other_texts_are_invalid_addresses(String address) {
-        assertThat(warn.checkAddress(address)).isPresent();
+        assertThat(warn.checkAddress(address))
+                .contains(address.contains("\n") ? "contains a control character" : "is not host:port");
     }
 
     @Test
     void queue_numbers_and_permissions_out_of_range_are_invalid() {
         assertThat(warn.checkQueues(0, 65536, 15, 0)).isEmpty();
-        assertThat(warn.checkQueues(-1, 0, 6, 0)).isPresent();
-        assertThat(warn.checkQueues(0, 65537, 6, 0)).isPresent();
-        assertThat(warn.checkQueues(1, 1, 16, 0)).isPresent();
-        assertThat(warn.checkQueues(1, 1, -1, 0)).isPresent();
-        assertThat(warn.checkQueues(1, 1, 6, NameValidator.OUT_OF_RANGE)).isPresent();
+        assertThat(warn.checkQueues(-1, 0, 6, 0)).contains("readQueueNums is out of range 0..65536");
+        assertThat(warn.checkQueues(0, 65537, 6, 0)).contains("writeQueueNums is out of range 0..65536");
+        assertThat(warn.checkQueues(1, 1, 16, 0)).contains("perm is out of range 0..15");
+        assertThat(warn.checkQueues(1, 1, -1, 0)).contains("perm is out of range 0..15");
+        assertThat(warn.checkQueues(1, 1, 6, NameValidator.OUT_OF_RANGE)).contains("topicSysFlag exceeds 32 bits");
     }
 
     @Test
     void mapping_with_invalid_names_or_negative_numbers_is_invalid() {
         assertThat(warn.checkMapping(mapping("T", "__global__", 4, 0, 0))).isEmpty();
-        assertThat(warn.checkMapping(mapping("", "__global__", 4, 0, 0))).isPresent();
-        assertThat(warn.checkMapping(mapping("T", "a\nb", 4, 0, 0))).isPresent();
-        assertThat(warn.checkMapping(mapping("T", "__global__", -7, 0, 0))).isPresent();
-        assertThat(warn.checkMapping(mapping("T", "__global__", 4, -1, 0))).isPresent();
-        assertThat(warn.checkMapping(mapping("T", "__global__", 4, 0, -5))).isPresent();
+        assertThat(warn.checkMapping(mapping("", "__global__", 4, 0, 0))).contains("is blank");
+        assertThat(warn.checkMapping(mapping("T", "a\nb", 4, 0, 0))).contains("contains a control character");
+        assertThat(warn.checkMapping(mapping("T", "__global__", -7, 0, 0))).contains("contains a number out of range");
+        assertThat(warn.checkMapping(mapping("T", "__global__", 4, -1, 0))).contains("contains a number out of range");
+        assertThat(warn.checkMapping(mapping("T", "__global__", 4, 0, -5))).contains("contains a number out of range");
     }
 
     private static TopicQueueMappingInfo mapping(String topic, String scope, int total, int id, int physical) {

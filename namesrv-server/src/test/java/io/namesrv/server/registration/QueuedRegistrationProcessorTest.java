@@ -126,6 +126,6 @@ class QueuedRegistrationProcessorTest {
                 .isInstanceOfSatisfying(
                         RemotingCommandException.class,
                         e -> assertThat(e.code()).isEqualTo(ResponseCode.SYSTEM_BUSY))
-                .hasMessageContaining("registrationInFlightMax");
+                .hasMessage("[OVERLOAD]system busy, no quota left for the registration (registrationInFlightMax)");
     }
 }

@@ -13,7 +13,7 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.testing.ResourceAssertions;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.json.JsonFormatException;
-import io.namesrv.server.config.NamesrvConfig.Names;
+import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.registration.RegistrationBodyParser.Body;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +39,7 @@ class RegistrationBodyParserTest {
     private static final GlobalInboundQuota QUOTA = new GlobalInboundQuota(0, "");
 
     private final RegistrationBodyParser parser =
-            new RegistrationBodyParser(new NameValidator(new Names(false, 512, 255, 255, 255)), 32, 64, 1000);
+            new RegistrationBodyParser(new NameValidator(TestConfig.of()), 32, 64, 1000);
     private final CompressedRegistrationDecoder compressedDecoder =
             new CompressedRegistrationDecoder(parser, MAX_INFLATED);
 
@@ -237,7 +237,8 @@ class RegistrationBodyParserTest {
                         .filterServers())
                 .isEqualTo(new FilterServers(true, List.of("f:1")));
         assertThatExceptionOfType(JsonFormatException.class)
-                .isThrownBy(() -> compressedDecoder.decode(withoutMappings, V5_3_3, QUOTA.newReservation()));
+                .isThrownBy(() -> compressedDecoder.decode(withoutMappings, V5_3_3, QUOTA.newReservation()))
+                .withMessage("the compressed body is truncated");
         assertThat(compressedDecoder
                         .decode(withMappings, V5_3_3, QUOTA.newReservation())
                         .table())
@@ -274,6 +275,17 @@ class RegistrationBodyParserTest {
     }
 
     @Test
+    void compressed_body_with_a_wrong_checksum_is_rejected() {
+        byte[] body =
+                DeflatedBody.deflate(Arrays.copyOf(DeflatedBody.encode("{}", List.of(), "[]", List.of()), 100_000));
+        body[body.length - 1] ^= 1;
+
+        assertThatExceptionOfType(JsonFormatException.class)
+                .isThrownBy(() -> compressedDecoder.decode(body, V5_3_3, QUOTA.newReservation()))
+                .withMessage("the compressed body is corrupt");
+    }
+
+    @Test
     void truncated_compressed_body_is_rejected() {
         byte[] body = DeflatedBody.deflate(
                 DeflatedBody.encode("{}", List.of("T1 1 2 6 SINGLE_TAG", "T2 1 2 6 SINGLE_TAG"), "[]", List.of()));
@@ -281,7 +293,8 @@ class RegistrationBodyParserTest {
             byte[] truncated = Arrays.copyOf(body, length);
             assertThatExceptionOfType(JsonFormatException.class)
                     .as("cut to %d of %d", length, body.length)
-                    .isThrownBy(() -> compressedDecoder.decode(truncated, V5_3_3, QUOTA.newReservation()));
+                    .isThrownBy(() -> compressedDecoder.decode(truncated, V5_3_3, QUOTA.newReservation()))
+                    .withMessage("the compressed body is truncated");
         }
     }
 
@@ -291,7 +304,11 @@ class RegistrationBodyParserTest {
         byte[] body = DeflatedBody.deflate(HexFormat.of().parseHex(length + "7b7d"));
 
         assertThatExceptionOfType(JsonFormatException.class)
-                .isThrownBy(() -> compressedDecoder.decode(body, V5_3_3, QUOTA.newReservation()));
+                .isThrownBy(() -> compressedDecoder.decode(body, V5_3_3, QUOTA.newReservation()))
+                .withMessage(
+                        HexFormat.fromHexDigits(length) < 0
+                                ? "the number of data version is negative"
+                                : "the data version has more than 4096 bytes");
     }
 
     @Test
@@ -392,8 +409,7 @@ class RegistrationBodyParserTest {
 
     @Test
     void number_with_too_many_digits_is_rejected() {
-        RegistrationBodyParser strictParser =
-                new RegistrationBodyParser(new NameValidator(new Names(false, 512, 255, 255, 255)), 32, 5, 10);
+        RegistrationBodyParser strictParser = new RegistrationBodyParser(new NameValidator(TestConfig.of()), 32, 5, 10);
 
         assertThat(strictParser.parseDataVersion(utf8("{\"counter\":12345}")).counter())
                 .isEqualTo(12345);

@@ -12,7 +12,7 @@ import io.namesrv.core.testing.ResourceAssertions;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.json.JsonReader;
-import io.namesrv.server.config.NamesrvConfig.Names;
+import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.TopicJson;
 import io.namesrv.server.registration.RegistrationBodyParser.Body;
@@ -29,8 +29,12 @@ class RegistrationFuzzTest {
     private static final int V5_3_3 = 479;
     private static final GlobalInboundQuota QUOTA = new GlobalInboundQuota(0, "");
 
-    private final RegistrationBodyParser parser =
-            new RegistrationBodyParser(new NameValidator(new Names(false, 127, 127, 127, 127)), 32, 64, 100);
+    private final RegistrationBodyParser parser = new RegistrationBodyParser(
+            new NameValidator(
+                    TestConfig.of("topicNameMax=127", "brokerNameMax=127", "clusterNameMax=127", "addressMax=127")),
+            32,
+            64,
+            100);
     private final CompressedRegistrationDecoder compressedDecoder = new CompressedRegistrationDecoder(parser, 4 << 20);
 
     private static Optional<Body> tryParse(Supplier<Body> parser) {

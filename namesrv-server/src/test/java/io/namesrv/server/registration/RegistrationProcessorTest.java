@@ -18,7 +18,7 @@ import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.DynamicConfig;
-import io.namesrv.server.config.NamesrvConfig.Names;
+import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.route.MinBrokerIdNotifier;
@@ -54,9 +54,9 @@ class RegistrationProcessorTest {
     private final List<RouteChange> changes = new ArrayList<>();
     private final List<RegistrationRejection> rejections = new ArrayList<>();
     private final RegistrationBodyParser parser =
-            new RegistrationBodyParser(new NameValidator(new Names(false, 512, 255, 255, 255)), 32, 64, 1000);
+            new RegistrationBodyParser(new NameValidator(TestConfig.of()), 32, 64, 1000);
     private final RegistrationDecoder decoder = Mockito.spy(new RegistrationDecoder(
-            new NameValidator(new Names(false, 512, 255, 255, 255)),
+            new NameValidator(TestConfig.of()),
             parser,
             new CompressedRegistrationDecoder(parser, 4 << 20),
             120_000,
