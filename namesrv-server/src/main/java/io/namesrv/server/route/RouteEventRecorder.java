@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Records events for changes of the route tables: one event for each broker that was added, changed or removed, and one
@@ -95,7 +96,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 if (edit instanceof QueueEdit queue) {
                     recordQueueEdit(queue);
                 } else if (edit instanceof MappingEdit mapping) {
-                    recordTopic(EventType.TOPIC_CHANGED, mapping.topic(), "", "static topic mapping changed");
+                    recordTopic(EventType.TOPIC_CHANGED, mapping.topic(), "", () -> "static topic mapping changed");
                 }
             }
             omittedTopics.forEach(
@@ -115,26 +116,25 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
 
         private void recordQueueEdit(QueueEdit edit) {
             TopicQueueEntry entry = edit.after().or(edit::before).orElseThrow();
-            if (edit.before().isEmpty()) {
-                recordTopic(
-                        EventType.TOPIC_CREATED,
-                        edit.topic(),
-                        entry.brokerName(),
-                        "added with " + describeQueues(entry));
+            TopicQueueEntry before = edit.before().orElse(null);
+            String broker = entry.brokerName();
+            if (before == null) {
+                recordTopic(EventType.TOPIC_CREATED, edit.topic(), broker, () -> "added with " + describeQueues(entry));
             } else if (edit.after().isEmpty()) {
-                String text = deletionText(change.cause(), entry.brokerName()) + ", had " + describeQueues(entry);
-                recordTopic(EventType.TOPIC_DELETED, edit.topic(), entry.brokerName(), text);
-            } else if (isWiped(entry) != isWiped(edit.before().get())) {
-                (isWiped(entry) ? wipedTopics : restoredTopics).merge(entry.brokerName(), 1, Integer::sum);
+                Supplier<String> text = () -> deletionText(change.cause(), broker) + ", had " + describeQueues(entry);
+                recordTopic(EventType.TOPIC_DELETED, edit.topic(), broker, text);
+            } else if (isWiped(entry) != isWiped(before)) {
+                (isWiped(entry) ? wipedTopics : restoredTopics).merge(broker, 1, Integer::sum);
             } else {
-                String text = "changed from " + describeQueues(edit.before().get()) + " to " + describeQueues(entry);
-                recordTopic(EventType.TOPIC_CHANGED, edit.topic(), entry.brokerName(), text);
+                Supplier<String> text = () -> "changed from " + describeQueues(before) + " to " + describeQueues(entry);
+                recordTopic(EventType.TOPIC_CHANGED, edit.topic(), broker, text);
             }
         }
 
-        private void recordTopic(EventType type, String name, String broker, String text) {
+        /** Records or counts a topic. The text is only built for the few topics of a large change that get an event. */
+        private void recordTopic(EventType type, String name, String broker, Supplier<String> text) {
             if (namedTopics++ < namedTopicsMax) {
-                EventDetails event = EventDetails.of(type, text).topic(name);
+                EventDetails event = EventDetails.of(type, text.get()).topic(name);
                 record(broker.isEmpty() ? event : event.group(broker));
             } else {
                 omittedTopics.merge(type, 1, Integer::sum);

@@ -8,6 +8,7 @@ import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.config.NamesrvConfig;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -59,7 +60,6 @@ public final class RequestStats implements RequestObserver {
     /** An executor with the time that its requests waited for a thread, and the requests that it rejected as busy. */
     public record Lane(RequestExecutor executor, LatencyHistogram waits, LongAdder rejections) {}
 
-    private final DynamicConfig config;
     private final LogRateLimiter slowRequestLog = new LogRateLimiter(10, Duration.ofMinutes(1));
     private final Map<String, Lane> lanes = new LinkedHashMap<>();
     private final LatencyHistogram putLatency = new LatencyHistogram();
@@ -72,13 +72,19 @@ public final class RequestStats implements RequestObserver {
     private final LongAdder cacheHits = new LongAdder();
     private final LongAdder cacheMisses = new LongAdder();
     private final ConcurrentMap<Integer, LongAdder> unsupported = new ConcurrentHashMap<>();
+    private volatile long slowMillis;
 
     public RequestStats(DynamicConfig config, List<RequestExecutor> executors) {
-        this.config = config;
+        applySettings(config.current());
+        config.addListener((before, after) -> applySettings(after));
         for (RequestExecutor executor : executors) {
             lanes.put(executor.name(), new Lane(executor, new LatencyHistogram(), new LongAdder()));
         }
         counter(RequestCode.REGISTER_BROKER, ResponseCode.SUCCESS); // so that the type PUT exists from the start
+    }
+
+    private void applySettings(NamesrvConfig config) {
+        slowMillis = config.get(ConfigKeys.SLOW_REQUEST_MILLIS).toMillis();
     }
 
     @Override
@@ -143,7 +149,6 @@ public final class RequestStats implements RequestObserver {
     }
 
     private boolean isSlow(long nanos) {
-        long slowMillis = config.get(ConfigKeys.SLOW_REQUEST_MILLIS).toMillis();
         return slowMillis > 0 && TimeUnit.NANOSECONDS.toMillis(nanos) >= slowMillis;
     }
 
