@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * queue entries are stored as one shared object.
  */
 final class BrokerTopics {
-
     /** A shared queue entry with its reference count. */
     private static final class Shared {
         final TopicQueueEntry queue;

@@ -222,7 +222,6 @@ final class RegisterBrokerOperation {
     // ---- changes
 
     private RegisterBrokerResult accept(RegistrationTopicWriter topics, List<TopicEntry> missingTopics) {
-
         boolean first = holder == null;
         replacedMembers.forEach(transaction::removeBroker);
         transaction.removeAndRegroup(displacedBrokers);

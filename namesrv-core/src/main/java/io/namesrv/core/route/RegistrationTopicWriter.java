@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * transaction, all topics of the registration count as different.
  */
 final class RegistrationTopicWriter {
-
     /** Determines what a registration does with the entries that its broker already has. */
     enum Existing {
         /** Existing entries stay as they are. */

@@ -354,17 +354,6 @@ public final class RouteInfoManager {
     }
 
     /**
-     * Returns the names of all broker groups that have queues of a topic, including groups that clients do not see.
-     * Changes of other groups do not affect the route.
-     */
-    public List<String> brokersOfTopic(String topic) {
-        return tables.read(t -> Optional.ofNullable(t.topicQueueTable.get(topic)).stream()
-                .flatMap(row -> row.queues().stream())
-                .map(TopicQueueEntry::brokerName)
-                .toList());
-    }
-
-    /**
      * Increases the version of topics whose order configuration has changed. The order configuration is stored outside
      * the tables, so the tables cannot detect its changes themselves.
      */

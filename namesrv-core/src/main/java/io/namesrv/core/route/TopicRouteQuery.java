@@ -21,7 +21,6 @@ import java.util.Optional;
  * so they need no correction when a master returns.
  */
 final class TopicRouteQuery {
-
     private TopicRouteQuery() {}
 
     static VersionedRoute find(RouteTables tables, String topic, TopicVersion version, boolean supportActingMaster) {

@@ -265,8 +265,10 @@ class RouteChangeTest {
                         new TopicVersion(2, 2), tables.routes.pickupTopicRouteData("orders", false), Map.of()));
         assertThat(tables.routes.versionedRoute("unknown", false))
                 .isEqualTo(new VersionedRoute(new TopicVersion(-3, 2), Optional.empty(), Map.of()));
-        assertThat(tables.routes.brokersOfTopic("orders")).containsExactly(BROKER);
-        assertThat(tables.routes.brokersOfTopic("unknown")).isEmpty();
+        assertThat(tables.routes.topic("orders").orElseThrow().queues())
+                .map(TopicQueueEntry::brokerName)
+                .containsExactly(BROKER);
+        assertThat(tables.routes.topic("unknown")).isEmpty();
     }
 
     @Test

@@ -24,6 +24,7 @@ import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.RouteChange.WritePermEdit;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableLimits;
+import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.WritePermResult;
 import io.namesrv.core.route.RandomRouteOperations.Add;
@@ -382,7 +383,12 @@ class RouteInfoManagerPropertyTest {
 
         private Map<String, List<String>> brokers() {
             Map<String, List<String>> brokers = new TreeMap<>();
-            RandomRouteOperations.TOPICS.forEach(topic -> brokers.put(topic, routes.brokersOfTopic(topic)));
+            RandomRouteOperations.TOPICS.forEach(topic -> brokers.put(
+                    topic,
+                    routes.topic(topic).stream()
+                            .flatMap(state -> state.queues().stream())
+                            .map(TopicQueueEntry::brokerName)
+                            .toList()));
             return brokers;
         }
 

@@ -9,7 +9,6 @@ import java.util.concurrent.CompletionException;
 
 /** Decides whether the server caused a failure, and whether the client tries the next server. */
 final class FailureClassifier {
-
     /**
      * The remark of a 5.x server that rejects route queries because it has just started. Servers do this if {@code
      * needWaitForService} is set. The response code is 1.

@@ -113,15 +113,13 @@ final class TopicTemplateCache {
         String value = new String(quoted, StandardCharsets.ISO_8859_1);
         int valueStart = topicJson.indexOf(value);
         int member = topicJson.indexOf("\"topicName\"");
-        boolean unique = valueStart >= 0
+        int memberEnd = member + "\"topicName\"".length();
+        boolean unique = valueStart >= memberEnd
                 && valueStart == topicJson.lastIndexOf(value)
                 && member >= 0
                 && member == topicJson.lastIndexOf("\"topicName\"")
                 && topicJson.indexOf('\\') < 0
-                && topicJson
-                        .substring(member + "\"topicName\"".length(), Math.max(member, valueStart))
-                        .trim()
-                        .equals(":");
+                && topicJson.substring(memberEnd, valueStart).trim().equals(":");
         return unique ? start + valueStart : -1;
     }
 }

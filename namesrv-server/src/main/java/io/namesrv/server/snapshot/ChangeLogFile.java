@@ -51,7 +51,6 @@ final class ChangeLogFile implements AutoCloseable {
     }
 
     private static FileChannel open(Path path) throws IOException {
-
         FileOperations.createIfMissing(path);
         FileOperations.syncDirectory(path.resolveSibling(""));
         return FileChannel.open(path, StandardOpenOption.WRITE);

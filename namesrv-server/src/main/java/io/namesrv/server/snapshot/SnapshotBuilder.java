@@ -24,7 +24,6 @@ import java.util.function.IntConsumer;
  * contradict each other. The route tables skip contradictory rows when they load the result.
  */
 final class SnapshotBuilder {
-
     private static final int PROGRESS_INTERVAL = 1_000;
 
     private final IntConsumer progress;

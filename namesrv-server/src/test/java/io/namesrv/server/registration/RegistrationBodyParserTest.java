@@ -408,6 +408,14 @@ class RegistrationBodyParserTest {
     }
 
     @Test
+    void numeric_topic_name_may_also_occur_as_a_string_in_an_earlier_member() {
+        Body body = parse("""
+                {"topicConfigSerializeWrapper":{"topicConfigTable":{"4":{"perm":"4","topicName":4}}}}""");
+
+        assertThat(body.table().topics()).containsExactly(new TopicConfig("4", 16, 16, 4, 0));
+    }
+
+    @Test
     void number_with_too_many_digits_is_rejected() {
         RegistrationBodyParser strictParser = new RegistrationBodyParser(new NameValidator(TestConfig.of()), 32, 5, 10);
 
