@@ -78,3 +78,43 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} and {{ $labels.peer }} have different routes'
           description: 'Clients get different routes from these name servers. The setting comparePeers enables this check.'
+      - alert: NamesrvMasterMissing
+        expr: rocketmq_namesrv_check_findings{check="group_without_master"} > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }} has {{ $value }} broker groups without a master'
+          description: 'Producers cannot send to these groups. mqnamesrv doctor shows the details.'
+      - alert: NamesrvOrderConfBroken
+        expr: rocketmq_namesrv_check_findings{check="order_conf_broken"} > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} has {{ $value }} broken order configurations'
+          description: 'With orderMessageEnable, producers and proxies fail for these topics. mqnamesrv doctor shows the details.'
+      - alert: NamesrvLimitNear
+        expr: rocketmq_namesrv_check_findings{check="limit_nearly_reached"} > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} uses more than 80 % of a limit'
+          description: 'At the limit, further topics, brokers, settings or connections are rejected. mqnamesrv doctor shows the details.'
+      - alert: NamesrvCertificateExpiring
+        expr: rocketmq_namesrv_check_findings{check="certificate_expiring"} > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A certificate of {{ $labels.instance }} expires within 30 days'
+          description: 'TLS connections fail after the certificate has expired. mqnamesrv doctor shows the details.'
+      - alert: NamesrvLayoutRisk
+        expr: rocketmq_namesrv_check_findings{check="topic_on_one_broker"} > 0 or rocketmq_namesrv_check_findings{check="broker_without_topics"} > 0 or rocketmq_namesrv_check_findings{check="uneven_queues"} > 0 or rocketmq_namesrv_check_findings{check="write_perm_withheld"} > 0
+        for: 60m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} has {{ $value }} findings of {{ $labels.check }}'
+          description: 'Topics are not spread evenly over the brokers, or a drain was forgotten. mqnamesrv doctor shows the details.'

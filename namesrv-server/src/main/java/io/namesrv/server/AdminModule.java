@@ -12,10 +12,12 @@ import io.namesrv.server.admin.ComparisonEndpoint;
 import io.namesrv.server.admin.ConfigEndpoints;
 import io.namesrv.server.admin.ConnectionEndpoints;
 import io.namesrv.server.admin.ConsoleFiles;
+import io.namesrv.server.admin.DiscoveryEndpoints;
 import io.namesrv.server.admin.EventEndpoint;
 import io.namesrv.server.admin.EventStreamEndpoint;
 import io.namesrv.server.admin.ExplainEndpoint;
 import io.namesrv.server.admin.HealthEndpoints;
+import io.namesrv.server.admin.InspectionEndpoints;
 import io.namesrv.server.admin.NameServerAddressEndpoint;
 import io.namesrv.server.admin.RouteTableCache;
 import io.namesrv.server.admin.Router;
@@ -23,6 +25,8 @@ import io.namesrv.server.admin.SnapshotEndpoints;
 import io.namesrv.server.admin.StatusEndpoints;
 import io.namesrv.server.admin.TopicEndpoints;
 import io.namesrv.server.admin.VersionTimestamps;
+import io.namesrv.server.check.Inspector;
+import io.namesrv.server.check.StandingChecks;
 import io.namesrv.server.compare.PeerComparisonJob;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
@@ -57,6 +61,7 @@ final class AdminModule {
     private final StatusReport status;
     private final HealthChecks health;
     private final PeerComparisonJob peerComparison;
+    private final Inspector inspector;
     private final AdminService adminService;
 
     /**
@@ -87,6 +92,14 @@ final class AdminModule {
         health = new HealthChecks(
                 phase, monitors.watchdog(), monitors.scanner(), sampler, context.allExecutors(), state.damagedFiles());
         peerComparison = createPeerComparison(config, tls);
+        StandingChecks checks = new StandingChecks(
+                state.routes(), state.kvConfig(), peerComparison, tls, connections, routeModule.watchers());
+        inspector = new Inspector(
+                checks,
+                context.dynamicConfig(),
+                context.readinessState(),
+                context.schedulers().checks(),
+                Clock.systemUTC());
         adminService = new AdminService(config, context.eventLog(), context.metrics());
         registerMetrics(tableStats, monitors);
         adminService.metricsRouter().ifPresent(this::addCommonEndpoints);
@@ -108,6 +121,7 @@ final class AdminModule {
         }
         metrics.gauge(
                 "route_waiters", "Route queries that wait for a route change", routeModule.watchers()::watcherCount);
+        metrics.gauge("check_findings", "Findings of the standing checks", "check", inspector::findingCounts);
         metrics.counter("job_failures_total", "Failed runs of background jobs", "job", context.schedulers()::failures);
     }
 
@@ -146,6 +160,8 @@ final class AdminModule {
         new SnapshotEndpoints(state.snapshots(), context.schedulers().snapshots(), status).addTo(router);
         new ConfigEndpoints(config, kvConfig).addTo(router);
         new ComparisonEndpoint(peerComparison, Clock.systemUTC()).addTo(router);
+        new InspectionEndpoints(inspector, routes, config).addTo(router);
+        new DiscoveryEndpoints(routes, kvConfig, context.readinessState()).addTo(router);
         new StatusEndpoints(status).addTo(router);
         new ConsoleFiles().addTo(router);
     }
@@ -172,6 +188,10 @@ final class AdminModule {
 
     PeerComparisonJob peerComparison() {
         return peerComparison;
+    }
+
+    Inspector inspector() {
+        return inspector;
     }
 
     AdminService adminService() {

@@ -43,6 +43,8 @@ record CommandLineArguments(Action action, Optional<Path> configFile) {
             or a command (COMMAND --help lists its options):
               status  clusters  brokers  topics  route  explain  clients  events  config  health
                                        query the running name server
+              impact                   show what clients lose if brokers stop
+              doctor                   find risks in the cluster and show how to fix them
               check-config             check settings, files and ports without starting
               snapshot                 inspect saved routes
               compare                  show differences between name servers, also Apache's

@@ -157,6 +157,8 @@ public final class NamesrvController implements AutoCloseable {
         persistentState.snapshots().serving();
         lifecycle.started("peer comparison", adminModule.peerComparison());
         adminModule.peerComparison().start();
+        lifecycle.started("standing checks", adminModule.inspector());
+        adminModule.inspector().start();
         Optional<Path> pidFile = serverContext.config().get(ConfigKeys.PID_FILE);
         pidFile.ifPresent(path -> lifecycle.started("pid file", PidFile.write(path)));
         lifecycle.started("shutdown notice", this::announceShutdown);

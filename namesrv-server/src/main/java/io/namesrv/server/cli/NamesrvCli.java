@@ -32,6 +32,8 @@ public final class NamesrvCli {
         COMMANDS.put("topics", TopicsCommand::new);
         COMMANDS.put("route", RouteCommand::new);
         COMMANDS.put("explain", ExplainCommand::new);
+        COMMANDS.put("impact", ImpactCommand::new);
+        COMMANDS.put("doctor", DoctorCommand::new);
         COMMANDS.put("clients", ClientsCommand::new);
         COMMANDS.put("events", EventsCommand::new);
         COMMANDS.put("config", ConfigCommand::new);

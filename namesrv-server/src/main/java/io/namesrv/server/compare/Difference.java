@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A difference between servers. Control characters in all texts are escaped.
@@ -18,6 +19,7 @@ import java.util.Map;
  */
 public record Difference(
         DifferenceKind kind, String subject, Map<String, String> valuesByServer, long topics, List<String> examples) {
+    static final String SETTING_PREFIX = "setting ";
     static final int MAX_EXAMPLES = 3;
 
     public Difference {
@@ -31,6 +33,13 @@ public record Difference(
     public boolean isBetween(String one, String other) {
         return valuesByServer.containsKey(other)
                 && !valuesByServer.getOrDefault(other, "").equals(valuesByServer.getOrDefault(one, ""));
+    }
+
+    /** Returns the name of the setting that differs; empty for other kinds of differences. */
+    public Optional<String> setting() {
+        return kind == DifferenceKind.SETTING
+                ? Optional.of(subject.substring(SETTING_PREFIX.length()))
+                : Optional.empty();
     }
 
     /** Returns the difference as one line of text. */
@@ -68,7 +77,8 @@ public record Difference(
                         .toList());
     }
 
-    private String groupedValues() {
+    /** Returns each value with the servers that have it. */
+    public String groupedValues() {
         Map<String, List<String>> serversByValue = new LinkedHashMap<>();
         valuesByServer.forEach((server, text) ->
                 serversByValue.computeIfAbsent(text, first -> new ArrayList<>()).add(server));

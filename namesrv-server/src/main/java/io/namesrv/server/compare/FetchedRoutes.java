@@ -38,7 +38,7 @@ final class FetchedRoutes {
     /** Calculates what clients lose if all brokers of a group stop. */
     synchronized Impact impact(String group, ClusterInfo clusters, Map<String, String> orderConfs) {
         // The permissions in routes already include the changes of operators.
-        ClusterLayout layout = new ClusterLayout(clusters, topics, Set.of(), orderConfs, Set.of());
+        ClusterLayout layout = new ClusterLayout(clusters.brokerAddrTable(), topics, Set.of(), orderConfs, Set.of());
         return new ImpactAnalysis(layout, (name, id) -> name.equals(group), orderConfsApply).run(Impact.DEFAULT_LIMIT);
     }
 }

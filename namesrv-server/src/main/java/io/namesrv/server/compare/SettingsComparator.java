@@ -63,7 +63,7 @@ final class SettingsComparator {
                     values.put(server, value);
                 }
             });
-            DifferenceKey.ifDifferent(DifferenceKind.SETTING, "setting " + key, values)
+            DifferenceKey.ifDifferent(DifferenceKind.SETTING, Difference.SETTING_PREFIX + key, values)
                     .ifPresent(difference -> differences.put(key, difference));
         });
         return Collections.unmodifiableSortedMap(differences);

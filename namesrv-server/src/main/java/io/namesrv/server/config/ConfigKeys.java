@@ -330,6 +330,10 @@ public final class ConfigKeys {
     public static final ConfigKey<Boolean> METRICS_PER_BROKER = key(ADMIN, "metricsPerBroker", BOOL, false)
             .doc("If true, the metrics contain the time since the last heartbeat of each broker, for up to "
                     + "1,000 brokers.");
+    public static final ConfigKey<List<String>> CHECKS_SILENCED = key(ADMIN, "checksSilenced", CheckName.SILENCES, "")
+            .updatable()
+            .doc("Findings of the standing checks that are not reported, separated by commas, for example "
+                    + "uneven_queues,topic_on_one_broker:audit. An asterisk at the end of an object matches any text.");
     public static final ConfigKey<List<String>> COMPARE_PEERS = key(ADMIN, "comparePeers", serversUpTo(15), "")
             .doc("Other name servers (host:port;host:port) with which this name server regularly compares "
                     + "its data. The result is at /api/v1/compare and in the metrics "

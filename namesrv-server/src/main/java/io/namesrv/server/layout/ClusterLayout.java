@@ -1,12 +1,15 @@
 package io.namesrv.server.layout;
 
 import io.namesrv.core.data.BrokerData;
-import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
+import io.namesrv.core.data.TopicQueueMappingInfo;
+import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.core.route.RouteInfoManager;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,6 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The broker groups, and the placement of the topics that applications use. Immutable.
@@ -47,12 +53,12 @@ public final class ClusterLayout {
      * @param withheld the groups whose write permission is removed permanently
      */
     public ClusterLayout(
-            ClusterInfo clusters,
+            SortedMap<String, BrokerData> groups,
             Collection<RouteSnapshot.Topic> topics,
             Set<String> staticTopics,
             Map<String, String> orderConfs,
             Set<String> withheld) {
-        this.groups.putAll(clusters.brokerAddrTable());
+        this.groups.putAll(groups);
         this.orderConfs = orderConfs;
         this.withheld = Set.copyOf(withheld);
         Set<String> internal = new HashSet<>(INTERNAL_TOPICS);
@@ -77,6 +83,31 @@ public final class ClusterLayout {
                 placements.add(new Placement(queues, List.copyOf(names), false));
             }
         });
+    }
+
+    /** Reads the layout from the tables. Omits the brokers that clients do not see. */
+    public static ClusterLayout of(RouteInfoManager routes, KVConfigManager kvConfig) {
+        RouteSnapshot snapshot = routes.snapshot();
+        SortedMap<String, BrokerData> groups =
+                new TreeMap<>(routes.clusterInfo().brokerAddrTable());
+        for (BrokerLiveInfo broker : routes.brokers()) {
+            if (!broker.state().isVisible()) {
+                groups.computeIfPresent(broker.brokerName(), (name, group) -> {
+                    SortedMap<Long, String> visible = new TreeMap<>(group.brokerAddrs());
+                    visible.remove(broker.brokerId());
+                    return visible.isEmpty() ? null : group.withAddrs(visible);
+                });
+            }
+        }
+        return new ClusterLayout(
+                groups,
+                snapshot.topics(),
+                snapshot.mappings().stream().map(TopicQueueMappingInfo::topic).collect(Collectors.toSet()),
+                kvConfig.getKVListByNamespace(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG)
+                        .orElse(Map.of()),
+                kvConfig.getKVListByNamespace(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED)
+                        .orElse(Map.of())
+                        .keySet());
     }
 
     private void recordPermission(TopicQueueEntry queue) {

@@ -95,6 +95,7 @@ class ConfigKeysTest {
 
         assertThat(updatable)
                 .containsExactly(
+                        "checksSilenced",
                         "deleteTopicWithBrokerRegistration",
                         "enableAllTopicList",
                         "enableTopicList",

@@ -65,6 +65,8 @@ class AccessibilityBrowserTest {
         "#/connections, Connections",
         "#/clients, Connections",
         "#/events, Events",
+        "#/checks, No findings",
+        "#/impact/b1%2F0, Without b1/0",
         "#/compare, No name servers to compare",
         "#/divergence, No name servers to compare",
         "#/config?all=yes, Configuration",

@@ -62,7 +62,7 @@ class ConsoleFilesDaemonTest {
         }
 
         assertThat(paths).hasSizeGreaterThan(10);
-        assertThat(bytes).isLessThan(66_000);
+        assertThat(bytes).isLessThan(72_000);
     }
 
     @Test

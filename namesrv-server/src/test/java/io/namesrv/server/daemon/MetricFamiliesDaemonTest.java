@@ -38,6 +38,7 @@ class MetricFamiliesDaemonTest {
             "broker_state_count gauge [state]",
             "build_info gauge [commit, java, version]",
             "bytes_total counter [direction]",
+            "check_findings gauge [check]",
             "cluster_count gauge []",
             "connections gauge []",
             "connections_by_kind gauge [kind]",

@@ -41,7 +41,8 @@ class OpenApiDaemonTest {
             "/rocketmq/{name}", "/rocketmq/nsaddr",
             "{topic}", "t1");
 
-    private static final Map<String, String> QUERIES = Map.of("/api/v1/explain", "?topic=t1&body&route");
+    private static final Map<String, String> QUERIES =
+            Map.of("/api/v1/explain", "?topic=t1&body&route", "/api/v1/impact", "?broker=b1");
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon()

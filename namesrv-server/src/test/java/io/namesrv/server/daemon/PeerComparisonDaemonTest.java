@@ -57,6 +57,12 @@ class PeerComparisonDaemonTest {
                 .pollInterval(Duration.ofMillis(200))
                 .until(() -> http.get("/api/v1/compare").statusCode() == 200);
 
+        assertThat(CommandResult.run("doctor", "--admin", "127.0.0.1:" + ADMIN).lines())
+                .contains(
+                        "  b2: {0=10.1.0.3:10911} in cluster c1 at 127.0.0.1:" + comparing.port()
+                                + "; missing at 127.0.0.1:" + PEER,
+                        "peer_brokers_differ    1 finding",
+                        "peer_settings_differ   skipped: " + DOWN + " returned no data");
         JSONObject page = http.json("/api/v1/compare");
         assertThat(page.getBooleanValue("equal")).isFalse();
         assertThat(page.getLongValue("ageMs")).isNotNegative();

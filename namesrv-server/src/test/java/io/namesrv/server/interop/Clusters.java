@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.params.provider.Arguments;
@@ -65,6 +66,22 @@ final class Clusters {
             String body = namesrv.send(RawQuery.clusters()).body();
             return Arrays.stream(brokers).allMatch(broker -> body.contains('"' + broker.address() + '"'));
         });
+    }
+
+    /** Creates or changes a topic on one master. Sends the request of mqadmin, without the time that mqadmin needs. */
+    static void updateTopic(BrokerSetup master, String topic, int queues, int perm) throws IOException {
+        RawQuery request = RawQuery.of(
+                17,
+                Map.ofEntries(
+                        Map.entry("topic", topic),
+                        Map.entry("defaultTopic", "TBW102"),
+                        Map.entry("readQueueNums", Integer.toString(queues)),
+                        Map.entry("writeQueueNums", Integer.toString(queues)),
+                        Map.entry("perm", Integer.toString(perm)),
+                        Map.entry("topicFilterType", "SINGLE_TAG"),
+                        Map.entry("order", "false")));
+        RawQuery.Response response = request.send(new NamesrvAddress(master.port(), false));
+        assertThat(response.code()).as(response.header()).isZero();
     }
 
     /** Creates the topic with four queues on each of these masters, which must be all masters of the cluster. */

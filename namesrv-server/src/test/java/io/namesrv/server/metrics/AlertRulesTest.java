@@ -173,8 +173,25 @@ class AlertRulesTest {
                         "1*8"),
                 of("NamesrvRegistrationsRefused", 1, 2, rejected("identity"), "0 0 1", rejected("crc"), "3*3"),
                 of("NamesrvRegistrationsRefused", 0, 9, rejected("identity"), "0 1*9"),
+                of("NamesrvMasterMissing", 1, 6, findings("group_without_master"), "0 1*6"),
+                of("NamesrvMasterMissing", 0, 5, findings("group_without_master"), "0 1*5"),
+                of("NamesrvOrderConfBroken", 1, 6, findings("order_conf_broken"), "0 1*6"),
+                of("NamesrvOrderConfBroken", 0, 5, findings("order_conf_broken"), "0 1*5"),
+                of("NamesrvLimitNear", 1, 6, findings("limit_nearly_reached"), "0 1*6"),
+                of("NamesrvLimitNear", 0, 5, findings("limit_nearly_reached"), "0 1*5"),
+                of("NamesrvCertificateExpiring", 1, 6, findings("certificate_expiring"), "0 1*6"),
+                of("NamesrvCertificateExpiring", 0, 5, findings("certificate_expiring"), "0 1*5"),
+                of("NamesrvLayoutRisk", 1, 61, findings("topic_on_one_broker"), "0 1*61"),
+                of("NamesrvLayoutRisk", 1, 61, findings("broker_without_topics"), "0 1*61"),
+                of("NamesrvLayoutRisk", 1, 61, findings("uneven_queues"), "0 1*61"),
+                of("NamesrvLayoutRisk", 1, 61, findings("write_perm_withheld"), "0 1*61"),
+                of("NamesrvLayoutRisk", 0, 60, findings("topic_on_one_broker"), "0 1*60"),
                 of("NamesrvDiffers", 1, 6, differences("b"), "0 2*6", differences("c"), "0*7"),
                 of("NamesrvDiffers", 0, 5, differences("b"), "0 2*5"));
+    }
+
+    private static String findings(String check) {
+        return "rocketmq_namesrv_check_findings{instance=\"a\",job=\"namesrv\",check=\"" + check + "\"}";
     }
 
     private static String rejected(String reason) {

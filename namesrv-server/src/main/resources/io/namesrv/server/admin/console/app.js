@@ -11,9 +11,11 @@ import {events} from './events.js';
 import {config} from './config.js';
 import {health} from './health.js';
 import {compare} from './compare.js';
+import {checks} from './checks.js';
+import {impact} from './impact.js';
 
-const PAGES = {__proto__: null, '': overview, brokers, broker, topics, topic, connections, events, compare, config, health};
-const NAV = {'': 'Overview', brokers: 'Brokers', topics: 'Topics', connections: 'Connections', events: 'Events', compare: 'Compare', config: 'Configuration', health: 'Health'};
+const PAGES = {__proto__: null, '': overview, brokers, broker, topics, topic, connections, events, checks, impact, compare, config, health};
+const NAV = {'': 'Overview', brokers: 'Brokers', topics: 'Topics', connections: 'Connections', events: 'Events', checks: 'Checks', compare: 'Compare', config: 'Configuration', health: 'Health'};
 /** Previous names of pages, for bookmarks. */
 const ALIASES = {__proto__: null, clients: 'connections', divergence: 'compare'};
 
@@ -152,7 +154,7 @@ function openPage() {
   const [path, query] = location.hash.replace(/^#?\/?/, '').split('?');
   const [first, ...names] = path.split('/').map(decode);
   const name = ALIASES[first] ?? first;
-  const selected = {topic: 'topics', broker: 'brokers'}[name] ?? name;
+  const selected = {topic: 'topics', broker: 'brokers', impact: 'brokers'}[name] ?? name;
   current?.close();
   if (current) focusTarget ??= 'h1';
   current = new Page(names, new URLSearchParams(query));

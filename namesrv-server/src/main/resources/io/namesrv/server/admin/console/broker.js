@@ -1,8 +1,10 @@
-import {h, number, time, duration, badge, table, topicLink, url} from './dom.js';
+import {h, number, time, duration, badge, button, table, topicLink, url} from './dom.js';
 import {updateBars, setBrokers, heartbeat, legend} from './heartbeat.js';
 import {eventTable, folded} from './events.js';
 
 const TOPICS_MAX = 200;
+
+const impactButton = (text, broker) => button(text, () => location.hash = url('impact', broker));
 
 /** A broker group: its members, topics and events. */
 export function broker(page) {
@@ -21,6 +23,8 @@ export function broker(page) {
           `${member.id} ${member.role}`, duration(member.timeoutMs), `${member.dataVersion.counter}`,
           time(member.dataVersion.timestamp), member.haAddr ?? 'none', member.zone ?? 'none']}))),
       topics.length > 0 && !members[0].writable && h('p', null, badge('warn', 'Read-only'), ' Clients cannot send to this group.'),
+      members.length > 0 && h('p', {class: 'toggle'}, impactButton('Impact of losing the group', name),
+        members.length > 1 && members[0].id === 0 && impactButton('Impact of losing the master', `${name}/0`)),
       h('div', {class: 'split'},
         h('section', null, members.length > 0 && [h('h2', null, 'Topics ', h('small', null, number(topics.length))),
           h('ul', {class: 'names'}, topics.slice(0, TOPICS_MAX).map(topic => h('li', {'data-key': `topic ${topic}`}, topicLink(topic)))),

@@ -1,0 +1,9 @@
+package io.namesrv.server.check;
+
+import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.layout.ClusterLayout;
+import java.time.Instant;
+import java.util.List;
+
+/** The input that all checks of one run share. */
+record Inspection(ClusterLayout layout, List<Cluster> clusters, NamesrvConfig config, Mqadmin mqadmin, Instant now) {}

@@ -1,0 +1,72 @@
+package io.namesrv.server.check;
+
+import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.server.config.CheckName;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Finds topics whose numbers of queues differ between the groups of a cluster. */
+final class UnevenQueuesCheck extends StandingCheck {
+
+    UnevenQueuesCheck() {
+        super(
+                CheckName.UNEVEN_QUEUES,
+                "Brokers with more queues get more messages. The commands only add queues, because"
+                        + " messages in removed queues cannot be read. More queues change the queue of a message"
+                        + " key.");
+    }
+
+    @Override
+    void inspect(Inspection inspection, Findings findings) {
+        Set<String> reported = new HashSet<>(); // a topic can be uneven in several clusters
+        for (Cluster cluster : inspection.clusters()) {
+            for (Cluster.Share share : cluster.shares()) {
+                List<QueueData> active = activeQueues(cluster, share);
+                if (active.stream().anyMatch(queues -> !hasSameNumbers(queues, active.get(0)))
+                        && reported.add(share.placement().topics().get(0))) {
+                    findings.addAll(
+                            share.placement().topics(),
+                            topic -> describe(topic, active, cluster, inspection.mqadmin()));
+                }
+            }
+        }
+    }
+
+    private static List<QueueData> activeQueues(Cluster cluster, Cluster.Share share) {
+        List<QueueData> active = new ArrayList<>(share.queues().size());
+        for (TopicQueueEntry queue : share.queues()) {
+            if (Cluster.isActive(queue.declared()) && cluster.groups().containsKey(queue.brokerName())) {
+                active.add(queue.declared());
+            }
+        }
+        return active;
+    }
+
+    private static boolean hasSameNumbers(QueueData one, QueueData other) {
+        return one.readQueueNums() == other.readQueueNums() && one.writeQueueNums() == other.writeQueueNums();
+    }
+
+    private static Finding describe(String topic, List<QueueData> active, Cluster cluster, Mqadmin mqadmin) {
+        int write = active.stream().mapToInt(QueueData::writeQueueNums).max().orElseThrow();
+        // Consumers would never read a write queue that is not also a read queue.
+        int read = active.stream().mapToInt(QueueData::readQueueNums).reduce(write, Math::max);
+        List<String> smaller = new ArrayList<>();
+        List<String> commands = new ArrayList<>();
+        for (QueueData queues : active) {
+            String group = queues.brokerName();
+            QueueData target = new QueueData(group, read, write, queues.perm(), queues.topicSysFlag());
+            if (!hasSameNumbers(queues, target)) {
+                smaller.add(group);
+                commands.addAll(mqadmin.updateTopic(topic, target)
+                        .with("-b", cluster.masterOf(group))
+                        .ifSafe());
+            }
+        }
+        String cause = "has fewer than " + read + " read and " + write + " write queues on " + smaller.size() + " of "
+                + active.size() + " broker groups";
+        return new Finding(topic, cause, smaller, commands);
+    }
+}

@@ -1,0 +1,53 @@
+package io.namesrv.server.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.data.QueueData;
+import io.namesrv.server.config.TestConfig;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that commands with names from peers are safe to paste into a shell. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class MqadminTest {
+    private final Mqadmin mqadmin = Mqadmin.of(TestConfig.of("comparePeers=ns2:9876"), 9876);
+
+    @Test
+    void values_with_shell_operators_are_quoted() {
+        assertThat(mqadmin.updateTopic("a|b%c", new QueueData("b1", 8, 4, 6, 3))
+                        .with("-b", "[::1]:10911")
+                        .ifSafe())
+                .containsExactly(
+                        "mqadmin updateTopic -n '127.0.0.1:9876;ns2:9876' -t 'a|b%c' -r 8 -w 4 -p 6 -u true -s true -b '[::1]:10911'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "a b",
+                "a'b",
+                "a\"b",
+                "$(id)",
+                "`id`",
+                "a\n",
+                "a\\",
+                "a&b",
+                "a!",
+                "*",
+                "-c",
+                "@file",
+                "\u001b",
+                "a\u2019b"
+            })
+    void unusual_value_gets_no_command(String name) {
+        assertThat(mqadmin.command("updateTopic")
+                        .with("-t", name)
+                        .with("-c", "c1")
+                        .ifSafe())
+                .isEmpty();
+    }
+}
