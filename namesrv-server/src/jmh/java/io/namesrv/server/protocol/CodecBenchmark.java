@@ -60,12 +60,12 @@ public class CodecBenchmark {
 
     @Benchmark
     public boolean parseJsonFast() {
-        return headerParser.read(SerializeType.JSON, json, json.length, HeaderLimits.DEFAULT);
+        return headerParser.parse(SerializeType.JSON, json, json.length, HeaderLimits.DEFAULT);
     }
 
     @Benchmark
     public boolean parseBinaryFast() {
-        return headerParser.read(SerializeType.ROCKETMQ, binary, binary.length, HeaderLimits.DEFAULT);
+        return headerParser.parse(SerializeType.ROCKETMQ, binary, binary.length, HeaderLimits.DEFAULT);
     }
 
     @Benchmark

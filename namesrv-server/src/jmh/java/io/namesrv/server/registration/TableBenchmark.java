@@ -108,7 +108,7 @@ public class TableBenchmark {
 
     @Benchmark
     public Body parseBody() {
-        try (GlobalInboundQuota.DecodeReservation reservation = inboundQuota.growth()) {
+        try (GlobalInboundQuota.DecodeReservation reservation = inboundQuota.newReservation()) {
             return parser.parseWrapped(json, reservation);
         }
     }
