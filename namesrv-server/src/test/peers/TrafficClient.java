@@ -28,6 +28,7 @@ public final class TrafficClient {
     private final Set<String> acked = ConcurrentHashMap.newKeySet();
     private final Set<String> received = ConcurrentHashMap.newKeySet();
     private final AtomicLong sent = new AtomicLong();
+    private final AtomicLong failed = new AtomicLong();
     private final AtomicLong duplicates = new AtomicLong();
     private volatile String lastFailure = "none";
     private volatile long longestGapMillis;
@@ -51,8 +52,8 @@ public final class TrafficClient {
         sender.start();
         while (sender.isAlive()) {
             sender.join(PROGRESS_MILLIS);
-            System.out.println("progress acked=" + acked.size() + " received=" + received.size() + " lastFailure="
-                    + lastFailure);
+            System.out.println("progress acked=" + acked.size() + " received=" + received.size() + " failed=" + failed
+                    + " lastFailure=" + lastFailure);
         }
         // A consumer can hang on a broker that was down. Messages that a new consumer can read are not lost.
         boolean late = !awaitDrained();
@@ -136,6 +137,7 @@ public final class TrafficClient {
             } catch (InterruptedException e) {
                 return;
             } catch (Exception e) {
+                failed.incrementAndGet();
                 lastFailure = e.toString().lines().findFirst().orElse("?");
             }
         }

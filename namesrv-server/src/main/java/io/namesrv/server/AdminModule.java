@@ -90,7 +90,13 @@ final class AdminModule {
         sampler = ThroughputSampler.of(requests, server, remoting.inboundQuota(), context.eventLog());
         status = new StatusReport(config, server, requests, tableStats, sampler, monitors.memoryMonitor(), phase);
         health = new HealthChecks(
-                phase, monitors.watchdog(), monitors.scanner(), sampler, context.allExecutors(), state.damagedFiles());
+                phase,
+                monitors.watchdog(),
+                monitors.scanner(),
+                sampler,
+                context.allExecutors(),
+                state.damagedFiles(),
+                remoting.viewsLoader());
         peerComparison = createPeerComparison(config, tls);
         StandingChecks checks = new StandingChecks(
                 state.routes(), state.kvConfig(), peerComparison, tls, connections, routeModule.watchers());
@@ -122,6 +128,17 @@ final class AdminModule {
         metrics.gauge(
                 "route_waiters", "Route queries that wait for a route change", routeModule.watchers()::watcherCount);
         metrics.gauge("check_findings", "Findings of the standing checks", "check", inspector::findingCounts);
+        remoting.viewsLoader().ifPresent(loader -> {
+            metrics.counter(
+                    "view_responses_total",
+                    "Responses by address view",
+                    "view",
+                    routeModule.queryService().addressViews()::responseCounts);
+            metrics.gauge(
+                    "views_valid",
+                    "1 if the views file is in effect without conflicts",
+                    () -> loader.problem().isEmpty() ? 1 : 0);
+        });
         metrics.counter("job_failures_total", "Failed runs of background jobs", "job", context.schedulers()::failures);
     }
 

@@ -20,6 +20,7 @@ import io.namesrv.server.process.PidFile;
 import io.namesrv.server.query.RouteWatchers;
 import io.namesrv.server.route.MinBrokerIdNotifier;
 import io.namesrv.server.snapshot.RouteSnapshotManager;
+import io.namesrv.server.view.AddressViewsLoader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -57,8 +58,8 @@ public final class NamesrvController implements AutoCloseable {
     /** How long the old generation must not be collected until memory counts as sufficient again. */
     private static final Duration COLLECTION_INTERVAL = Duration.ofSeconds(30);
 
-    /** How often the TLS and accounts files are checked for changes; the same interval as in Apache's programs. */
-    private static final Duration SECRETS_INTERVAL = Duration.ofMillis(500);
+    /** How often TLS, accounts and views files are checked for changes; the same interval as in Apache's programs. */
+    private static final Duration RELOAD_INTERVAL = Duration.ofMillis(500);
 
     private final ReloadingSslContexts tls;
     private final ServerContext serverContext;
@@ -153,6 +154,7 @@ public final class NamesrvController implements AutoCloseable {
         startFileJobs(serverContext.schedulers().files());
         lifecycle.started("remoting", this::stopServer);
         InetSocketAddress address = startServer();
+        startViews();
         serverContext.readinessState().setPort(address.getPort());
         persistentState.snapshots().serving();
         lifecycle.started("peer comparison", adminModule.peerComparison());
@@ -188,10 +190,21 @@ public final class NamesrvController implements AutoCloseable {
             files.scheduleWithFixedDelay(statusLog, "summary line", adminModule.statusReport()::logTotals);
         }
         if (remotingModule.access().usesAccountsFile()) {
-            files.scheduleWithFixedDelay(SECRETS_INTERVAL, "accounts", remotingModule.access()::reload);
+            files.scheduleWithFixedDelay(RELOAD_INTERVAL, "accounts", remotingModule.access()::reload);
         }
         if (tls.usesFiles()) {
-            files.scheduleWithFixedDelay(SECRETS_INTERVAL, "TLS files", this::reloadTls);
+            files.scheduleWithFixedDelay(RELOAD_INTERVAL, "TLS files", this::reloadTls);
+        }
+    }
+
+    private void startViews() throws IOException {
+        Optional<AddressViewsLoader> loader = remotingModule.viewsLoader();
+        if (loader.isPresent()) {
+            loader.get().start();
+            serverContext
+                    .schedulers()
+                    .files()
+                    .scheduleWithFixedDelay(RELOAD_INTERVAL, "address views", loader.get()::reload);
         }
     }
 

@@ -117,10 +117,12 @@ final class NamesrvProcessors {
         RequestExecutors executors = context.executors();
         var route = new RouteProcessor(
                 routeModule.queryService(), routeModule.watchers(), routeModule.responseCache(), startupGate);
-        var cluster = new ClusterProcessor(state.routes());
+        var cluster = new ClusterProcessor(
+                state.routes(), routeModule.queryService().addressViews(), routeModule.responseCache());
         table.async(RequestCode.GET_ROUTEINFO_BY_TOPIC, route::getRouteInfoByTopic, executors.routes())
-                .fastPath(RequestCode.GET_ROUTEINFO_BY_TOPIC, route::respondFromCache)
-                .register(RequestCode.GET_BROKER_CLUSTER_INFO, cluster::getBrokerClusterInfo, executors.bulk());
+                .fastPath(RequestCode.GET_ROUTEINFO_BY_TOPIC, route.fastPath())
+                .register(RequestCode.GET_BROKER_CLUSTER_INFO, cluster::getBrokerClusterInfo, executors.bulk())
+                .register(RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS, cluster::getSystemTopicList, executors.bulk());
     }
 
     private void addTopicRequests() {
@@ -132,7 +134,6 @@ final class NamesrvProcessors {
                 .register(RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER, topic::getAllTopicList, bulk)
                 .register(RequestCode.DELETE_TOPIC_IN_NAMESRV, changes.audited(topic::deleteTopic), bulk)
                 .register(RequestCode.GET_TOPICS_BY_CLUSTER, topic::getTopicsByCluster, bulk)
-                .register(RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS, topic::getSystemTopicList, bulk)
                 .register(RequestCode.GET_UNIT_TOPIC_LIST, topic::getUnitTopicList, bulk)
                 .register(RequestCode.GET_HAS_UNIT_SUB_TOPIC_LIST, topic::getHasUnitSubTopicList, bulk)
                 .register(RequestCode.GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST, topic::getHasUnitSubUnUnitTopicList, bulk);

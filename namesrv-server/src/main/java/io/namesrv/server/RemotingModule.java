@@ -10,11 +10,17 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.ConnectionLimitEventListener;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventType;
 import io.namesrv.server.metrics.ConnectionMetrics;
 import io.namesrv.server.operation.AdminOperations;
 import io.namesrv.server.query.StartupGate;
+import io.namesrv.server.view.AddressViews;
+import io.namesrv.server.view.AddressViewsLoader;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The server for brokers and clients, with access control, limits and request dispatching.
@@ -23,6 +29,7 @@ import java.util.List;
  * @param startupGate rejects route queries for some time after the start, if {@code needWaitForService} is set
  * @param operations the operations that are also available on the admin server
  * @param disconnectListener removes the brokers of closed connections
+ * @param viewsLoader loads the address views and opens their ports; empty without a views file
  */
 record RemotingModule(
         NamesrvAccessControl access,
@@ -30,12 +37,13 @@ record RemotingModule(
         StartupGate startupGate,
         AdminOperations operations,
         BrokerDisconnectListener disconnectListener,
-        RemotingServer server) {
+        RemotingServer server,
+        Optional<AddressViewsLoader> viewsLoader) {
 
     /**
      * Creates the components without opening the port.
      *
-     * @throws IOException if the accounts file exists but cannot be read
+     * @throws IOException if the accounts file or the views file cannot be read
      */
     static RemotingModule create(
             PersistentState persistentState,
@@ -71,6 +79,28 @@ record RemotingModule(
                         new ConnectionLimitEventListener(serverContext.eventLog())),
                 inboundQuota);
         return new RemotingModule(
-                access, inboundQuota, startupGate, processors.operations(), disconnectListener, server);
+                access,
+                inboundQuota,
+                startupGate,
+                processors.operations(),
+                disconnectListener,
+                server,
+                loadViews(persistentState, routeModule, serverContext, server));
+    }
+
+    private static Optional<AddressViewsLoader> loadViews(
+            PersistentState state, RouteModule routeModule, ServerContext context, RemotingServer server)
+            throws IOException {
+        Optional<Path> file = context.config().get(ConfigKeys.ADDRESS_VIEWS_FILE);
+        if (file.isEmpty()) {
+            return Optional.empty();
+        }
+        AddressViews views = routeModule.queryService().addressViews();
+        return Optional.of(new AddressViewsLoader(file.get(), views, server, context.config(), state.routes(), () -> {
+            routeModule.watchers().onViewsChanged();
+            context.eventLog()
+                    .record(EventDetails.of(
+                            EventType.VIEWS_RELOADED, "views: " + views.all().size()));
+        }));
     }
 }

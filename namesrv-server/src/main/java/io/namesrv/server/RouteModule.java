@@ -16,6 +16,7 @@ import io.namesrv.server.route.KVConfigRouteListener;
 import io.namesrv.server.route.MinBrokerIdNotifier;
 import io.namesrv.server.route.RouteChangePublisher;
 import io.namesrv.server.route.RouteEventRecorder;
+import io.namesrv.server.view.AddressViews;
 import java.time.Clock;
 import java.util.List;
 
@@ -39,8 +40,10 @@ record RouteModule(
     static RouteModule create(PersistentState persistentState, ServerContext serverContext, RemotingClient sender) {
         RouteInfoManager routes = persistentState.routes();
         KVConfigManager kvConfig = persistentState.kvConfig();
+        AddressViews views = new AddressViews();
         RouteEpoch epoch = new RouteEpoch(Clock.systemUTC());
-        RouteQueryService queryService = new RouteQueryService(routes, kvConfig, serverContext.dynamicConfig(), epoch);
+        RouteQueryService queryService =
+                new RouteQueryService(routes, kvConfig, serverContext.dynamicConfig(), epoch, views);
         RouteWatchers watchers = new RouteWatchers(
                 routes, queryService, serverContext.executors().routes(), serverContext.config());
         RouteChangePublisher changePublisher = new RouteChangePublisher(
@@ -59,6 +62,7 @@ record RouteModule(
                 new RouteResponseCache(
                         routes,
                         epoch,
+                        views,
                         MemoryBudget.routeCacheMax(Runtime.getRuntime().maxMemory())),
                 watchers,
                 changePublisher,

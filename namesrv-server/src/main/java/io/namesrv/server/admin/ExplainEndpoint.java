@@ -13,6 +13,8 @@ import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.query.RouteQueryService;
 import io.namesrv.server.query.StartupGate;
+import io.namesrv.server.view.AddressView;
+import io.namesrv.server.view.AddressViews;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,16 +58,28 @@ public final class ExplainEndpoint {
                 .filter(name -> !name.isEmpty())
                 .orElseThrow(() -> AdminException.badRequest("topic: missing parameter"));
         Optional<String> zone = request.parameter("zone").filter(name -> !name.isEmpty());
-        RouteQueryService.Preview response = routeQueryService.preview(topic, zone);
+        AddressViews views = routeQueryService.addressViews();
+        RouteQueryService.Preview response = routeQueryService.preview(
+                topic, zone, ViewParameters.parse(request, views).get());
         Steps steps = new Steps();
         boolean waiting = isWaitingForService(steps);
+        if (!views.all().isEmpty()) {
+            steps.add(
+                    "view",
+                    true,
+                    response.view().isNone()
+                            ? "no address view applies"
+                            : "address view " + response.view().name() + " applies");
+        }
         routes.topic(topic)
                 .ifPresentOrElse(
-                        state -> explainRoute(steps, state, response.route(), zone),
+                        state -> explainRoute(steps, state, response.registeredRoute(), zone, response.view()),
                         () -> steps.add("topic", false, "no broker has registered this topic"));
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("topic", topic);
         fields.put("zone", zone.orElse(null));
+        fields.put("view", response.view().name());
+        fields.put("views", views.names());
         fields.put("version", response.version());
         int code = waiting ? 1 : response.code();
         String remark = waiting ? "name server not ready" : response.remark().orElse(null);
@@ -117,7 +131,8 @@ public final class ExplainEndpoint {
         return false;
     }
 
-    private void explainRoute(Steps steps, TopicState topic, Optional<TopicRouteData> route, Optional<String> zone) {
+    private void explainRoute(
+            Steps steps, TopicState topic, Optional<TopicRouteData> route, Optional<String> zone, AddressView view) {
         steps.add("topic", true, "registered, broker groups: " + topic.queues().size());
         NamesrvConfig settings = config.current();
         for (TopicQueueEntry queue : topic.queues()) {
@@ -128,6 +143,9 @@ public final class ExplainEndpoint {
                     .filter(row -> row.brokerName().equals(queue.brokerName()))
                     .toList();
             explainMembers(steps, queue.brokerName(), members, published.isPresent());
+            if (!view.isNone()) {
+                explainAddresses(steps, members, view);
+            }
             published.ifPresent(data -> explainPermission(steps, queue, data, members));
         }
         explainOrderConf(steps, topic.topic(), settings.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
@@ -155,6 +173,16 @@ public final class ExplainEndpoint {
         }
         if (!published) {
             steps.add("group", false, broker, "no broker of this group is available, its queues are omitted");
+        }
+    }
+
+    private static void explainAddresses(Steps steps, List<BrokerLiveInfo> members, AddressView view) {
+        for (BrokerLiveInfo member : members) {
+            steps.add(
+                    "address",
+                    view.addressOf(member).isPresent(),
+                    member.brokerName(),
+                    member.brokerAddr() + " " + view.explain(member));
         }
     }
 

@@ -10,6 +10,7 @@ import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.query.RouteChangeMonitor;
 import io.namesrv.server.query.RouteQueryService;
+import io.namesrv.server.view.AddressView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -176,14 +178,16 @@ public final class TopicEndpoints {
         String name = request.path().get(3);
         int seconds = request.number("timeout", WAIT_SECONDS, 1, WAIT_SECONDS_MAX);
         Optional<String> knownVersion = request.parameter("version");
+        Supplier<AddressView> view = ViewParameters.parse(request, routeQueryService.addressViews());
         CompletableFuture<Void> wait = routeMonitor.await(
                 List.of(name),
-                () -> findRoute(name)
+                () -> findRoute(name, view.get())
                         .filter(topic -> !Optional.of(topic.version()).equals(knownVersion))
                         .isPresent(),
                 Duration.ofSeconds(seconds));
-        CompletableFuture<AdminResponse> response = wait.thenApply(
-                ended -> findRoute(name).map(AdminResponse::json).orElseGet(() -> AdminResponse.error(notFound(name))));
+        CompletableFuture<AdminResponse> response = wait.thenApply(ended -> findRoute(name, view.get())
+                .map(AdminResponse::json)
+                .orElseGet(() -> AdminResponse.error(notFound(name))));
         // The response is cancelled when the caller disconnects.
         var ignored = response.whenComplete((result, failure) -> wait.cancel(false));
         return response;
@@ -191,15 +195,16 @@ public final class TopicEndpoints {
 
     private AdminResponse topic(AdminRequest request) throws AdminException {
         String name = request.path().get(3);
-        return findRoute(name).map(AdminResponse::json).orElseThrow(() -> notFound(name));
+        Supplier<AddressView> view = ViewParameters.parse(request, routeQueryService.addressViews());
+        return findRoute(name, view.get()).map(AdminResponse::json).orElseThrow(() -> notFound(name));
     }
 
     private AdminException notFound(String name) {
         return AdminException.notFound("topic_not_found", "no route for this topic", similar(name));
     }
 
-    private Optional<Route> findRoute(String name) {
-        return toJson(name, routeQueryService.preview(name, Optional.empty()));
+    private Optional<Route> findRoute(String name, AddressView view) {
+        return toJson(name, routeQueryService.preview(name, Optional.empty(), view));
     }
 
     /** Describes a topic; empty if clients get no route for it. */

@@ -7,6 +7,7 @@ import io.namesrv.server.compare.ComparisonJson;
 import io.namesrv.server.compare.ComparisonResult;
 import io.namesrv.server.compare.ServerComparator;
 import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.view.AddressView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,6 +57,12 @@ final class CompareCommand implements Callable<Integer> {
             split = ";",
             description = "also compare the key/value settings of this namespace; can be repeated")
     private List<String> namespaces = List.of();
+
+    @Option(
+            names = "--view",
+            paramLabel = "NAME",
+            description = "compare the addresses of this address view instead of the registered ones")
+    private String view = AddressView.NONE.name();
 
     @Option(
             names = "--watch",
@@ -117,7 +124,10 @@ final class CompareCommand implements Callable<Integer> {
         }
         return new ServerComparator(
                 RemotingClientOptions.parseAddresses(addresses),
-                remotingOptions.compareOptions(cliContext).withNamespaces(new LinkedHashSet<>(namespaces)),
+                remotingOptions
+                        .compareOptions(cliContext)
+                        .withView(view)
+                        .withNamespaces(new LinkedHashSet<>(namespaces)),
                 remotingOptions.tls(),
                 cliContext.clock());
     }

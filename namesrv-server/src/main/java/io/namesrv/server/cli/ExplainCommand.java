@@ -2,6 +2,7 @@ package io.namesrv.server.cli;
 
 import com.alibaba.fastjson2.JSONObject;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code explain}: shows step by step why clients get a certain route for a topic, or no route. */
@@ -13,13 +14,16 @@ final class ExplainCommand extends AdminCommand {
     @Parameters(paramLabel = "TOPIC", description = "complete name of the topic")
     private String topic = "";
 
+    @Mixin
+    private final ViewOptions viewOptions = new ViewOptions();
+
     ExplainCommand(CliContext cliContext) {
         super(cliContext);
     }
 
     @Override
     int show(AdminClient client) throws CliException {
-        String body = client.getOrThrow("/api/v1/explain?topic=" + AdminClient.urlEncode(topic));
+        String body = client.getOrThrow(viewOptions.addTo("/api/v1/explain?topic=" + AdminClient.urlEncode(topic)));
         JSONObject explanation = client.parseObject(body);
         if (json()) {
             terminal().json(body);

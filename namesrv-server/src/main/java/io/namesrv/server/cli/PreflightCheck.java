@@ -18,6 +18,8 @@ import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.TlsOptionsLoader;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.KVConfigFile;
+import io.namesrv.server.view.AddressView;
+import io.namesrv.server.view.AddressViewsFile;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -31,11 +33,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks the TLS files, accounts, directories and ports that the name server needs to start. The check opens the ports
+ * Checks the TLS files, accounts, address views, directories and ports that the name server needs to start. The check opens the ports
  * for a moment and writes no files.
  */
 public final class PreflightCheck {
     private static final String LISTEN_PORT = "listenPort";
+    private static final String VIEWS_FILE = "addressViewsFile";
     private static final String LOG_DIR = "NAMESRV_LOG_DIR";
     private static final String SERIALIZE_TYPE = "rocketmq.serialize.type";
 
@@ -217,8 +220,21 @@ public final class PreflightCheck {
                         config.get(ConfigKeys.METRICS_PORT),
                         Level.ERROR);
             }
+            config.get(ConfigKeys.ADDRESS_VIEWS_FILE).ifPresent(file -> checkViews(file, sockets));
         } finally {
             sockets.forEach(PreflightCheck::close);
+        }
+    }
+
+    private void checkViews(Path file, List<ServerSocket> sockets) {
+        try {
+            for (AddressView view : AddressViewsFile.read(file, config)) {
+                view.port()
+                        .ifPresent(port ->
+                                checkPort(sockets, VIEWS_FILE, config.get(ConfigKeys.BIND_ADDRESS), port, Level.ERROR));
+            }
+        } catch (IOException e) {
+            error(String.valueOf(e.getMessage()));
         }
     }
 
@@ -259,7 +275,8 @@ public final class PreflightCheck {
             return daemon;
         }
         String local = HostPort.ofLocalServer(address, port);
-        boolean responds = key.equals(LISTEN_PORT) ? isNameServer(local) : isAdminServer(local);
+        boolean responds =
+                (key.equals(LISTEN_PORT) || key.equals(VIEWS_FILE)) ? isNameServer(local) : isAdminServer(local);
         return responds ? Optional.of("a name server responds there") : Optional.empty();
     }
 

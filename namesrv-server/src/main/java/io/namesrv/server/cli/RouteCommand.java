@@ -4,6 +4,7 @@ import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.data.PermName;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code route}: shows the route that clients get for a topic. */
@@ -12,13 +13,16 @@ final class RouteCommand extends AdminCommand {
     @Parameters(paramLabel = "TOPIC", description = "complete name of the topic")
     private String topic = "";
 
+    @Mixin
+    private final ViewOptions viewOptions = new ViewOptions();
+
     RouteCommand(CliContext cliContext) {
         super(cliContext);
     }
 
     @Override
     int show(AdminClient client) throws CliException {
-        String body = client.getOrThrow("/api/v1/topics/" + AdminClient.urlEncode(topic));
+        String body = client.getOrThrow(viewOptions.addTo("/api/v1/topics/" + AdminClient.urlEncode(topic)));
         if (json()) {
             terminal().json(body);
             return ExitCode.SUCCESS;

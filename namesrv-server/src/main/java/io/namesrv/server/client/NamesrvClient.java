@@ -4,6 +4,7 @@ import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.server.view.AddressViews;
 import io.netty.handler.ssl.SslContext;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class NamesrvClient implements AutoCloseable {
 
     private final RemotingClient remoting;
     private final NameServerSelector servers;
+    private final Map<String, String> viewFields;
 
     /**
      * Creates a client with default options and without TLS.
@@ -64,6 +66,7 @@ public final class NamesrvClient implements AutoCloseable {
             Supplier<Optional<SslContext>> tls,
             MonotonicClock monotonicClock) {
 
+        this.viewFields = Map.of();
         this.remoting = new RemotingClient(options.remoting(), tls);
         try {
             this.servers = new NameServerSelector(servers, remoting, options, monotonicClock);
@@ -73,9 +76,25 @@ public final class NamesrvClient implements AutoCloseable {
         }
     }
 
+    private NamesrvClient(NamesrvClient shared, String view) {
+        this.remoting = shared.remoting;
+        this.servers = shared.servers;
+        this.viewFields = Map.of(AddressViews.HEADER_FIELD, view);
+    }
+
+    /**
+     * Returns a client that gets the broker addresses of an address view, wherever it runs. Apache's servers ignore the
+     * view. Both clients share their connections, so closing one of them closes both.
+     *
+     * @param view the name of the view, or {@code none} for the addresses that the brokers registered
+     */
+    public NamesrvClient inAddressView(String view) {
+        return new NamesrvClient(this, view);
+    }
+
     /** Queries the route of a topic. The result does not contain a route version. */
     public CompletableFuture<RouteAnswer> route(String topic) {
-        return queryOne(RouteRequests.plain(topic));
+        return queryOne(RouteRequests.plain(topic).with(viewFields));
     }
 
     /**
@@ -86,7 +105,7 @@ public final class NamesrvClient implements AutoCloseable {
      *     first queries the server that returned this version, if that server is healthy
      */
     public CompletableFuture<RouteAnswer> route(String topic, RouteVersion known) {
-        return queryOne(RouteRequests.versioned(topic, known));
+        return queryOne(RouteRequests.versioned(topic, known).with(viewFields));
     }
 
     /**
@@ -99,12 +118,12 @@ public final class NamesrvClient implements AutoCloseable {
      * @throws IllegalArgumentException if {@code wait} is negative or longer than {@link #WAIT_MAX}
      */
     public CompletableFuture<RouteAnswer> route(String topic, RouteVersion known, Duration wait) {
-        return queryOne(RouteRequests.waiting(topic, known, wait));
+        return queryOne(RouteRequests.waiting(topic, known, wait).with(viewFields));
     }
 
     /** Queries all clusters and broker groups. Groups without an address are omitted. */
     public CompletableFuture<ClusterInfo> clusterInfo() {
-        return queryOne(CommonRequests.clusterInfo());
+        return queryOne(CommonRequests.clusterInfo().with(viewFields));
     }
 
     /** Queries the names of all topics. The names are not sorted. */
@@ -136,12 +155,13 @@ public final class NamesrvClient implements AutoCloseable {
 
     /** Queries the route of a topic at all servers and merges the results. */
     public CompletableFuture<RoutePicture> askAllForRoute(String topic) {
-        return servers.queryAll(RouteRequests.plain(topic)).thenApply(answers -> RoutePicture.of(topic, answers));
+        return servers.queryAll(RouteRequests.plain(topic).with(viewFields))
+                .thenApply(answers -> RoutePicture.of(topic, answers));
     }
 
     /** Queries the clusters and broker groups of all servers. Use {@link Claims#of} to merge the results. */
     public CompletableFuture<Answers<ClusterInfo>> askAllForClusterInfo() {
-        return servers.queryAll(CommonRequests.clusterInfo());
+        return servers.queryAll(CommonRequests.clusterInfo().with(viewFields));
     }
 
     /** Queries the topic names of all servers. Use {@link Claims#of} to merge the results. */
@@ -151,7 +171,7 @@ public final class NamesrvClient implements AutoCloseable {
 
     /** Queries the route of a topic at all servers without merging the results. */
     public CompletableFuture<Answers<RouteAnswer>> askEachForRoute(String topic) {
-        return servers.queryAll(RouteRequests.plain(topic));
+        return servers.queryAll(RouteRequests.plain(topic).with(viewFields));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.namesrv.server.client;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.ResponseCode;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -55,6 +56,16 @@ record RequestSpec<T>(
                 Duration.ZERO,
                 false,
                 "");
+    }
+
+    /** Returns the same request with additional header fields. */
+    RequestSpec<T> with(Map<String, String> additionalFields) {
+        Function<String, Map<String, String>> allFields = server -> {
+            Map<String, String> merged = new HashMap<>(fields.apply(server));
+            merged.putAll(additionalFields);
+            return merged;
+        };
+        return new RequestSpec<>(code, allFields, reader, expectedError, delay, measured, preferredServer);
     }
 
     RemotingCommand request(String server) {

@@ -2,6 +2,7 @@ package io.namesrv.server.compare;
 
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.remoting.protocol.Credentials;
+import io.namesrv.server.view.AddressView;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param recheckDelay the delay before differences are checked again. The second check excludes differences that only
  *     exist because a change has not reached all servers yet.
  * @param credentials the account that signs the requests, if any
+ * @param view the address view that all servers apply; by default, they return the registered addresses
  */
 public record CompareOptions(
         Set<String> namespaces,
@@ -25,7 +27,8 @@ public record CompareOptions(
         int concurrency,
         Duration requestTimeout,
         Duration recheckDelay,
-        Optional<Credentials> credentials) {
+        Optional<Credentials> credentials,
+        String view) {
     /**
      * The maximum number of topics that can be queried at the same time. The value is half the maximum number of
      * pending requests on a connection.
@@ -36,8 +39,14 @@ public record CompareOptions(
      * The default options: compare all topics, query 16 topics at the same time, wait 5 s for a response, and check
      * differences again after 2 s.
      */
-    public static final CompareOptions DEFAULT =
-            new CompareOptions(Set.of(), List.of(), 16, Duration.ofSeconds(5), Duration.ofSeconds(2), Optional.empty());
+    public static final CompareOptions DEFAULT = new CompareOptions(
+            Set.of(),
+            List.of(),
+            16,
+            Duration.ofSeconds(5),
+            Duration.ofSeconds(2),
+            Optional.empty(),
+            AddressView.NONE.name());
 
     public CompareOptions {
         Set<String> all = new LinkedHashSet<>();
@@ -53,27 +62,31 @@ public record CompareOptions(
 
     /** Returns a copy of these options that compares the given namespaces and {@code ORDER_TOPIC_CONFIG}. */
     public CompareOptions withNamespaces(Set<String> namespaces) {
-        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials);
+        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
     }
 
     /** Returns a copy of these options that compares only the given topics, or all topics if the list is empty. */
     public CompareOptions withTopics(List<String> topics) {
-        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials);
+        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
     }
 
     public CompareOptions withConcurrency(int concurrency) {
-        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials);
+        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
     }
 
     public CompareOptions withRequestTimeout(Duration requestTimeout) {
-        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials);
+        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
     }
 
     public CompareOptions withRecheckDelay(Duration recheckDelay) {
-        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials);
+        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
+    }
+
+    public CompareOptions withView(String view) {
+        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
     }
 
     public CompareOptions withCredentials(Optional<Credentials> credentials) {
-        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials);
+        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
     }
 }

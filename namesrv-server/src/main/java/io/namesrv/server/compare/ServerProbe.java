@@ -41,11 +41,12 @@ final class ServerProbe implements AutoCloseable {
     private ServerProbe(String address, CompareOptions options, Supplier<Optional<SslContext>> tls) {
         this.address = address;
         this.client = new NamesrvClient(
-                address,
-                NamesrvClientOptions.DEFAULT
-                        .withRequestTimeout(options.requestTimeout())
-                        .withRemoting(ClientOptions.DEFAULT.withCredentials(options.credentials())),
-                tls);
+                        address,
+                        NamesrvClientOptions.DEFAULT
+                                .withRequestTimeout(options.requestTimeout())
+                                .withRemoting(ClientOptions.DEFAULT.withCredentials(options.credentials())),
+                        tls)
+                .inAddressView(options.view());
     }
 
     /**

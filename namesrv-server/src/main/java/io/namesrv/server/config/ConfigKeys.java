@@ -105,6 +105,11 @@ public final class ConfigKeys {
             .doc("If true, a route query can contain the version of the route that the caller already has. "
                     + "The response then contains the route only if its version is different. A query can also "
                     + "wait until the route changes. RocketMQ's own clients do not use these features.");
+    public static final ConfigKey<Optional<Path>> ADDRESS_VIEWS_FILE = key(
+                    ROUTES, "addressViewsFile", OPTIONAL_PATH, "")
+            .doc(
+                    "YAML file with address views, which give clients in other networks other broker addresses. "
+                            + "The server reloads the file after each change. Empty: all clients get the registered addresses.");
     public static final ConfigKey<Boolean> NEED_WAIT_FOR_SERVICE = key(ROUTES, "needWaitForService", BOOL, false)
             .updatable()
             .doc("If true, the server rejects route queries for waitSecondsForService seconds after the "

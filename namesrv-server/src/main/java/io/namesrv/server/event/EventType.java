@@ -33,6 +33,7 @@ public enum EventType {
     SNAPSHOT_FAILED,
     SNAPSHOT_LOADED,
     TLS_RELOADED,
+    VIEWS_RELOADED,
     /** A request was rejected because its sender lacks the permission. */
     ACCESS_REFUSED,
     LIMIT_HIT,

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles topic lists (206, 224, 304, 311 to 313), and the deletion (216) and registration (217) of single topics. */
+/** Handles topic lists (206, 224, 311 to 313), and the deletion (216) and registration (217) of single topics. */
 public final class TopicProcessor {
     private static final Logger log = LoggerFactory.getLogger(TopicProcessor.class);
 
@@ -94,10 +94,6 @@ public final class TopicProcessor {
         if (!enabled) {
             throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "disable");
         }
-    }
-
-    public RemotingCommand getSystemTopicList(RequestContext context, RemotingCommand request) {
-        return RemotingCommand.success(ResponseBodyEncoder.systemTopics(routes.systemTopicList()));
     }
 
     public RemotingCommand deleteTopic(RequestContext context, RemotingCommand request)

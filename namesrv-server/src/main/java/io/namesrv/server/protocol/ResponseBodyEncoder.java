@@ -32,7 +32,15 @@ public final class ResponseBodyEncoder {
          * Standard JSON: quoted keys, {@code {"0":"..."}}, and non-ASCII characters as {@code \}{@code uXXXX}. Clients
          * since 4.9.4 receive routes in this form.
          */
-        STANDARD
+        STANDARD;
+
+        /** The version number of release 4.9.4. */
+        private static final int SINCE_STANDARD_JSON = 401;
+
+        /** Returns the dialect in which a client gets routes. */
+        public static Dialect ofRoute(boolean acceptStandardJsonOnly, int callerVersion) {
+            return acceptStandardJsonOnly || callerVersion >= SINCE_STANDARD_JSON ? STANDARD : BARE_KEYS;
+        }
     }
 
     private ResponseBodyEncoder() {}

@@ -1,26 +1,47 @@
 package io.namesrv.server.query;
 
+import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.SystemTopics;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.RequestContext;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
-import io.namesrv.server.protocol.VersionedBodyCache;
+import io.namesrv.server.view.AddressView;
+import io.namesrv.server.view.AddressViews;
+import java.util.Optional;
 
-/** Handles cluster queries (106). */
+/** Handles the queries that return brokers regardless of a topic: clusters (106) and system topics (304). */
 public final class ClusterProcessor {
-    private final VersionedBodyCache standardJson;
-    private final VersionedBodyCache bareKeys;
+    private final RouteInfoManager routes;
+    private final AddressViews views;
+    private final RouteResponseCache cache;
 
-    public ClusterProcessor(RouteInfoManager routes) {
-        this.standardJson = new VersionedBodyCache(
-                routes, () -> ResponseBodyEncoder.clusterInfo(routes.clusterInfo(), Dialect.STANDARD));
-        this.bareKeys = new VersionedBodyCache(
-                routes, () -> ResponseBodyEncoder.clusterInfo(routes.clusterInfo(), Dialect.BARE_KEYS));
+    public ClusterProcessor(RouteInfoManager routes, AddressViews views, RouteResponseCache cache) {
+        this.routes = routes;
+        this.views = views;
+        this.cache = cache;
     }
 
-    public RemotingCommand getBrokerClusterInfo(RequestContext context, RemotingCommand request) {
-        boolean standard = request.fields().bool("acceptStandardJsonOnly");
-        return RemotingCommand.success((standard ? standardJson : bareKeys).get());
+    public RemotingCommand getBrokerClusterInfo(RequestContext context, RemotingCommand request)
+            throws RemotingCommandException {
+        AddressView view = views.accept(context.connection(), request).get();
+        Dialect dialect = request.fields().bool("acceptStandardJsonOnly") ? Dialect.STANDARD : Dialect.BARE_KEYS;
+        return RemotingCommand.success(cache.clusterInfo(view, dialect));
+    }
+
+    public RemotingCommand getSystemTopicList(RequestContext context, RemotingCommand request)
+            throws RemotingCommandException {
+        AddressView view = views.accept(context.connection(), request).get();
+        SystemTopics topics = routes.systemTopicList();
+        if (!view.isNone()) {
+            // Any broker can list its system topics, but the client must be able to reach it.
+            Optional<String> address = view.apply(routes.clusterInfo()).brokerAddrTable().values().stream()
+                    .findFirst()
+                    .map(BrokerData::minBrokerAddr);
+            topics = new SystemTopics(topics.names(), address);
+        }
+        return RemotingCommand.success(ResponseBodyEncoder.systemTopics(topics));
     }
 }

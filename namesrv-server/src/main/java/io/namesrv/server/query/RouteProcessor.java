@@ -1,20 +1,19 @@
 package io.namesrv.server.query;
 
-import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.DeferredResponse;
+import io.namesrv.remoting.FastPathHandler;
 import io.namesrv.remoting.RejectionPolicy;
 import io.namesrv.remoting.RequestContext;
-import io.namesrv.remoting.protocol.FastHeaderParser;
-import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.protocol.RequestHeaders.RouteWait;
+import io.namesrv.server.view.AddressView;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /** Handles route queries (105). */
 public final class RouteProcessor {
@@ -31,48 +30,46 @@ public final class RouteProcessor {
         this.startupGate = startupGate;
     }
 
-    /**
-     * Returns the cached response, or a response with code 17 if the topic does not exist. Returns null if {@link
-     * #getRouteInfoByTopic} must handle the query. Called on the I/O thread.
-     */
-    @Nullable
-    public PreparedResponse respondFromCache(Connection connection, FastHeaderParser request) {
-        return isNotReady() ? null : cache.find(request);
+    /** Returns the handler that responds from the cache on the I/O thread. */
+    public FastPathHandler fastPath() {
+        return startupGate.guard(cache);
     }
 
     public CompletionStage<RemotingCommand> getRouteInfoByTopic(RequestContext context, RemotingCommand request)
             throws RemotingCommandException {
         RouteQuery query = RouteQuery.from(request);
-        RouteView view = queryService.currentView(query.topic());
-        if (isNotReady()) {
-            rejectUnlessGroupIsKnown(request, view);
+        Supplier<AddressView> view = queryService.addressViews().accept(context.connection(), request);
+        ClientRoute route = queryService.current(query.topic(), view.get());
+        if (startupGate.remainingMillis() > 0) {
+            rejectUnlessGroupIsKnown(request, route);
         }
-        if (view.diffEnabled() && request.fields().has(RouteWatchRequest.FIELD) && !request.isOneway()) {
+        if (route.diffEnabled() && request.fields().has(RouteWatchRequest.FIELD) && !request.isOneway()) {
             return watchers.watch(
                     new RouteWatchRequest(request, queryService),
                     context.connection(),
                     RouteWait.from(request.fields()).timeout());
         }
-        if (view.isVersionedFor(query)) {
+        if (route.isVersionedFor(query)) {
             Duration maxWait = RouteWait.from(request.fields()).timeout();
-            if (!maxWait.isZero() && view.isUnchangedFor(query) && !request.isOneway()) {
+            if (!maxWait.isZero() && route.isUnchangedFor(query) && !request.isOneway()) {
                 Optional<DeferredResponse> deferred = watchers.tryWatch(
                         query,
-                        view.version(),
+                        route.version(),
                         context.connection(),
                         maxWait,
-                        () -> respond(query, queryService.currentView(query.topic())));
+                        () -> respond(query, queryService.current(query.topic(), view.get())));
                 if (deferred.isPresent()) {
                     return deferred.get();
                 }
-                view = queryService.currentView(query.topic()); // the route may have changed in the meantime
+                // The route may have changed in the meantime.
+                route = queryService.current(query.topic(), view.get());
             }
         }
-        return CompletableFuture.completedFuture(respond(query, view));
+        return CompletableFuture.completedFuture(respond(query, route));
     }
 
-    private RemotingCommand respond(RouteQuery query, RouteView view) {
-        return view.toResponse(query, variant -> cache.body(view, variant));
+    private RemotingCommand respond(RouteQuery query, ClientRoute route) {
+        return route.toResponse(query, variant -> cache.body(route, variant));
     }
 
     /**
@@ -80,16 +77,12 @@ public final class RouteProcessor {
      * have registered so far. If no member has registered yet, that query is rejected too, because the broker
      * would conclude that it is alone.
      */
-    private static void rejectUnlessGroupIsKnown(RemotingCommand request, RouteView view)
+    private static void rejectUnlessGroupIsKnown(RemotingCommand request, ClientRoute route)
             throws RemotingCommandException {
         boolean groupQuery = RejectionPolicy.isGroupQuery(request);
-        if (!groupQuery || view.route().isEmpty()) {
+        if (!groupQuery || !route.exists()) {
             throw new RemotingCommandException(
                     groupQuery ? ResponseCode.SYSTEM_BUSY : ResponseCode.SYSTEM_ERROR, "name server not ready");
         }
-    }
-
-    private boolean isNotReady() {
-        return startupGate.remainingMillis() > 0;
     }
 }

@@ -13,8 +13,6 @@ import java.util.Optional;
  * @param knownVersion the route version that the client already has; absent if the client does not support versions
  */
 record RouteQuery(String topic, BodyVariant variant, Optional<String> knownVersion) {
-    /** The version number of release 4.9.4, the first release whose clients receive quoted JSON keys by default. */
-    private static final int SINCE_STANDARD_JSON = 401;
 
     /** The parts of a query that determine how a route is encoded. */
     record BodyVariant(Dialect dialect, Optional<String> zoneName) {}
@@ -23,13 +21,8 @@ record RouteQuery(String topic, BodyVariant variant, Optional<String> knownVersi
         ExtFields fields = request.fields();
         GetRouteInfo header = GetRouteInfo.from(fields);
         BodyVariant variant =
-                new BodyVariant(dialectFor(header.acceptStandardJsonOnly(), request.version()), header.zoneName());
+                new BodyVariant(Dialect.ofRoute(header.acceptStandardJsonOnly(), request.version()), header.zoneName());
         return new RouteQuery(header.topic(), variant, fields.optional("routeVersion"));
-    }
-
-    /** Returns the JSON dialect for a client. */
-    static Dialect dialectFor(boolean acceptStandardJsonOnly, int callerVersion) {
-        return acceptStandardJsonOnly || callerVersion >= SINCE_STANDARD_JSON ? Dialect.STANDARD : Dialect.BARE_KEYS;
     }
 
     /** Returns the total length of the topic and the zone name, in characters. */

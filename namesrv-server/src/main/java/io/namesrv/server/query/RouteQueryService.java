@@ -9,6 +9,8 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
+import io.namesrv.server.view.AddressView;
+import io.namesrv.server.view.AddressViews;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -24,13 +26,23 @@ public final class RouteQueryService {
     private final KVConfigManager kvConfig;
     private final DynamicConfig config;
     private final RouteEpoch epoch;
+    private final AddressViews views;
 
     public RouteQueryService(
-            RouteInfoManager routes, KVConfigManager kvConfig, DynamicConfig config, RouteEpoch epoch) {
+            RouteInfoManager routes,
+            KVConfigManager kvConfig,
+            DynamicConfig config,
+            RouteEpoch epoch,
+            AddressViews views) {
         this.routes = routes;
         this.kvConfig = kvConfig;
         this.config = config;
         this.epoch = epoch;
+        this.views = views;
+    }
+
+    public AddressViews addressViews() {
+        return views;
     }
 
     /**
@@ -39,7 +51,9 @@ public final class RouteQueryService {
      * @param remark the remark of an error response
      * @param body the body as text; empty if the response has no body
      * @param bytes the size of the body in bytes
-     * @param route the route with the brokers of all zones; empty if the topic has none
+     * @param route the route with the brokers of all zones; empty if the topic has none in the view
+     * @param registeredRoute the same route without the view
+     * @param view the address view that was applied
      * @param topicVersion the version of the topic in the route tables
      */
     public record Preview(
@@ -49,34 +63,39 @@ public final class RouteQueryService {
             int bytes,
             String version,
             Optional<TopicRouteData> route,
+            Optional<TopicRouteData> registeredRoute,
+            AddressView view,
             long topicVersion) {}
 
     /** Returns the response that a client would receive for a topic, restricted to one zone if a zone is given. */
-    public Preview preview(String topic, Optional<String> zoneName) {
-        RouteView view = currentView(topic);
+    public Preview preview(String topic, Optional<String> zoneName, AddressView view) {
+        ClientRoute route = current(topic, view);
         RouteQuery query =
                 new RouteQuery(topic, new RouteQuery.BodyVariant(Dialect.STANDARD, zoneName), Optional.empty());
-        RemotingCommand response = view.toResponse(query);
+        RemotingCommand response = route.toResponse(query);
         return new Preview(
                 response.code(),
                 response.remark(),
                 new String(response.bodyBytes(), StandardCharsets.UTF_8),
                 response.bodyBytes().length,
-                view.version().toString(),
-                view.route(),
-                view.version().number());
+                route.version().textFor(route.view()),
+                route.exists() ? Optional.of(route.data(Optional.empty())) : Optional.empty(),
+                route.stored().route(),
+                route.view(),
+                route.version().number());
     }
 
-    RouteView currentView(String topic) {
+    /** Reads a route. The view does not apply to the topics through which brokers find their group. */
+    ClientRoute current(String topic, AddressView view) {
         String currentEpoch = epoch.current();
         NamesrvConfig settings = config.current();
         VersionedRoute route = routes.versionedRoute(topic, settings.get(ConfigKeys.SUPPORT_ACTING_MASTER));
-        return new RouteView(
+        return new ClientRoute(
                 topic,
+                topic.startsWith(TopicRouteData.SYNC_BROKER_MEMBER_PREFIX) ? AddressView.NONE : view,
                 settings.get(ConfigKeys.ROUTE_DIFF_ENABLE),
-                new RouteVersion(currentEpoch, route.version().topic()),
-                route.version().tables(),
-                route.route(),
+                currentEpoch,
+                route,
                 orderTopicConf(settings, topic));
     }
 
@@ -96,6 +115,11 @@ public final class RouteQueryService {
             epoch.next();
         }
         return affectsResponses;
+    }
+
+    /** Gives all routes new versions. Must be called after the changed views have taken effect. */
+    void onViewsChanged() {
+        epoch.next();
     }
 
     private String orderTopicConf(NamesrvConfig settings, String topic) {

@@ -2,22 +2,28 @@ package io.namesrv.server.query;
 
 import io.namesrv.core.data.TopicVersion;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.Connection;
+import io.namesrv.remoting.FastPathHandler;
 import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.protocol.ResponseBodyEncoder;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.query.RouteQuery.BodyVariant;
+import io.namesrv.server.view.AddressView;
+import io.namesrv.server.view.AddressViews;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded cache of encoded route responses. The I/O thread can serve most queries from this cache, without the route
- * lock, JSON encoding or a thread hand-over.
+ * A bounded cache of the encoded routes and cluster information of all address views. The I/O thread can serve most
+ * route queries from this cache, without the route lock, JSON encoding or a thread hand-over.
  *
  * <p><b>Consistency.</b> An entry contains the {@linkplain RouteVersion version} of its topic, and the version that the
  * route tables had when the entry was last validated. If {@link RouteInfoManager#publishedVersion} still returns that
@@ -30,75 +36,61 @@ import org.jspecify.annotations.Nullable;
  * existing topics are cached, so clients cannot fill the cache with invented names. Responses for a single zone are not
  * cached.
  */
-public final class RouteResponseCache {
+public final class RouteResponseCache implements FastPathHandler {
     private static final byte[] TOPIC = ascii("topic");
     private static final byte[] STANDARD_JSON = ascii("acceptStandardJsonOnly");
+    private static final byte[] VIEW = ascii(AddressViews.HEADER_FIELD);
 
     /** Queries with one of these header fields are not answered from the cache. */
     private static final byte[][] UNCACHED_FIELDS = {
         ascii("routeVersion"), ascii(RouteWatchRequest.FIELD), ascii("__ZONE_MODE")
     };
 
-    /** The estimated memory of an entry without its bodies, in bytes. */
+    /** The estimated memory of an entry without its body, in bytes. */
     private static final int ENTRY_BYTES = 256;
 
     /** A response body is cached only if its size is at most 1/8 of the maximum size of the cache. */
     private static final int ENTRY_SHARE_MAX = 8;
 
     private static final class Entry {
-        final TopicKey key;
-        volatile @Nullable CachedResponses responses;
-        volatile boolean referenced;
-        int bytes;
+        final ResponseKey key;
+        final String epoch;
+        final long version;
+        final PreparedResponse response;
 
-        Entry(TopicKey key) {
-            this.key = key;
-        }
-    }
-
-    /** The encoded responses for one version of a topic. */
-    private static final class CachedResponses {
-        final RouteVersion version;
-        final @Nullable PreparedResponse bareKeys;
-        final @Nullable PreparedResponse standard;
-
-        /** The version of the route tables when these responses were last validated. */
+        /** The version of the route tables when this entry was last validated. */
         volatile long validatedVersion;
 
-        CachedResponses(
-                RouteVersion version,
-                long validatedVersion,
-                @Nullable PreparedResponse bareKeys,
-                @Nullable PreparedResponse standard) {
-            this.version = version;
-            this.validatedVersion = validatedVersion;
-            this.bareKeys = bareKeys;
-            this.standard = standard;
+        volatile boolean referenced = true;
+
+        Entry(ResponseKey key, RouteVersion version, long tablesVersion, byte[] body) {
+            this.key = key;
+            this.epoch = version.epoch();
+            this.version = version.number();
+            this.validatedVersion = tablesVersion;
+            this.response = PreparedResponse.success(body);
         }
 
-        @Nullable
-        PreparedResponse get(Dialect dialect) {
-            return dialect == Dialect.STANDARD ? standard : bareKeys;
-        }
-
-        CachedResponses with(Dialect dialect, PreparedResponse response) {
-            return dialect == Dialect.STANDARD
-                    ? new CachedResponses(version, validatedVersion, bareKeys, response)
-                    : new CachedResponses(version, validatedVersion, response, standard);
+        PreparedResponse use() {
+            if (!referenced) {
+                referenced = true;
+            }
+            return response;
         }
 
         int bytes() {
-            return (bareKeys == null ? 0 : bareKeys.body().length) + (standard == null ? 0 : standard.body().length);
+            return ENTRY_BYTES + key.length() + response.body().length;
         }
     }
 
     private final RouteInfoManager routes;
     private final RouteEpoch epoch;
+    private final AddressViews views;
     private final long bytesMax;
-    private final ConcurrentMap<TopicKey, Entry> entries = new ConcurrentHashMap<>();
+    private final ConcurrentMap<ResponseKey, Entry> entries = new ConcurrentHashMap<>();
 
     /** All entries in the order in which they are considered for eviction. */
-    private final Queue<Entry> evictionQueue = new ArrayDeque<>();
+    private final Set<Entry> evictionQueue = new LinkedHashSet<>();
 
     private long bytes;
 
@@ -107,9 +99,10 @@ public final class RouteResponseCache {
      *
      * @param bytesMax the approximate maximum size in bytes
      */
-    public RouteResponseCache(RouteInfoManager routes, RouteEpoch epoch, long bytesMax) {
+    public RouteResponseCache(RouteInfoManager routes, RouteEpoch epoch, AddressViews views, long bytesMax) {
         this.routes = routes;
         this.epoch = epoch;
+        this.views = views;
         this.bytesMax = bytesMax;
     }
 
@@ -123,8 +116,14 @@ public final class RouteResponseCache {
      * Returns the cached response, or an error response if the topic does not exist. Returns null if {@link
      * RouteProcessor#getRouteInfoByTopic} must handle the query.
      */
+    @Override
+    public @Nullable PreparedResponse find(Connection connection, FastHeaderParser request) {
+        return find(views.select(connection), request);
+    }
+
     @Nullable
-    PreparedResponse find(FastHeaderParser request) {
+    PreparedResponse find(AddressView connectionView, FastHeaderParser request) {
+        AddressView view = connectionView;
         int topicField = -1;
         boolean standardJson = false;
         for (int i = 0; i < request.fieldCount(); i++) {
@@ -135,13 +134,20 @@ public final class RouteResponseCache {
                 topicField = i;
             } else if (request.isName(i, STANDARD_JSON)) {
                 standardJson = Boolean.parseBoolean(request.value(i));
+            } else if (request.isName(i, VIEW)) {
+                view = views.named(request.value(i)).orElse(null);
             } else if (isUncachedField(request, i)) {
                 return null;
             }
         }
-        return topicField < 0
-                ? null
-                : find(request, topicField, RouteQuery.dialectFor(standardJson, request.version()));
+        if (topicField < 0 || view == null) {
+            return null;
+        }
+        PreparedResponse response = lookUp(request, topicField, view, Dialect.ofRoute(standardJson, request.version()));
+        if (response != null) {
+            views.countResponse(view);
+        }
+        return response;
     }
 
     private static boolean isUncachedField(FastHeaderParser request, int field) {
@@ -153,84 +159,84 @@ public final class RouteResponseCache {
         return false;
     }
 
-    private @Nullable PreparedResponse find(FastHeaderParser request, int topicField, Dialect dialect) {
+    private @Nullable PreparedResponse lookUp(
+            FastHeaderParser request, int topicField, AddressView view, Dialect dialect) {
         long tablesVersion = routes.publishedVersion();
-        Entry entry = entries.get(
-                new TopicKey(request.bytes(), request.valueStart(topicField), request.valueEnd(topicField)));
+        Entry entry = entries.get(ResponseKey.ofRoute(
+                request.bytes(), request.valueStart(topicField), request.valueEnd(topicField), view, dialect));
         if (entry == null) {
             return unknownTopicResponse(request.value(topicField));
         }
-        CachedResponses responses = entry.responses;
-        if (responses == null || !isCurrent(responses, entry.key, tablesVersion)) {
-            return null;
-        }
-        if (!entry.referenced) {
-            entry.referenced = true;
-        }
-        return responses.get(dialect);
+        return isCurrent(entry, tablesVersion) ? entry.use() : null;
     }
 
-    private boolean isCurrent(CachedResponses responses, TopicKey topic, long tablesVersion) {
-        if (!responses.version.epoch().equals(epoch.current())) {
+    private boolean isCurrent(Entry entry, long tablesVersion) {
+        if (!entry.epoch.equals(epoch.current())) {
             return false;
         }
-        if (responses.validatedVersion == tablesVersion) {
+        if (entry.validatedVersion == tablesVersion) {
             return true;
         }
-        Optional<TopicVersion> latest = routes.tryTopicVersion(topic.text());
-        if (latest.isEmpty() || latest.get().topic() != responses.version.number()) {
+        Optional<TopicVersion> latest = routes.tryTopicVersion(entry.key.topic());
+        if (latest.isEmpty() || latest.get().topic() != entry.version) {
             return false;
         }
-        responses.validatedVersion = latest.get().tables();
+        entry.validatedVersion = latest.get().tables();
         return true;
     }
 
     private @Nullable PreparedResponse unknownTopicResponse(String topic) {
         return routes.tryTopicVersion(topic)
                 .filter(latest -> latest.topic() < 0)
-                .map(latest -> PreparedResponse.error(ResponseCode.TOPIC_NOT_EXIST, RouteView.notFoundRemark(topic)))
+                .map(latest -> PreparedResponse.error(ResponseCode.TOPIC_NOT_EXIST, ClientRoute.notFoundRemark(topic)))
                 .orElse(null);
     }
 
     // ---- update
 
     /** Returns the body of an existing route, from the cache if possible. */
-    byte[] body(RouteView view, BodyVariant variant) {
+    byte[] body(ClientRoute route, BodyVariant variant) {
         if (variant.zoneName().isPresent()) {
-            return view.body(variant);
+            return route.body(variant);
         }
-        TopicKey key = TopicKey.of(view.topic());
+        return getOrEncode(
+                ResponseKey.ofRoute(route.topic(), route.view(), variant.dialect()),
+                route.version(),
+                route.stored().version().tables(),
+                () -> route.body(variant));
+    }
+
+    /** Returns the encoded cluster information, from the cache if the route tables have not changed. */
+    byte[] clusterInfo(AddressView view, Dialect dialect) {
+        long tablesVersion = routes.publishedVersion();
+        return getOrEncode(
+                ResponseKey.ofClusters(view, dialect),
+                new RouteVersion(epoch.current(), tablesVersion),
+                tablesVersion,
+                () -> ResponseBodyEncoder.clusterInfo(view.apply(routes.clusterInfo()), dialect));
+    }
+
+    private byte[] getOrEncode(ResponseKey key, RouteVersion version, long tablesVersion, Supplier<byte[]> encoder) {
         Entry entry = entries.get(key);
-        CachedResponses cached = entry == null ? null : entry.responses;
-        PreparedResponse response =
-                cached == null || !cached.version.equals(view.version()) ? null : cached.get(variant.dialect());
-        if (response != null) {
-            return response.body();
+        if (entry != null && entry.version == version.number() && entry.epoch.equals(version.epoch())) {
+            return entry.use().body();
         }
-        byte[] body = view.body(variant);
+        byte[] body = encoder.get();
         if (body.length <= bytesMax / ENTRY_SHARE_MAX) {
-            put(key, view, variant.dialect(), PreparedResponse.success(body));
+            // The map keeps its first key object, so a replacement shares that object.
+            put(new Entry(entry == null ? key : entry.key, version, tablesVersion, body));
         }
         return body;
     }
 
-    private synchronized void put(TopicKey key, RouteView view, Dialect dialect, PreparedResponse response) {
-        Entry entry = entries.get(key);
-        if (entry == null) {
-            entry = new Entry(key);
-            entry.referenced = true;
-            entries.put(key, entry);
-            evictionQueue.add(entry);
+    private synchronized void put(Entry entry) {
+        Entry previous = entries.put(entry.key, entry);
+        if (previous != null) {
+            evictionQueue.remove(previous);
+            bytes -= previous.bytes();
         }
-        CachedResponses cached = entry.responses;
-        if (cached == null || !cached.version.equals(view.version())) {
-            cached = new CachedResponses(view.version(), view.tablesVersion(), null, null);
-        }
-        CachedResponses updated = cached.with(dialect, response);
-        entry.responses = updated;
-        bytes -= entry.bytes;
-        entry.bytes = ENTRY_BYTES + key.length() + updated.bytes();
-        bytes += entry.bytes;
+        evictionQueue.add(entry);
+        bytes += entry.bytes();
         evict();
     }
 
@@ -240,13 +246,14 @@ public final class RouteResponseCache {
      */
     private void evict() {
         while (bytes > bytesMax) {
-            Entry candidate = evictionQueue.remove();
+            Entry candidate = evictionQueue.iterator().next();
+            evictionQueue.remove(candidate);
             if (candidate.referenced) {
                 candidate.referenced = false;
                 evictionQueue.add(candidate);
             } else {
                 entries.remove(candidate.key);
-                bytes -= candidate.bytes;
+                bytes -= candidate.bytes();
             }
         }
     }

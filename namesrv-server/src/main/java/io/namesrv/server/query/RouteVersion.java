@@ -1,5 +1,7 @@
 package io.namesrv.server.query;
 
+import io.namesrv.server.view.AddressView;
+
 /**
  * The version of a topic's route as clients see it: {@code epoch-number}. Clients compare versions only for equality.
  * Equal versions guarantee equal responses.
@@ -15,6 +17,11 @@ record RouteVersion(String epoch, long number) {
     boolean isEquivalentTo(RouteVersion other) {
         boolean bothAbsent = number < 0 && other.number < 0;
         return (bothAbsent || number == other.number) && epoch.equals(other.epoch);
+    }
+
+    /** Returns the version for the clients of a view. A client that reconnects in another view needs a new route. */
+    String textFor(AddressView view) {
+        return view.isNone() ? toString() : epoch + "v" + view.id() + "-" + number;
     }
 
     @Override

@@ -204,6 +204,12 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
         }
     }
 
+    /** Responds to all watchers after the address views have changed. */
+    public void onViewsChanged() {
+        queryService.onViewsChanged();
+        monitor.checkAll();
+    }
+
     public synchronized int watcherCount() {
         return count;
     }

@@ -1,6 +1,7 @@
 package io.namesrv.server.query;
 
 import io.namesrv.core.MonotonicClock;
+import io.namesrv.remoting.FastPathHandler;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
@@ -16,6 +17,11 @@ public final class StartupGate {
         this.config = config;
         this.monotonicClock = monotonicClock;
         this.startedAt = monotonicClock.millis();
+    }
+
+    /** Returns a handler that leaves all queries to their processor until the waiting time has passed. */
+    public FastPathHandler guard(FastPathHandler handler) {
+        return (connection, request) -> remainingMillis() > 0 ? null : handler.find(connection, request);
     }
 
     /** Returns the time in milliseconds until route queries are accepted, or 0 if they are accepted now. */

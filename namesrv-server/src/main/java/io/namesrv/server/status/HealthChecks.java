@@ -4,6 +4,7 @@ import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.server.monitor.ExpiredBrokerScanner;
 import io.namesrv.server.monitor.ScannerWatchdog;
 import io.namesrv.server.snapshot.LoadProgress;
+import io.namesrv.server.view.AddressViewsLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class HealthChecks {
     private final ThroughputSampler sampler;
     private final List<RequestExecutor> executors;
     private final List<Path> damagedFiles;
+    private final Optional<AddressViewsLoader> viewsLoader;
 
     /** Creates the checks. {@code damagedFiles} are the files that were moved aside at the start. */
     public HealthChecks(
@@ -51,13 +53,15 @@ public final class HealthChecks {
             ExpiredBrokerScanner scanner,
             ThroughputSampler sampler,
             List<RequestExecutor> executors,
-            List<Path> damagedFiles) {
+            List<Path> damagedFiles,
+            Optional<AddressViewsLoader> viewsLoader) {
         this.phase = phase;
         this.watchdog = watchdog;
         this.scanner = scanner;
         this.sampler = sampler;
         this.executors = executors;
         this.damagedFiles = damagedFiles;
+        this.viewsLoader = viewsLoader;
     }
 
     /** Returns the progress while routes are loaded from the snapshot. */
@@ -79,6 +83,7 @@ public final class HealthChecks {
         if (!damagedFiles.isEmpty()) {
             checks.add(new Check("files", Weight.DEGRADED, false, "damaged and moved aside: " + damagedFiles));
         }
+        viewsLoader.ifPresent(loader -> checks.add(views(loader.problem())));
         return checks;
     }
 
@@ -114,6 +119,10 @@ public final class HealthChecks {
                 Weight.DEGRADED,
                 !suspended,
                 suspended ? "suspended, too many brokers expired together" : "active");
+    }
+
+    private static Check views(Optional<String> problem) {
+        return new Check("views", Weight.DEGRADED, problem.isEmpty(), problem.orElse("in effect"));
     }
 
     private static Check snapshot(boolean failing) {

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
@@ -71,6 +72,19 @@ final class CheckConfigCommandTest {
         assertThat(lines(end, "warning: "))
                 .containsExactly("unknown setting listnPort (did you mean listenPort?), from file " + file + ":2");
         assertThat(lines(end, "note: ")).anyMatch(line -> line.startsWith("connectTimeoutMillis: not used here"));
+    }
+
+    @Test
+    void address_views_are_validated() throws Exception {
+        Path file = Files.writeString(home.resolve("views.yml"), "views:\n- {name: a, networks: 10.0.0.0/8}\n");
+        CliInvocation invocation = invocation().with("addressViewsFile", file);
+        assertThat(invocation.run("check-config").exitCode()).isZero();
+
+        Files.writeString(file, "- {name: b, networks: 10.0.0.1}", StandardOpenOption.APPEND);
+
+        assertThat(errors(invocation.run("check-config")))
+                .containsExactly("addressViewsFile: " + file
+                        + ": line 3: networks: 10.0.0.1 overlaps 10.0.0.0/8 of view a in line 2");
     }
 
     @Test

@@ -44,13 +44,19 @@ final class ApachePeers {
     private final Path directory;
     private final String namesrvAddresses;
     private final List<String> commonOptions;
+    private final List<String> launcher;
     private int toolCalls;
 
     private ApachePeers(String classPath, Path directory, String namesrv, List<String> jvm) {
+        this(classPath, directory, namesrv, jvm, List.of());
+    }
+
+    private ApachePeers(String classPath, Path directory, String namesrv, List<String> jvm, List<String> launcher) {
         this.classPath = classPath;
         this.directory = directory;
         this.namesrvAddresses = namesrv;
         this.commonOptions = List.copyOf(jvm);
+        this.launcher = launcher;
     }
 
     /** Creates the brokers, clients and tools of a release. They use only these name servers. */
@@ -78,7 +84,12 @@ final class ApachePeers {
     ApachePeers withJvmOptions(String... jvmOptions) {
         List<String> all = new ArrayList<>(commonOptions);
         all.addAll(Arrays.asList(jvmOptions));
-        return new ApachePeers(classPath, directory, namesrvAddresses, all);
+        return new ApachePeers(classPath, directory, namesrvAddresses, all, launcher);
+    }
+
+    /** Returns a copy that runs every program on another host. */
+    ApachePeers on(NetworkNamespace host) {
+        return new ApachePeers(classPath, directory, namesrvAddresses, commonOptions, host.launcher());
     }
 
     String namesrvAddresses() {
@@ -184,7 +195,8 @@ final class ApachePeers {
     /** Returns the command that starts a program in a directory from {@link #createHome}, without arguments. */
     List<String> command(Path home, String heap, String mainClass) {
         Path logging = home.resolve("conf/rmq.logback.xml");
-        List<String> command = new ArrayList<>(List.of(BuildPaths.java().toString(), heap));
+        List<String> command = new ArrayList<>(launcher);
+        command.addAll(List.of(BuildPaths.java().toString(), heap));
         command.addAll(QUICK_START);
         command.addAll(OPENED_PACKAGES);
         command.addAll(List.of(

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -17,7 +18,8 @@ final class NamesrvProcess implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
     private static final Pattern OUR_SUCCESS = Pattern.compile(
-            "^The Name Server boot success\\. serializeType=JSON, address 127\\.0\\.0\\.1:(\\d+)$", Pattern.MULTILINE);
+            "^The Name Server boot success\\. serializeType=JSON, address (?:127\\.0\\.0\\.1|0\\.0\\.0\\.0):(\\d+)$",
+            Pattern.MULTILINE);
     private static final Pattern APACHE_SUCCESS = Pattern.compile("The Name Server boot success");
 
     private final ChildProcess process;
@@ -58,15 +60,31 @@ final class NamesrvProcess implements AutoCloseable {
                 home,
                 ApachePeers.writeProperties(home.resolve("settings.properties"), properties(port, settings)),
                 jvmOptions,
-                tls);
+                tls,
+                List.of());
     }
 
     /** Starts our daemon with this directory as the user's home, and with this settings file. */
     static NamesrvProcess startWithFile(Path home, Path file) throws IOException, InterruptedException {
-        return startWithFile(home, file, "", false);
+        return startWithFile(home, file, "", false, List.of());
     }
 
-    private static NamesrvProcess startWithFile(Path home, Path file, String jvmOptions, boolean tls)
+    /** Starts our daemon on port 9876 of another host. The test itself cannot connect to it. */
+    static NamesrvProcess startOn(NetworkNamespace host, Path directory, Map<String, String> settings)
+            throws IOException, InterruptedException {
+        Path home = Files.createDirectories(directory.resolve("namesrv"));
+        Properties all = new Properties();
+        all.putAll(settings);
+        return startWithFile(
+                home,
+                ApachePeers.writeProperties(home.resolve("settings.properties"), all),
+                "",
+                false,
+                host.launcher());
+    }
+
+    private static NamesrvProcess startWithFile(
+            Path home, Path file, String jvmOptions, boolean tls, List<String> launcher)
             throws IOException, InterruptedException {
         Map<String, String> environment = Map.of(
                 "PATH", System.getenv("PATH"),
@@ -75,8 +93,9 @@ final class NamesrvProcess implements AutoCloseable {
                 "NAMESRV_LOG_DIR", home.resolve("logs").toString(),
                 "NAMESRV_LOG_FORMAT", "stdout");
         String script = BuildPaths.home().resolve("bin/mqnamesrv").toString();
-        ChildProcess process =
-                ChildProcess.start("mqnamesrv", home, environment, List.of(script, "-c", file.toString()));
+        List<String> command = new ArrayList<>(launcher);
+        command.addAll(List.of(script, "-c", file.toString()));
+        ChildProcess process = ChildProcess.start("mqnamesrv", home, environment, command);
         try {
             String port = process.awaitOutput(OUR_SUCCESS, START_LIMIT).group(1);
             return new NamesrvProcess(process, new NamesrvAddress(Integer.parseInt(port), tls));

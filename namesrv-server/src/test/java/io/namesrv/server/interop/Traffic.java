@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** A real producer and a real consumer that run while a test disturbs the cluster. */
 final class Traffic implements AutoCloseable {
-    private static final Pattern PROGRESS = Pattern.compile("progress acked=(\\d+) received=(\\d+)");
+    private static final Pattern PROGRESS = Pattern.compile("progress acked=(\\d+) received=(\\d+) failed=(\\d+)");
     private static final Pattern RESULT = Pattern.compile(
             "result sent=(\\d+) acked=(\\d+) received=(\\d+) duplicates=(\\d+) lost=(\\d+) longestGapMillis=(\\d+) late=(true|false)");
 
@@ -71,6 +71,11 @@ final class Traffic implements AutoCloseable {
                 "flow of messages",
                 FLOW_LIMIT,
                 () -> progress(1) >= acked + FLOW_MESSAGES && progress(2) >= received + FLOW_MESSAGES);
+    }
+
+    /** Returns the number of sends that have thrown an exception so far. */
+    long failedSends() {
+        return progress(3);
     }
 
     private long progress(int group) {

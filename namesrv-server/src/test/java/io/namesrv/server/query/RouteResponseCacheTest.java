@@ -21,6 +21,8 @@ import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.query.RouteQuery.BodyVariant;
+import io.namesrv.server.view.AddressView;
+import io.namesrv.server.view.AddressViews;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
@@ -63,8 +65,8 @@ class RouteResponseCacheTest {
                         .load());
         KVConfigManager kvConfig =
                 new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE);
-        queryService = new RouteQueryService(routes, kvConfig, config, epoch);
-        cache = new RouteResponseCache(routes, epoch, BYTES_MAX);
+        queryService = new RouteQueryService(routes, kvConfig, config, epoch, new AddressViews());
+        cache = new RouteResponseCache(routes, epoch, new AddressViews(), BYTES_MAX);
     }
 
     /** Returns the header of a query as the I/O thread parses it. */
@@ -92,12 +94,12 @@ class RouteResponseCacheTest {
     }
 
     private @Nullable PreparedResponse find(String topic) {
-        return cache.find(parseHeader(new RouteQuery(topic, STANDARD, Optional.empty())));
+        return cache.find(AddressView.NONE, parseHeader(new RouteQuery(topic, STANDARD, Optional.empty())));
     }
 
     /** Encodes the response on the normal path, which also caches it. */
     private byte[] encode(String topic) {
-        return cache.body(queryService.currentView(topic), STANDARD);
+        return cache.body(queryService.current(topic, AddressView.NONE), STANDARD);
     }
 
     private void register(int broker, int queues, List<String> topics) {
@@ -185,12 +187,17 @@ class RouteResponseCacheTest {
         register(1, 4, List.of("t1"));
         encode("t1");
 
-        assertThat(cache.find(parseHeader(Map.of("topic", "t1", "__ZONE_MODE", "true", "__ZONE_NAME", "z"))))
+        assertThat(cache.find(
+                        AddressView.NONE,
+                        parseHeader(Map.of("topic", "t1", "__ZONE_MODE", "true", "__ZONE_NAME", "z"))))
                 .isNull();
-        assertThat(cache.find(parseHeader(Map.of("topic", "t1", "routeVersion", "0"))))
+        assertThat(cache.find(AddressView.NONE, parseHeader(Map.of("topic", "t1", "routeVersion", "0"))))
                 .isNull();
-        assertThat(cache.find(parseHeader(Map.of("topics", "t1")))).isNull();
-        assertThat(cache.find(parseHeader(Map.of("topic", "t1", "acceptStandardJsonOnly", "true", "more", "x"))))
+        assertThat(cache.find(AddressView.NONE, parseHeader(Map.of("topics", "t1"))))
+                .isNull();
+        assertThat(cache.find(
+                        AddressView.NONE,
+                        parseHeader(Map.of("topic", "t1", "acceptStandardJsonOnly", "true", "more", "x"))))
                 .isNotNull();
     }
 
@@ -199,10 +206,10 @@ class RouteResponseCacheTest {
         register(1, 4, List.of("t1"));
         BodyVariant bare = new BodyVariant(Dialect.BARE_KEYS, Optional.empty());
         byte[] standard = encode("t1");
-        byte[] bareKeys = cache.body(queryService.currentView("t1"), bare);
+        byte[] bareKeys = cache.body(queryService.current("t1", AddressView.NONE), bare);
 
         assertThat(bareKeys).isNotEqualTo(standard);
-        assertThat(cache.find(parseHeader(new RouteQuery("t1", bare, Optional.empty()))))
+        assertThat(cache.find(AddressView.NONE, parseHeader(new RouteQuery("t1", bare, Optional.empty()))))
                 .extracting(PreparedResponse::body)
                 .isSameAs(bareKeys);
         assertThat(find("t1")).extracting(PreparedResponse::body).isSameAs(standard);
@@ -294,11 +301,11 @@ class RouteResponseCacheTest {
         if (cached != null && cached.code() == 17) {
             return 0;
         }
-        RouteView view = queryService.currentView(topic);
-        if (cached == null && view.route().isEmpty()) {
+        ClientRoute route = queryService.current(topic, AddressView.NONE);
+        if (cached == null && !route.exists()) {
             return 0;
         }
-        String body = new String(cached == null ? cache.body(view, STANDARD) : cached.body(), StandardCharsets.UTF_8);
+        String body = new String(cached == null ? cache.body(route, STANDARD) : cached.body(), StandardCharsets.UTF_8);
         int start = body.indexOf("\"readQueueNums\":") + "\"readQueueNums\":".length();
         return Integer.parseInt(body.substring(start, body.indexOf(',', start)));
     }

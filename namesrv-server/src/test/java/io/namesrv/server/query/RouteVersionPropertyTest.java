@@ -25,6 +25,8 @@ import io.namesrv.server.query.RouteQuery.BodyVariant;
 import io.namesrv.server.route.KVConfigRouteListener;
 import io.namesrv.server.route.MinBrokerIdNotifier;
 import io.namesrv.server.route.RouteChangePublisher;
+import io.namesrv.server.view.AddressView;
+import io.namesrv.server.view.AddressViews;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,8 +106,8 @@ class RouteVersionPropertyTest {
                             Map.of())
                     .load());
             RouteEpoch epoch = new RouteEpoch(Clock.fixed(Instant.ofEpochMilli(1), ZoneOffset.UTC));
-            queryService = new RouteQueryService(routes, kvConfig, config, epoch);
-            cache = new RouteResponseCache(routes, epoch, 10_000);
+            queryService = new RouteQueryService(routes, kvConfig, config, epoch, new AddressViews());
+            cache = new RouteResponseCache(routes, epoch, new AddressViews(), 10_000);
             watchers = new RouteWatchers(routes, queryService, RequestExecutor.inline("inline"), config.current());
             publisher = new RouteChangePublisher(
                     Mockito.mock(MinBrokerIdNotifier.class),
@@ -128,22 +130,24 @@ class RouteVersionPropertyTest {
                                     version,
                                     connection,
                                     Duration.ofMinutes(1),
-                                    () -> queryService.currentView(topic).toResponse(query))
+                                    () -> queryService
+                                            .current(topic, AddressView.NONE)
+                                            .toResponse(query))
                             .orElseThrow());
         }
 
         void check(String description) {
             for (String topic : TOPICS) {
-                RouteView view = queryService.currentView(topic);
+                ClientRoute route = queryService.current(topic, AddressView.NONE);
                 for (BodyVariant variant : VARIANTS) {
                     RouteQuery query = new RouteQuery(topic, variant, Optional.empty());
-                    RemotingCommand response = view.toResponse(query);
+                    RemotingCommand response = route.toResponse(query);
                     String text = response.code() + " " + new String(response.bodyBytes(), StandardCharsets.UTF_8);
-                    String previous = responses.putIfAbsent(topic + variant + view.version(), text);
+                    String previous = responses.putIfAbsent(topic + variant + route.version(), text);
                     assertThat(text).as(description).isEqualTo(previous == null ? text : previous);
-                    checkCached(query, response, view, description);
+                    checkCached(query, response, route, description);
                 }
-                boolean changed = !view.version().isEquivalentTo(knownVersions.getOrDefault(topic, view.version()));
+                boolean changed = !route.version().isEquivalentTo(knownVersions.getOrDefault(topic, route.version()));
                 CompletableFuture<RemotingCommand> response =
                         deferredResponses.getOrDefault(topic, new DeferredResponse());
                 assertThat(response.isDone()).as(description + ", " + topic).isEqualTo(changed);
@@ -151,7 +155,7 @@ class RouteVersionPropertyTest {
                     versionChanges++;
                     assertThat(response.join().extFields().get("routeVersion"))
                             .as(description)
-                            .isEqualTo(view.diffEnabled() ? view.version().toString() : null);
+                            .isEqualTo(route.diffEnabled() ? route.version().toString() : null);
                     watch(topic);
                 }
             }
@@ -161,16 +165,16 @@ class RouteVersionPropertyTest {
         }
 
         /** Checks that a cached response is equal to the current one, and that the current one is cached. */
-        private void checkCached(RouteQuery query, RemotingCommand response, RouteView view, String description) {
-            PreparedResponse cached = cache.find(RouteResponseCacheTest.parseHeader(query));
+        private void checkCached(RouteQuery query, RemotingCommand response, ClientRoute route, String description) {
+            PreparedResponse cached = cache.find(AddressView.NONE, RouteResponseCacheTest.parseHeader(query));
             if (cached != null) {
                 assertThat(cached.code()).as(description).isEqualTo(response.code());
                 assertThat(cached.body()).as(description).isEqualTo(response.bodyBytes());
             }
             if (response.code() == 0) {
-                assertThat(cache.body(view, query.variant())).as(description).isEqualTo(response.bodyBytes());
+                assertThat(cache.body(route, query.variant())).as(description).isEqualTo(response.bodyBytes());
                 boolean cacheable = query.variant().zoneName().isEmpty();
-                assertThat(cache.find(RouteResponseCacheTest.parseHeader(query)) != null)
+                assertThat(cache.find(AddressView.NONE, RouteResponseCacheTest.parseHeader(query)) != null)
                         .as(description)
                         .isEqualTo(cacheable);
             }

@@ -22,6 +22,8 @@ import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.query.RouteQuery.BodyVariant;
+import io.namesrv.server.view.AddressView;
+import io.namesrv.server.view.AddressViews;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -60,8 +62,8 @@ class RouteWatchersTest {
         KVConfigManager kvConfig =
                 new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE);
         RouteEpoch epoch = new RouteEpoch(Clock.systemUTC());
-        queryService = new RouteQueryService(routes, kvConfig, config, epoch);
-        cache = new RouteResponseCache(routes, epoch, 10_000);
+        queryService = new RouteQueryService(routes, kvConfig, config, epoch, new AddressViews());
+        cache = new RouteResponseCache(routes, epoch, new AddressViews(), 10_000);
         watchers = new RouteWatchers(
                 routes, queryService, RequestExecutor.inline("inline"), TestConfig.of("routeWaitersMax=" + LIMIT));
         setWritable(true);
@@ -86,8 +88,8 @@ class RouteWatchersTest {
     private Optional<DeferredResponse> tryWatch(String topic, RouteVersion knownVersion) {
         RouteQuery query = new RouteQuery(topic, STANDARD, Optional.of(knownVersion.toString()));
         return watchers.tryWatch(query, knownVersion, connection, Duration.ofMinutes(1), () -> {
-            RouteView view = queryService.currentView(topic);
-            return view.toResponse(query, variant -> cache.body(view, variant));
+            ClientRoute route = queryService.current(topic, AddressView.NONE);
+            return route.toResponse(query, variant -> cache.body(route, variant));
         });
     }
 

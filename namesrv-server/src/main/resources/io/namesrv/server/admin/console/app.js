@@ -68,9 +68,9 @@ class Page {
 
   /**
    * Loads and draws data, and again after relevant events and reconnects. If loading fails, the previous data stays, greyed
-   * out. Returns a function that loads immediately.
+   * out. A rejected request shows its error and the controls that can correct it. Returns a function that loads immediately.
    */
-  watch(path, draw, isRelevant = () => false) {
+  watch(path, draw, isRelevant = () => false, controls = () => null) {
     let request = null, timer = 0, loadedAt = 0;
     const load = async () => {
       clearTimeout(timer);
@@ -85,7 +85,7 @@ class Page {
       main.classList.toggle('outdated', failed);
       if (failed) timer = setTimeout(load, RETRY_MILLIS);
       if (!(result instanceof Error)) draw(result);
-      else if (result.status && result.status !== 401 && !(failed && main.querySelector('h1'))) this.render(result.message, h('p', null, result.hint));
+      else if (result.status && result.status !== 401 && !(failed && main.querySelector('h1'))) this.render(result.message, controls(), h('p', null, result.hint));
     };
     const loadSoon = () => timer ||= setTimeout(load, Math.max(CACHE_MILLIS, loadedAt + RELOAD_MILLIS - performance.now()));
     this.#closed.signal.addEventListener('abort', () => clearTimeout(timer));

@@ -1,4 +1,4 @@
-import {h, number, time, badge, table, copyable, brokerLink, brokerDataHint} from './dom.js';
+import {h, number, time, badge, button, table, copyable, brokerLink, brokerDataHint} from './dom.js';
 import {connection} from './api.js';
 
 const permission = perm => [perm & 4 && 'read', perm & 2 && 'write'].filter(Boolean).join('/') || 'none';
@@ -23,10 +23,19 @@ const clientResponse = explanation => [
   explanation.body && h('details', null, h('summary', null, 'Response body'), h('pre', {tabindex: 0}, explanation.body)),
 ];
 
+/** Selects an address view by its name, or by the address of a client. */
+const viewSelector = (page, {view, views}) => views.length > 1 && h('form', {class: 'filters', onsubmit: event => event.preventDefault()},
+  h('span', {class: 'toggle', role: 'group', 'aria-label': 'Address view'}, views.map(name =>
+    button(name === 'none' ? 'Registered addresses' : name, () => page.setQuery({view: name, client: ''}), {'aria-pressed': String(name === view)}))),
+  h('label', null, 'Client address ', h('input', {name: 'client', value: page.param('client'),
+    onchange: event => page.setQuery({view: '', client: event.target.value})})));
+
 /** The route of a topic, and how the server builds it for clients. */
 export function topic(page) {
   const [name = ''] = page.names;
-  page.watch(() => `explain?route&body&topic=${encodeURIComponent(name)}`, ({route, ...explanation}) => page.render(name, h('div', {class: 'split'},
+  const path = () => `explain?route&body&${new URLSearchParams({topic: name, ...page.params('view', 'client')})}`;
+  let choices = {views: ['none']};
+  const load = page.watch(path, ({route, ...explanation}) => page.render(name, viewSelector(page, choices = explanation), h('div', {class: 'split'},
     h('section', null,
       route ? [h('p', null, `Route version ${route.version}, `, route.changedAt ? ['changed ', time(route.changedAt)] : 'unchanged since startup'), queueTable(route)]
         : h('p', null, 'Clients get no route for this topic. ', h('a', {href: `#/topics?q=${encodeURIComponent(name)}`}, 'Find similar topics')),
@@ -34,5 +43,7 @@ export function topic(page) {
       copyable(`sh mqadmin topicRoute -n ${location.hostname}:${connection.status?.port ?? 9876} -t ${shellQuoted(name)}`, 'command'),
       brokerDataHint()),
     h('section', null, clientResponse(explanation)))),
-  event => event.topic === name || /^(broker|perm|kv|config)_/.test(event.kind));
+  event => event.topic === name || /^(broker|perm|kv|config|views)_/.test(event.kind),
+  () => viewSelector(page, {views: choices.views}));
+  page.onQueryChange(load);
 }

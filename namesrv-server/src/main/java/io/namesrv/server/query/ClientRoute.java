@@ -1,28 +1,31 @@
 package io.namesrv.server.query;
 
 import io.namesrv.core.data.TopicRouteData;
+import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
 import io.namesrv.server.query.RouteQuery.BodyVariant;
+import io.namesrv.server.view.AddressView;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A topic's route, with the data that is needed to build responses from it.
+ * A topic's route for the clients of one address view, with the data that is needed to build their responses.
  *
  * @param diffEnabled whether the server sends route versions to clients that support them
- * @param version the version of the complete route; it does not depend on the requested zone
- * @param tablesVersion the version of the route tables when the route was read
- * @param orderTopicConf the order configuration of the topic; empty if it has none
+ * @param epoch the {@linkplain RouteEpoch epoch} before the route was read
+ * @param stored the route with the registered addresses of all zones
+ * @param orderTopicConf the order configuration of the topic; empty if it has none. It is the same in all views and
+ *     zones, because producers with different lists of queues would send one key to different queues
  */
-record RouteView(
+record ClientRoute(
         String topic,
+        AddressView view,
         boolean diffEnabled,
-        RouteVersion version,
-        long tablesVersion,
-        Optional<TopicRouteData> route,
+        String epoch,
+        VersionedRoute stored,
         String orderTopicConf) {
     /** The second line of the remark in a response with code 17, as in NameServer 5.3.3. */
     private static final String FAQ = "\nSee https://rocketmq.apache.org/docs/bestPractice/06FAQ for further details.";
@@ -34,6 +37,18 @@ record RouteView(
         return "No topic route info in name server for the topic: " + UntrustedText.sanitizeForRemark(topic) + FAQ;
     }
 
+    /** Returns the version of the route, which does not depend on the zone or the view. */
+    RouteVersion version() {
+        return new RouteVersion(epoch, stored.version().topic());
+    }
+
+    /** Returns whether the view contains a broker of the topic. */
+    boolean exists() {
+        return stored.route()
+                .filter(route -> view.showsAnyBroker(route, stored.actingMasterIds()))
+                .isPresent();
+    }
+
     /** Returns whether the client supports versions and the server is configured to send them. */
     boolean isVersionedFor(RouteQuery query) {
         return diffEnabled && query.knownVersion().isPresent();
@@ -42,7 +57,7 @@ record RouteView(
     /** Returns whether the client already has this version. */
     boolean isUnchangedFor(RouteQuery query) {
         return isVersionedFor(query)
-                && query.knownVersion().filter(version.toString()::equals).isPresent();
+                && query.knownVersion().filter(version().textFor(view)::equals).isPresent();
     }
 
     RemotingCommand toResponse(RouteQuery query) {
@@ -56,11 +71,13 @@ record RouteView(
      */
     RemotingCommand toResponse(RouteQuery query, Function<BodyVariant, byte[]> bodies) {
         RemotingCommand response = unversionedResponse(query, bodies);
-        return isVersionedFor(query) ? response.withExtField(VERSION_FIELD, version.toString()) : response;
+        return isVersionedFor(query)
+                ? response.withExtField(VERSION_FIELD, version().textFor(view))
+                : response;
     }
 
     private RemotingCommand unversionedResponse(RouteQuery query, Function<BodyVariant, byte[]> bodies) {
-        if (route.isEmpty()) {
+        if (!exists()) {
             return RemotingCommand.error(ResponseCode.TOPIC_NOT_EXIST, notFoundRemark(topic));
         }
         return isUnchangedFor(query)
@@ -68,12 +85,15 @@ record RouteView(
                 : RemotingCommand.success(bodies.apply(query.variant()));
     }
 
-    /** Encodes the body of the response. Must not be called for a topic without a route. */
+    /** Encodes the body of the response. The route must {@linkplain #exists exist}. */
     byte[] body(BodyVariant variant) {
-        TopicRouteData fullRoute = route.orElseThrow();
-        TopicRouteData visibleRoute = variant.zoneName()
-                .map(zone -> ZoneFilter.filter(fullRoute, zone))
-                .orElse(fullRoute);
-        return ResponseBodyEncoder.topicRoute(visibleRoute, orderTopicConf, variant.dialect());
+        return ResponseBodyEncoder.topicRoute(data(variant.zoneName()), orderTopicConf, variant.dialect());
+    }
+
+    /** Returns the route as clients get it. The route must {@linkplain #exists exist}. */
+    TopicRouteData data(Optional<String> zoneName) {
+        TopicRouteData route = stored.route().orElseThrow();
+        // The zone comes first: a group whose master the view omits would belong to every zone.
+        return view.apply(zoneName.map(zone -> ZoneFilter.filter(route, zone)).orElse(route), stored.actingMasterIds());
     }
 }
