@@ -91,15 +91,6 @@ public final class NamesrvConfig {
                 get(LimitKeys.KV_TOTAL_MAX));
     }
 
-    /** The settings for registrations. */
-    public record Routes(boolean deleteTopicWithBrokerRegistration, boolean returnOrderTopicConfigToBroker) {}
-
-    public Routes routes() {
-        return new Routes(
-                get(ConfigKeys.DELETE_TOPIC_WITH_BROKER_REGISTRATION),
-                get(ConfigKeys.RETURN_ORDER_TOPIC_CONFIG_TO_BROKER));
-    }
-
     /** Returns the value of a setting in the normalized form in which it is written to a file. */
     String text(ConfigKey<?> key) {
         return setting(key.name()).text();

@@ -60,33 +60,16 @@ public final class AtomicFile {
      */
     public record Loaded<T>(T value, boolean fallback) {}
 
-    /** The steps of a write. Tests can simulate a failure after each step. */
-    public enum Step {
-        DIRECTORY_CREATED,
-        TEMPORARY_CREATED,
-        TEMPORARY_WRITTEN,
-        BACKUP_LINKED,
-        BACKUP_REPLACED,
-        REPLACED
-    }
-
     /** Writes the content to a new, empty file. */
     @FunctionalInterface
     public interface Content {
         void writeTo(FileChannel channel) throws IOException;
     }
 
-    /** Called after each step of a write. Tests throw here to simulate a failure. */
-    @FunctionalInterface
-    public interface StepListener {
-        void reached(Step step) throws IOException;
-    }
-
     private final Path path;
     private final boolean keepsBackup;
     private final boolean syncs;
     private final Clock clock;
-    private final StepListener probe;
 
     /** Creates an accessor for a file, which need not exist. Each write keeps the previous content as a backup. */
     public AtomicFile(Path path) {
@@ -95,15 +78,14 @@ public final class AtomicFile {
 
     /** Creates an accessor that names damaged files after the time of this clock. */
     AtomicFile(Path path, Clock clock) {
-        this(path, true, true, clock, step -> {});
+        this(path, true, true, clock);
     }
 
-    private AtomicFile(Path path, boolean keepsBackup, boolean syncs, Clock clock, StepListener probe) {
+    private AtomicFile(Path path, boolean keepsBackup, boolean syncs, Clock clock) {
         this.path = path;
         this.keepsBackup = keepsBackup;
         this.syncs = syncs;
         this.clock = clock;
-        this.probe = probe;
     }
 
     /**
@@ -112,16 +94,13 @@ public final class AtomicFile {
      * content.
      */
     public static AtomicFile withoutBackup(Path path) {
-        return new AtomicFile(path, false, false, Clock.systemUTC(), step -> {});
+        return new AtomicFile(path, false, false, Clock.systemUTC());
     }
 
     /** Creates an accessor for a new file that is written only once and therefore needs no backup. */
     public static AtomicFile forNewFile(Path path) {
-        return forNewFile(path, step -> {});
-    }
 
-    public static AtomicFile forNewFile(Path path, StepListener probe) {
-        return new AtomicFile(path, false, true, Clock.systemUTC(), probe);
+        return new AtomicFile(path, false, true, Clock.systemUTC());
     }
 
     /**
@@ -153,17 +132,13 @@ public final class AtomicFile {
         }
         try {
             FileOperations.createDirectories(FileOperations.directory(file));
-            probe.reached(Step.DIRECTORY_CREATED);
             InPlaceWriter.completePendingWrite(file);
             FileOperations.create(temporary);
-            probe.reached(Step.TEMPORARY_CREATED);
             filler.fill(temporary);
-            probe.reached(Step.TEMPORARY_WRITTEN);
             if (keepsBackup && Files.exists(file)) {
                 keepBackup(file, FileOperations::linkOrCopy);
             }
             renameOrOverwrite(temporary, file, keepsBackup);
-            probe.reached(Step.REPLACED);
         } catch (IOException | RuntimeException e) {
             remove(temporary, e);
             throw new IOException("cannot write " + path + ": " + FileOperations.reason(e), e);
@@ -193,13 +168,11 @@ public final class AtomicFile {
         Files.deleteIfExists(link);
         try {
             Path ignored = copier.move(file, link);
-            probe.reached(Step.BACKUP_LINKED);
             Files.move(link, sibling(file, PREVIOUS), StandardCopyOption.ATOMIC_MOVE);
         } finally {
             // If both names already refer to the same file, the move does nothing and the link remains.
             Files.deleteIfExists(link);
         }
-        probe.reached(Step.BACKUP_REPLACED);
     }
 
     private static void remove(Path temporary, Exception cause) {

@@ -71,6 +71,6 @@ final class InPlaceWriter {
     }
 
     private static Path pending(Path file) {
-        return file.resolveSibling(file.getFileName() + PENDING);
+        return AtomicFile.sibling(file, PENDING);
     }
 }
