@@ -167,7 +167,7 @@ final class AdminModule {
 
         addCommonEndpoints(router);
         topics.addTo(router);
-        new ExplainEndpoint(routes, tables, topics, kvConfig, config, queries, remoting.startupGate()).addTo(router);
+        new ExplainEndpoint(routes, topics, kvConfig, config, queries, remoting.startupGate()).addTo(router);
         new BrokerEndpoints(routes, tables, eventLog, context.clock(), Clock.systemUTC()).addTo(router);
         new ConnectionEndpoints(connections, tables).addTo(router);
         new EventEndpoint(eventLog).addTo(router);

@@ -450,6 +450,11 @@ public final class RouteInfoManager {
         return tables.read(t -> List.copyOf(t.brokerLiveTable.values()));
     }
 
+    /** Returns the brokers of a group, in all states. */
+    public List<BrokerLiveInfo> membersOfGroup(String brokerName) {
+        return tables.read(t -> List.copyOf(t.members(brokerName)));
+    }
+
     /**
      * Returns all brokers and clusters, and the topics that have changed since the given version of the tables. For
      * {@link Long#MIN_VALUE}, returns all topics. Iterates over all topics under the read lock if anything has changed.

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 /** The endpoint that explains the route of a topic: the steps that lead to the response, and the response itself. */
 public final class ExplainEndpoint {
     private final RouteInfoManager routes;
-    private final RouteTableCache tables;
     private final TopicEndpoints topics;
     private final KVConfigManager kvConfig;
     private final DynamicConfig config;
@@ -34,14 +33,12 @@ public final class ExplainEndpoint {
 
     public ExplainEndpoint(
             RouteInfoManager routes,
-            RouteTableCache tables,
             TopicEndpoints topics,
             KVConfigManager kvConfig,
             DynamicConfig config,
             RouteQueryService routeQueryService,
             StartupGate startupGate) {
         this.routes = routes;
-        this.tables = tables;
         this.topics = topics;
         this.kvConfig = kvConfig;
         this.config = config;
@@ -100,21 +97,18 @@ public final class ExplainEndpoint {
         return AdminResponse.json(fields);
     }
 
-    /** The steps of an explanation, as maps that can be written as JSON. */
+    private record Step(String step, boolean ok, @Nullable String broker, String text) {}
+
+    /** The steps of an explanation. */
     private static final class Steps {
-        private final List<Object> entries = new ArrayList<>();
+        private final List<Step> entries = new ArrayList<>();
 
         void add(String step, boolean ok, String text) {
             add(step, ok, null, text);
         }
 
         void add(String step, boolean ok, @Nullable String broker, String text) {
-            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-            fields.put("step", step);
-            fields.put("ok", ok);
-            fields.put("broker", broker);
-            fields.put("text", text);
-            entries.add(fields);
+            entries.add(new Step(step, ok, broker, text));
         }
     }
 
@@ -139,9 +133,7 @@ public final class ExplainEndpoint {
             Optional<QueueData> published = route.flatMap(data -> data.queueDatas().stream()
                     .filter(queueData -> queueData.brokerName().equals(queue.brokerName()))
                     .findFirst());
-            List<BrokerLiveInfo> members = tables.brokers().stream()
-                    .filter(row -> row.brokerName().equals(queue.brokerName()))
-                    .toList();
+            List<BrokerLiveInfo> members = RouteTableCopy.sorted(routes.membersOfGroup(queue.brokerName()));
             explainMembers(steps, queue.brokerName(), members, published.isPresent());
             if (!view.isNone()) {
                 explainAddresses(steps, members, view);

@@ -51,6 +51,15 @@ class TopicEndpointsDaemonTest {
     }
 
     @Test
+    void explanation_contains_a_broker_that_the_cached_lists_do_not_contain_yet() throws Exception {
+        assertThat(http.json("/api/v1/brokers").getJSONArray("items")).isEmpty();
+        assertThat(http.get("/api/v1/clients").statusCode()).isEqualTo(200);
+        daemon.register(master());
+
+        assertThat(steps(explain("topic=t1"))).contains("member true id 0 at 10.0.0.1:10911 is ALIVE");
+    }
+
+    @Test
     void route_of_a_healthy_topic_is_explained() throws Exception {
         daemon.register(master());
 

@@ -7,6 +7,7 @@ import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.RequestOutcome;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.daemon.LogLines;
 import io.namesrv.server.status.RequestStats;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -25,11 +27,12 @@ import org.mockito.Mockito;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class RequestMetricsTest {
     private final NamesrvMetrics metrics = new NamesrvMetrics();
+    private final DynamicConfig config;
     private final RequestStats requests;
 
     RequestMetricsTest(@TempDir Path home) throws Exception {
         Map<String, String> properties = Map.of("user.home", home.toString(), "rocketmq.home.dir", home.toString());
-        DynamicConfig config = new DynamicConfig(new ConfigLoader(properties, Map.of()).load());
+        config = new DynamicConfig(new ConfigLoader(properties, Map.of()).load());
         requests = new RequestStats(config, List.of(executor("routes"), executor("liveness")));
         RequestMetrics.register(metrics, requests);
     }
@@ -51,7 +54,7 @@ class RequestMetricsTest {
 
     private void observe(int code, String lane, long waitedMicros, long ranMicros, int result, boolean oneway) {
         requests.onCompleted(new RequestOutcome(
-                Mockito.mock(Connection.class),
+                Mockito.mock(Connection.class, "peer"),
                 code,
                 lane,
                 TimeUnit.MICROSECONDS.toNanos(waitedMicros),
@@ -88,6 +91,23 @@ class RequestMetricsTest {
         assertThat(samples("rocketmq_namesrv_answer_cache_total"))
                 .containsEntry("rocketmq_namesrv_answer_cache_total{result=hit}", 5.0)
                 .containsEntry("rocketmq_namesrv_answer_cache_total{result=miss}", 0.0);
+    }
+
+    @Test
+    void changed_limit_for_slow_requests_applies_immediately() throws Exception {
+        try (config;
+                LogLines log = new LogLines(RequestStats.class)) {
+            observe(105, "routes", 0, 8_000, 0, false);
+            config.update(new TreeMap<>(Map.of("slowRequestMillis", "7")));
+            observe(105, "routes", 0, 6_999, 0, false);
+            observe(105, "routes", 2_000, 5_000, 0, false);
+
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("slow request"))
+                    .singleElement()
+                    .asString()
+                    .endsWith("lane=routes waitedMs=2 ranMs=5 result=0 from=peer");
+        }
     }
 
     @Test
