@@ -15,6 +15,6 @@ public interface AsyncRequestProcessor {
      *     response.
      * @throws RemotingCommandException to reject the request immediately
      */
-    CompletionStage<RemotingCommand> process(RequestContext context, RemotingCommand request)
+    CompletionStage<RemotingCommand> process(Connection connection, RemotingCommand request)
             throws RemotingCommandException;
 }

@@ -17,10 +17,6 @@ import java.util.Optional;
  * @param tls whether the connection uses TLS
  * @param openedAtMillis time when the connection was opened, in epoch milliseconds
  * @param idleMillis milliseconds since the last request, or since the connection was opened
- * @param requests number of received requests, including one-way and unanswered requests
- * @param bytesIn received bytes, without TLS overhead and PROXY headers
- * @param bytesOut sent bytes, without TLS overhead
- * @param pendingBytes approximate size of the unsent responses
  */
 public record ConnectionStats(
         long id,
@@ -31,10 +27,17 @@ public record ConnectionStats(
         boolean tls,
         long openedAtMillis,
         long idleMillis,
-        long requests,
-        long bytesIn,
-        long bytesOut,
-        long pendingBytes) {
+        Traffic traffic) {
+
+    /**
+     * The counters of a connection.
+     *
+     * @param requests number of received requests, including one-way and unanswered requests
+     * @param bytesIn received bytes, without TLS overhead and PROXY headers
+     * @param bytesOut sent bytes, without TLS overhead
+     * @param pendingBytes approximate size of the unsent responses
+     */
+    public record Traffic(long requests, long bytesIn, long bytesOut, long pendingBytes) {}
 
     /** Returns the peer's address as text, for example {@code 10.0.0.5:40122}. */
     public String remote() {

@@ -57,10 +57,6 @@ final class Exchange {
         return responder.connection();
     }
 
-    RequestContext context() {
-        return new RequestContext(connection(), arrivedNanos);
-    }
-
     RemotingCommand request() {
         return request;
     }

@@ -40,7 +40,7 @@ public final class ProcessorTable {
     public ProcessorTable register(int code, RequestProcessor processor, RequestExecutor executor) {
         return async(
                 code,
-                (context, request) -> CompletableFuture.completedFuture(processor.process(context, request)),
+                (connection, request) -> CompletableFuture.completedFuture(processor.process(connection, request)),
                 executor);
     }
 

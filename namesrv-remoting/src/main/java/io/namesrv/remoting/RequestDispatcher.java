@@ -200,7 +200,7 @@ public final class RequestDispatcher {
             if (!exchange.authenticated) {
                 accessControl.checkCredentials(exchange.connection(), request);
             }
-            response = entry.processor.process(exchange.context(), request).toCompletableFuture();
+            response = entry.processor.process(exchange.connection(), request).toCompletableFuture();
         } catch (Throwable e) {
             exchange.fail(e);
             return Optional.empty();

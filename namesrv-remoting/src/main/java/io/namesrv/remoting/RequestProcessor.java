@@ -14,5 +14,5 @@ public interface RequestProcessor {
      * @throws RemotingCommandException to respond with an error code. Any other exception is logged and answered with
      *     code 1.
      */
-    RemotingCommand process(RequestContext context, RemotingCommand request) throws RemotingCommandException;
+    RemotingCommand process(Connection connection, RemotingCommand request) throws RemotingCommandException;
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ProcessorTableTest {
-    private static final RequestProcessor OK = (context, request) -> RemotingCommand.success();
+    private static final RequestProcessor OK = (sender, request) -> RemotingCommand.success();
 
     private final RequestExecutor one = RequestExecutor.inline("one");
     private final RequestExecutor two = RequestExecutor.inline("two");

@@ -99,7 +99,7 @@ class RejectionPolicyTest {
         if (state == State.STOPPING) {
             executor.rejectQueued();
         }
-        RequestProcessor processor = (context, ignored) -> {
+        RequestProcessor processor = (sender, ignored) -> {
             if (state == State.INTERNAL_FAILURE) {
                 throw new IllegalStateException("broken");
             }

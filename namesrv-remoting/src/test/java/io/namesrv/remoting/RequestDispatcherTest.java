@@ -101,7 +101,7 @@ class RequestDispatcherTest {
         ProcessorTable table = new ProcessorTable()
                 .register(
                         CODE,
-                        (context, request) -> {
+                        (sender, request) -> {
                             carriedOut.incrementAndGet();
                             return RemotingCommand.success();
                         },
@@ -120,7 +120,7 @@ class RequestDispatcherTest {
     @Test
     void response_has_opaque_and_format_of_its_request_and_server_version() {
         RequestDispatcher dispatcher =
-                serving((context, request) -> RemotingCommand.success().withExtField("a", "b"));
+                serving((sender, request) -> RemotingCommand.success().withExtField("a", "b"));
         for (SerializeType type : SerializeType.values()) {
             RemotingCommand request = RemotingCommand.request(CODE, Map.of())
                     .withOpaque(Integer.MIN_VALUE)
@@ -142,7 +142,7 @@ class RequestDispatcherTest {
 
     @Test
     void unsupported_code_is_rejected_with_apaches_remark() {
-        RequestDispatcher dispatcher = serving((context, request) -> RemotingCommand.success());
+        RequestDispatcher dispatcher = serving((sender, request) -> RemotingCommand.success());
 
         assertResponse(dispatch(dispatcher, Fixtures.request(9999)), 3, " request type 9999 not supported");
         assertResponse(dispatch(dispatcher, Fixtures.request(-7)), 3, " request type -7 not supported");
@@ -150,7 +150,7 @@ class RequestDispatcherTest {
 
     @Test
     void rejection_returns_its_code_and_remark() {
-        RequestDispatcher dispatcher = serving((context, request) -> {
+        RequestDispatcher dispatcher = serving((sender, request) -> {
             throw new RemotingCommandException(17, "No topic\nSee URL");
         });
 
@@ -159,7 +159,7 @@ class RequestDispatcherTest {
 
     @Test
     void failure_response_reveals_no_internals() {
-        RequestDispatcher dispatcher = serving((context, request) -> {
+        RequestDispatcher dispatcher = serving((sender, request) -> {
             throw new IllegalStateException("io.namesrv.core.Secret at line 5");
         });
 
@@ -174,7 +174,7 @@ class RequestDispatcherTest {
 
     @Test
     void rejection_is_not_logged() {
-        dispatch(serving((context, request) -> {
+        dispatch(serving((sender, request) -> {
             throw new RemotingCommandException(1, "no");
         }));
 
@@ -183,7 +183,7 @@ class RequestDispatcherTest {
 
     @Test
     void logging_of_failures_is_rate_limited() {
-        RequestDispatcher dispatcher = serving((context, request) -> {
+        RequestDispatcher dispatcher = serving((sender, request) -> {
             throw new IllegalStateException("broken");
         });
 
@@ -196,7 +196,7 @@ class RequestDispatcherTest {
 
     @Test
     void stack_overflow_returns_an_error() {
-        RequestDispatcher dispatcher = serving((context, request) -> {
+        RequestDispatcher dispatcher = serving((sender, request) -> {
             throw new StackOverflowError();
         });
 
@@ -207,11 +207,11 @@ class RequestDispatcherTest {
     @SuppressWarnings("NullAway") // simulates a faulty processor
     void null_response_is_a_failure() {
         assertResponse(
-                dispatch(serving((context, request) -> null)), 1, "the name server failed to process the request");
+                dispatch(serving((sender, request) -> null)), 1, "the name server failed to process the request");
         assertResponse(
-                dispatch(servingAsync((context, request) -> null)), 1, "the name server failed to process the request");
+                dispatch(servingAsync((sender, request) -> null)), 1, "the name server failed to process the request");
         assertResponse(
-                dispatch(servingAsync((context, request) -> CompletableFuture.completedFuture(null))),
+                dispatch(servingAsync((sender, request) -> CompletableFuture.completedFuture(null))),
                 1,
                 "the name server failed to process the request");
     }
@@ -219,7 +219,7 @@ class RequestDispatcherTest {
     @Test
     void response_may_complete_later() {
         CompletableFuture<RemotingCommand> stage = new CompletableFuture<>();
-        Caller caller = dispatch(servingAsync((context, request) -> stage));
+        Caller caller = dispatch(servingAsync((sender, request) -> stage));
         assertThat(caller.completions()).isZero();
 
         stage.complete(RemotingCommand.success());
@@ -235,7 +235,7 @@ class RequestDispatcherTest {
                 .withBody(new byte[1000])
                 .withSerializeType(SerializeType.ROCKETMQ);
         Caller caller = dispatch(
-                servingAsync((context, future) -> {
+                servingAsync((sender, future) -> {
                     nanos.addAndGet(20);
                     return deferred;
                 }),
@@ -263,7 +263,7 @@ class RequestDispatcherTest {
         DeferredResponse deferred = new DeferredResponse();
         deferred.complete(RemotingCommand.success());
 
-        assertThat(dispatch(servingAsync((context, request) -> deferred)).deferredResponses)
+        assertThat(dispatch(servingAsync((sender, request) -> deferred)).deferredResponses)
                 .extracting(RemotingCommand::code)
                 .containsExactly(0);
     }
@@ -271,9 +271,9 @@ class RequestDispatcherTest {
     @Test
     void rejection_may_complete_later() {
         CompletableFuture<RemotingCommand> stage = new CompletableFuture<>();
-        Caller plain = dispatch(servingAsync((context, request) -> stage));
-        Caller wrapped = dispatch(servingAsync((context, request) -> stage.thenApply(response -> response)));
-        Caller atOnce = dispatch(servingAsync((context, request) -> {
+        Caller plain = dispatch(servingAsync((sender, request) -> stage));
+        Caller wrapped = dispatch(servingAsync((sender, request) -> stage.thenApply(response -> response)));
+        Caller atOnce = dispatch(servingAsync((sender, request) -> {
             throw new RemotingCommandException(16, "no");
         }));
 
@@ -287,7 +287,7 @@ class RequestDispatcherTest {
     @Test
     void failure_may_complete_later() {
         CompletableFuture<RemotingCommand> stage = new CompletableFuture<>();
-        Caller caller = dispatch(servingAsync((context, request) -> stage));
+        Caller caller = dispatch(servingAsync((sender, request) -> stage));
 
         stage.completeExceptionally(new CompletionException(new IllegalStateException("x")));
 
@@ -297,23 +297,23 @@ class RequestDispatcherTest {
     @Test
     void oneway_request_gets_no_response() {
         RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
-                .register(1, (context, request) -> RemotingCommand.success(), inline)
+                .register(1, (sender, request) -> RemotingCommand.success(), inline)
                 .register(
                         2,
-                        (context, request) -> {
+                        (sender, request) -> {
                             throw new RemotingCommandException(1, "no");
                         },
                         inline)
                 .register(
                         3,
-                        (context, request) -> {
+                        (sender, request) -> {
                             throw new IllegalStateException("broken");
                         },
                         inline)
-                .async(4, (context, request) -> CompletableFuture.completedFuture(RemotingCommand.success()), inline)
-                .register(5, (context, request) -> RemotingCommand.success(), inline)
+                .async(4, (sender, request) -> CompletableFuture.completedFuture(RemotingCommand.success()), inline)
+                .register(5, (sender, request) -> RemotingCommand.success(), inline)
                 .maxQueued(5, 0, "too many")
-                .register(6, (context, request) -> RemotingCommand.success(), fullExecutor()));
+                .register(6, (sender, request) -> RemotingCommand.success(), fullExecutor()));
         for (int code : new int[] {1, 2, 3, 4, 5, 6, 9999}) {
             Caller caller = dispatch(dispatcher, Fixtures.request(code).withFlag(RemotingCommand.FLAG_ONEWAY));
 
@@ -331,7 +331,7 @@ class RequestDispatcherTest {
     @Test
     void response_from_peer_is_ignored() {
         List<RemotingCommand> processed = new ArrayList<>();
-        RequestDispatcher dispatcher = serving((context, request) -> {
+        RequestDispatcher dispatcher = serving((sender, request) -> {
             processed.add(request);
             return RemotingCommand.success();
         });
@@ -349,9 +349,9 @@ class RequestDispatcherTest {
     void full_queue_is_rejected_immediately() {
         RequestExecutor fullExecutor = fullExecutor();
         RequestDispatcher unordered = dispatcher(
-                new ProcessorTable().register(CODE, (context, request) -> RemotingCommand.success(), fullExecutor));
+                new ProcessorTable().register(CODE, (sender, request) -> RemotingCommand.success(), fullExecutor));
         RequestDispatcher ordered = dispatcher(
-                new ProcessorTable().ordered(CODE, (context, request) -> RemotingCommand.success(), fullExecutor));
+                new ProcessorTable().ordered(CODE, (sender, request) -> RemotingCommand.success(), fullExecutor));
 
         assertResponse(dispatch(unordered), 2, OVERLOAD);
         assertResponse(dispatch(ordered), 2, OVERLOAD);
@@ -364,7 +364,7 @@ class RequestDispatcherTest {
         RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
                 .register(
                         CODE,
-                        (context, request) -> {
+                        (sender, request) -> {
                             processed.add(request);
                             return RemotingCommand.success();
                         },
@@ -379,7 +379,7 @@ class RequestDispatcherTest {
         Caller lateResponse = dispatch(dispatcher(new ProcessorTable()
                 .register(
                         CODE,
-                        (context, request) -> {
+                        (sender, request) -> {
                             processed.add(request);
                             return RemotingCommand.success();
                         },
@@ -392,7 +392,7 @@ class RequestDispatcherTest {
     @Test
     void request_code_may_have_its_own_queue_limit() {
         RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
-                .register(CODE, (context, request) -> RemotingCommand.success(), inline)
+                .register(CODE, (sender, request) -> RemotingCommand.success(), inline)
                 .maxQueued(CODE, 0, "too many wait"));
 
         assertResponse(dispatch(dispatcher), 1, "too many wait");
@@ -401,7 +401,7 @@ class RequestDispatcherTest {
     @Test
     void queue_limit_slot_is_released_when_the_request_runs() {
         RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
-                .register(CODE, (context, request) -> RemotingCommand.success(), inline)
+                .register(CODE, (sender, request) -> RemotingCommand.success(), inline)
                 .maxQueued(CODE, 1, "too many wait"));
 
         for (int i = 0; i < 10; i++) {
@@ -412,7 +412,7 @@ class RequestDispatcherTest {
     @Test
     void fast_path_answers_two_way_requests_of_its_code() throws Exception {
         RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
-                .register(CODE, (context, request) -> RemotingCommand.error(1, "the long way"), inline)
+                .register(CODE, (sender, request) -> RemotingCommand.error(1, "the long way"), inline)
                 .fastPath(
                         CODE,
                         (peer, request) -> request.version() < 400
@@ -433,7 +433,7 @@ class RequestDispatcherTest {
     @Test
     void fast_path_is_skipped_when_the_request_would_be_rejected() {
         RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
-                .register(CODE, (context, request) -> RemotingCommand.success(), inline)
+                .register(CODE, (sender, request) -> RemotingCommand.success(), inline)
                 .fastPath(CODE, (peer, request) -> PreparedResponse.success(new byte[0])));
 
         inline.setShedding(true);
@@ -445,7 +445,7 @@ class RequestDispatcherTest {
     @Test
     void failing_fast_path_falls_back_to_dispatch() {
         RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
-                .register(CODE, (context, request) -> RemotingCommand.success(), inline)
+                .register(CODE, (sender, request) -> RemotingCommand.success(), inline)
                 .fastPath(CODE, (peer, request) -> {
                     throw new IllegalStateException("broken");
                 }));
@@ -489,7 +489,7 @@ class RequestDispatcherTest {
 
     private ProcessorTable cachingTable() {
         return new ProcessorTable()
-                .register(CODE, (context, request) -> RemotingCommand.success(), inline)
+                .register(CODE, (sender, request) -> RemotingCommand.success(), inline)
                 .fastPath(CODE, (peer, request) -> PreparedResponse.success(new byte[0]));
     }
 
@@ -500,9 +500,8 @@ class RequestDispatcherTest {
     private static FastHeaderParser parse(int code, int flag, int version) {
         byte[] header = ("{\"code\":" + code + ",\"flag\":" + flag + ",\"opaque\":1,\"version\":" + version + "}")
                 .getBytes(StandardCharsets.US_ASCII);
-        FastHeaderParser parser = new FastHeaderParser();
-        assertThat(parser.parse(SerializeType.JSON, header, header.length, HeaderLimits.DEFAULT))
-                .isTrue();
+        FastHeaderParser parser = new FastHeaderParser(HeaderLimits.DEFAULT);
+        assertThat(parser.parse(SerializeType.JSON, header, header.length)).isTrue();
         return parser;
     }
 
@@ -510,7 +509,7 @@ class RequestDispatcherTest {
     void request_behind_a_slow_reader_passes_the_same_checks_when_it_runs() {
         RequestExecutor executor = RequestExecutor.pooled("routes", 1, 10, Duration.ofSeconds(1));
         RequestDispatcher dispatcher = dispatcher(
-                new ProcessorTable().register(CODE, (context, request) -> RemotingCommand.success(), executor));
+                new ProcessorTable().register(CODE, (sender, request) -> RemotingCommand.success(), executor));
         connection.setWritable(false);
         Caller shed = dispatch(dispatcher);
         await().until(() -> connection.deferredTasks() == 1);
@@ -533,7 +532,7 @@ class RequestDispatcherTest {
     @Test
     void run_time_does_not_include_the_time_behind_a_slow_reader() {
         connection.setWritable(false);
-        Caller caller = dispatch(serving((context, request) -> {
+        Caller caller = dispatch(serving((sender, request) -> {
             nanos.addAndGet(50);
             return RemotingCommand.success();
         }));
@@ -549,7 +548,7 @@ class RequestDispatcherTest {
     @Test
     void request_behind_a_slow_reader_is_not_processed_after_the_connection_has_closed() {
         connection.setWritable(false);
-        Caller caller = dispatch(serving((context, request) -> RemotingCommand.success()));
+        Caller caller = dispatch(serving((sender, request) -> RemotingCommand.success()));
 
         connection.close(CloseReason.PEER);
 
@@ -563,12 +562,12 @@ class RequestDispatcherTest {
         RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
                 .ordered(
                         CODE,
-                        (context, request) -> {
+                        (sender, request) -> {
                             awaitUninterruptibly(latch);
                             return RemotingCommand.success();
                         },
                         executor)
-                .register(CODE + 1, (context, request) -> RemotingCommand.success(), executor));
+                .register(CODE + 1, (sender, request) -> RemotingCommand.success(), executor));
         ConnectionSerialExecutor serialExecutor = dispatcher.newSerialExecutor();
         List<Caller> callers = new ArrayList<>();
         for (int code : new int[] {CODE, CODE, CODE + 1}) {
@@ -592,7 +591,7 @@ class RequestDispatcherTest {
 
     @Test
     void observer_is_notified_once_per_request() {
-        RequestDispatcher dispatcher = serving((context, request) -> {
+        RequestDispatcher dispatcher = serving((sender, request) -> {
             nanos.addAndGet(50);
             return RemotingCommand.error(22, "none");
         });
@@ -609,7 +608,7 @@ class RequestDispatcherTest {
     @Test
     void failing_observer_does_not_affect_the_response() {
         RequestDispatcher dispatcher = new RequestDispatcher(
-                new ProcessorTable().register(CODE, (context, request) -> RemotingCommand.success(), inline),
+                new ProcessorTable().register(CODE, (sender, request) -> RemotingCommand.success(), inline),
                 Fixtures.OPEN_ACCESS,
                 outcome -> {
                     throw new IllegalStateException("blind");
@@ -622,7 +621,7 @@ class RequestDispatcherTest {
     @Test
     void second_response_is_dropped() {
         CompletableFuture<RemotingCommand> response = new CompletableFuture<>();
-        Caller caller = dispatch(servingAsync((context, request) -> response));
+        Caller caller = dispatch(servingAsync((sender, request) -> response));
 
         response.complete(RemotingCommand.success());
         response.obtrudeException(new IllegalStateException("late"));
@@ -633,7 +632,7 @@ class RequestDispatcherTest {
 
     @Test
     void shedding_executor_responds_busy_until_it_is_reenabled() {
-        RequestDispatcher dispatcher = serving((context, request) -> RemotingCommand.success());
+        RequestDispatcher dispatcher = serving((sender, request) -> RemotingCommand.success());
         String busy = "[OVERLOAD]system busy, requests of this type are rejected because memory is low";
 
         inline.setShedding(true);
@@ -649,7 +648,7 @@ class RequestDispatcherTest {
         CountDownLatch latch = new CountDownLatch(1);
         requestExecutor.offer(() -> awaitUninterruptibly(latch));
         RequestDispatcher dispatcher = dispatcher(
-                new ProcessorTable().register(CODE, (context, request) -> RemotingCommand.success(), requestExecutor));
+                new ProcessorTable().register(CODE, (sender, request) -> RemotingCommand.success(), requestExecutor));
         Caller caller = dispatch(dispatcher);
 
         requestExecutor.setShedding(true);

@@ -14,22 +14,15 @@ final class JsonLexer {
     private final byte[] text;
     private final int end;
     private final int maxNumberLength;
-    private final int maxExponentLength;
     private final @Nullable StringInterner interner;
     private int position;
 
-    JsonLexer(
-            byte[] text,
-            int offset,
-            int length,
-            int maxNumberLength,
-            int maxExponentLength,
-            @Nullable StringInterner interner) {
+    JsonLexer(byte[] text, int offset, int length, int maxNumberLength, @Nullable StringInterner interner) {
+
         this.text = text;
         this.position = offset;
         this.end = offset + length;
         this.maxNumberLength = maxNumberLength;
-        this.maxExponentLength = maxExponentLength;
         this.interner = interner;
     }
 
@@ -206,8 +199,8 @@ final class JsonLexer {
                 position++;
             }
             int exponent = digits();
-            if (exponent == 0 || exponent > maxExponentLength) {
-                throw malformed("expected an exponent of 1 to " + maxExponentLength + " digits");
+            if (exponent == 0 || exponent > JsonReader.MAX_EXPONENT_LENGTH) {
+                throw malformed("expected an exponent of 1 to " + JsonReader.MAX_EXPONENT_LENGTH + " digits");
             }
         }
     }

@@ -33,7 +33,7 @@ public final class JsonReader {
     public static final long NOT_PLAIN = JsonLexer.NO_SHORT_INTEGER;
 
     /** Maximum number of digits of an exponent. */
-    public static final int MAX_EXPONENT_LENGTH = 3;
+    static final int MAX_EXPONENT_LENGTH = 3;
 
     private final JsonLexer lexer;
     private final byte[] text;
@@ -50,12 +50,12 @@ public final class JsonReader {
 
     /** Creates a reader for {@code length} bytes, starting at {@code offset}. */
     public JsonReader(byte[] text, int offset, int length, int maxDepth) {
-        this(text, offset, length, maxDepth, MAX_NUMBER_LENGTH, MAX_EXPONENT_LENGTH);
+        this(text, offset, length, maxDepth, MAX_NUMBER_LENGTH);
     }
 
-    /** Creates a reader for {@code length} bytes, starting at {@code offset}, with other limits for numbers. */
-    public JsonReader(byte[] text, int offset, int length, int maxDepth, int maxNumberLength, int maxExponentLength) {
-        this(new JsonLexer(text, offset, length, maxNumberLength, maxExponentLength, null), text, maxDepth);
+    /** Creates a reader for {@code length} bytes, starting at {@code offset}, with another limit for numbers. */
+    public JsonReader(byte[] text, int offset, int length, int maxDepth, int maxNumberLength) {
+        this(new JsonLexer(text, offset, length, maxNumberLength, null), text, maxDepth);
     }
 
     private JsonReader(JsonLexer lexer, byte[] text, int maxDepth) {
@@ -72,8 +72,7 @@ public final class JsonReader {
     /** Creates a reader with an interner and another limit for the length of numbers. */
     public static JsonReader withInterner(
             StringInterner interner, byte[] text, int offset, int length, int maxDepth, int maxNumberLength) {
-        return new JsonReader(
-                new JsonLexer(text, offset, length, maxNumberLength, MAX_EXPONENT_LENGTH, interner), text, maxDepth);
+        return new JsonReader(new JsonLexer(text, offset, length, maxNumberLength, interner), text, maxDepth);
     }
 
     /** Enters an object. */

@@ -1,6 +1,7 @@
 package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.netty.NoResponseException.Reason;
+import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.HeaderLimits;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -27,6 +28,7 @@ final class ClientConnector {
     private final ClientOptions options;
     private final Supplier<Optional<SslContext>> tls;
     private final Bootstrap bootstrap;
+    private final FastHeaderParser parser = new FastHeaderParser(HEADER_LIMITS);
 
     ClientConnector(
             EventLoop thread,
@@ -67,7 +69,7 @@ final class ClientConnector {
         });
         channel.pipeline()
                 .addLast(new IdleStateHandler(0, 0, options.idle().toMillis(), TimeUnit.MILLISECONDS))
-                .addLast(new FrameDecoder(options.answerMax(), Duration.ZERO, HEADER_LIMITS, connection))
+                .addLast(new FrameDecoder(options.answerMax(), Duration.ZERO, HEADER_LIMITS, parser, connection))
                 .addLast(connection);
     }
 

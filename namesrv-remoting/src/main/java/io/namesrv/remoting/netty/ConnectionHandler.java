@@ -48,6 +48,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
             NettyConnection connection,
             OpenConnections openConnections,
             RequestDispatcher dispatcher,
+            FastHeaderParser parser,
             PreparedResponseEncoder encoder,
             BufferQuota.Account received,
             ServerOptions options) {
@@ -57,8 +58,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
         this.batch = new FastPathResponseBatch(connection, dispatcher, encoder);
         this.received = received;
         this.pendingMax = options.pendingMax();
-        this.decoder =
-                new FrameDecoder(options.frameMaxLength(), options.frameDeadline(), options.headerLimits(), this);
+        this.decoder = new FrameDecoder(
+                options.frameMaxLength(), options.frameDeadline(), options.headerLimits(), parser, this);
     }
 
     // ---- requests

@@ -3,6 +3,7 @@ package io.namesrv.remoting.netty;
 import io.namesrv.remoting.BufferQuota;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.RequestDispatcher;
+import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponseEncoder;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelInitializer;
@@ -28,6 +29,7 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
     private final ConnectionLimiter connectionLimiter;
     private final BufferQuota outboundQuota;
     private final ConcurrentMap<EventLoop, PreparedResponseEncoder> encoders = new ConcurrentHashMap<>();
+    private final ConcurrentMap<EventLoop, FastHeaderParser> parsers = new ConcurrentHashMap<>();
     private final AtomicLong lastId = new AtomicLong();
     private final RecvByteBufAllocator recvAllocator = new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(MAX_READS);
 
@@ -60,10 +62,12 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
                     .addLast(new ProxyProtocolDetector(connection, connectionLimiter, options.handshakeDeadline()));
         }
         options.tls().ifPresent(tls -> channel.pipeline().addLast(new TlsDetector(tls, options.handshakeDeadline())));
+        FastHeaderParser parser =
+                parsers.computeIfAbsent(channel.eventLoop(), loop -> new FastHeaderParser(options.headerLimits()));
         PreparedResponseEncoder encoder = encoders.computeIfAbsent(
                 channel.eventLoop(), loop -> new PreparedResponseEncoder(dispatcher.protocolVersion()));
         ConnectionHandler handler = new ConnectionHandler(
-                connection, openConnections, dispatcher, encoder, inboundQuota.open(connection), options);
+                connection, openConnections, dispatcher, parser, encoder, inboundQuota.open(connection), options);
         channel.pipeline().addLast(handler.decoder, handler);
     }
 }

@@ -12,7 +12,6 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.util.concurrent.FastThreadLocal;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,16 +38,11 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private static final int LENGTH_BYTES = 4;
     private static final int HEADER_WORD_BYTES = 4;
 
-    private static final FastThreadLocal<FastHeaderParser> PARSER = new FastThreadLocal<>() {
-        @Override
-        protected FastHeaderParser initialValue() {
-            return new FastHeaderParser();
-        }
-    };
-
     private final int frameMaxLength;
     private final Duration frameDeadline;
     private final HeaderLimits headerLimits;
+    private final int headerMaxLength;
+    private final FastHeaderParser parser;
     private final FrameListener listener;
     private @Nullable FrameReadTimeout readTimeout;
     private int unfinishedBytes;
@@ -65,11 +59,19 @@ final class FrameDecoder extends ByteToMessageDecoder {
      * Creates a decoder.
      *
      * @param frameDeadline maximum time between the first and the last byte of a frame; zero for no limit
+     * @param parser the parser of the I/O thread, with the same limits
      */
-    FrameDecoder(int frameMaxLength, Duration frameDeadline, HeaderLimits headerLimits, FrameListener listener) {
+    FrameDecoder(
+            int frameMaxLength,
+            Duration frameDeadline,
+            HeaderLimits headerLimits,
+            FastHeaderParser parser,
+            FrameListener listener) {
         this.frameMaxLength = frameMaxLength;
         this.frameDeadline = frameDeadline;
         this.headerLimits = headerLimits;
+        this.headerMaxLength = headerLimits.headerMax();
+        this.parser = parser;
         this.listener = listener;
     }
 
@@ -167,7 +169,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         int headerLength = in.getUnsignedMedium(start + LENGTH_BYTES + 1);
         if (type > SerializeType.ROCKETMQ.code()) {
             failConnection(ctx, in, "unknown header type " + type);
-        } else if (headerLength > headerLimits.headerMax()) {
+        } else if (headerLength > headerMaxLength) {
             failConnection(ctx, in, "header of " + headerLength + " bytes (headerMaxLength)");
         } else if (headerLength > length - HEADER_WORD_BYTES) {
             failConnection(ctx, in, "header of " + headerLength + " bytes in a frame of length " + length);
@@ -213,9 +215,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
     /** Decodes a frame that is completely in the buffer, with the fast parser if it supports the header. */
     private void decodeComplete(
             ChannelHandlerContext ctx, ByteBuf in, SerializeType serializeType, int headerLength, int bodyLength) {
-        FastHeaderParser parser = PARSER.get();
         in.skipBytes(LENGTH_BYTES + HEADER_WORD_BYTES);
-        if (parser.parse(serializeType, in, headerLength, headerLimits)) {
+        if (parser.parse(serializeType, in, headerLength)) {
             in.skipBytes(headerLength);
             RequestHeader header = bodyLength == 0 ? parser : parser.toCommand().withBody(bytes(in, bodyLength));
             onFrameComplete(header, headerLength + bodyLength);

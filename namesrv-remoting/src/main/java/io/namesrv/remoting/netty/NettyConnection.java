@@ -217,10 +217,7 @@ final class NettyConnection implements Connection {
                 channel.pipeline().get(SslHandler.class) != null,
                 openedAtMillis,
                 Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNanos - lastRequestNanos)),
-                requests,
-                bytesIn,
-                writer.sentBytes(),
-                writer.pendingBytes());
+                new ConnectionStats.Traffic(requests, bytesIn, writer.sentBytes(), writer.pendingBytes()));
     }
 
     @Override

@@ -37,6 +37,12 @@ public final class FastHeaderParser implements RequestHeader {
     private static final byte[] FALSE = ascii("false");
     private static final byte[] NULL = ascii("null");
 
+    private final int fieldsMax;
+    private final int fieldNameMax;
+    private final int fieldValueMax;
+    private final int digitsMax;
+    private final boolean extFieldsAllowed;
+
     private final byte[] copyBuffer = new byte[HEADER_BYTES_MAX];
     private byte[] bytes = copyBuffer;
     private int position;
@@ -45,8 +51,6 @@ public final class FastHeaderParser implements RequestHeader {
 
     /** Whether the next member is the first of its object. The first member has no comma before it. */
     private boolean atFirstMember;
-
-    private HeaderLimits limits = HeaderLimits.DEFAULT;
 
     private SerializeType type = SerializeType.JSON;
     private int code;
@@ -64,6 +68,14 @@ public final class FastHeaderParser implements RequestHeader {
     /** Four indexes per field: start and end of the name, start and end of the value. */
     private final int[] spans = new int[4 * FIELDS_MAX];
 
+    public FastHeaderParser(HeaderLimits limits) {
+        fieldsMax = Math.min(limits.fieldsMax(), FIELDS_MAX);
+        fieldNameMax = limits.fieldNameMax();
+        fieldValueMax = limits.fieldValueMax();
+        digitsMax = Math.min(limits.jsonMaxNumberLength(), DIGITS_MAX);
+        extFieldsAllowed = limits.jsonMaxDepth() >= 2;
+    }
+
     private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
@@ -74,15 +86,13 @@ public final class FastHeaderParser implements RequestHeader {
      * @param serializeType format of the header
      * @param header array that begins with the header; used until the next call, and must not be modified until then
      * @param length length of the header in bytes
-     * @param headerLimits limits that the header must respect
      * @return whether the header is supported; if not, the other methods must not be called
      */
-    public boolean parse(SerializeType serializeType, byte[] header, int length, HeaderLimits headerLimits) {
+    public boolean parse(SerializeType serializeType, byte[] header, int length) {
         bytes = header;
         position = 0;
         end = length;
         supported = true;
-        limits = headerLimits;
         type = serializeType;
         code = 0;
         opaque = 0;
@@ -102,12 +112,12 @@ public final class FastHeaderParser implements RequestHeader {
     }
 
     /** Parses a copy of the header at the reader index of a buffer. Long headers are not supported. */
-    public boolean parse(SerializeType serializeType, ByteBuf in, int length, HeaderLimits headerLimits) {
+    public boolean parse(SerializeType serializeType, ByteBuf in, int length) {
         if (length > HEADER_BYTES_MAX) {
             return false;
         }
         in.getBytes(in.readerIndex(), copyBuffer, 0, length);
-        return parse(serializeType, copyBuffer, length, headerLimits);
+        return parse(serializeType, copyBuffer, length);
     }
 
     // ---- result
@@ -238,7 +248,7 @@ public final class FastHeaderParser implements RequestHeader {
     // ---- JSON
 
     private void parseJson() {
-        supported = limits.jsonMaxDepth() >= 2;
+        supported = extFieldsAllowed;
         beginObject();
         while (supported && nextMember()) {
             int nameStart = position;
@@ -335,10 +345,8 @@ public final class FastHeaderParser implements RequestHeader {
     }
 
     private void addField(int nameStart, int nameEnd, int valueStart, int valueEnd) {
-        supported &= fieldCount < FIELDS_MAX
-                && fieldCount < limits.fieldsMax()
-                && nameEnd - nameStart <= limits.fieldNameMax()
-                && valueEnd - valueStart <= limits.fieldValueMax();
+        supported &=
+                fieldCount < fieldsMax && nameEnd - nameStart <= fieldNameMax && valueEnd - valueStart <= fieldValueMax;
         if (supported) {
             spans[4 * fieldCount] = nameStart;
             spans[4 * fieldCount + 1] = nameEnd;
@@ -363,8 +371,7 @@ public final class FastHeaderParser implements RequestHeader {
         int digits = position - start;
         value = negative ? -value : value;
         supported &= digits > 0
-                && digits <= DIGITS_MAX
-                && digits <= limits.jsonMaxNumberLength()
+                && digits <= digitsMax
                 && value == (int) value
                 && (position == end || (bytes[position] != '.' && bytes[position] != 'e' && bytes[position] != 'E'));
         return (int) value;

@@ -77,13 +77,7 @@ final class JsonHeaderCodec implements HeaderCodec {
 
     private JsonReader newReader(byte[] header) {
 
-        return new JsonReader(
-                header,
-                0,
-                header.length,
-                limits.jsonMaxDepth(),
-                limits.jsonMaxNumberLength(),
-                JsonReader.MAX_EXPONENT_LENGTH);
+        return new JsonReader(header, 0, header.length, limits.jsonMaxDepth(), limits.jsonMaxNumberLength());
     }
 
     private static void ascii(ByteBuf out, String text) {

@@ -6,6 +6,7 @@ import io.namesrv.remoting.Fixtures;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.ProcessorTable;
 import io.namesrv.remoting.RequestDispatcher;
+import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponseEncoder;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.List;
@@ -25,6 +26,7 @@ class ConnectionHandlerTest {
                 connection,
                 new OpenConnections(limits, List.of()),
                 new RequestDispatcher(new ProcessorTable(), Fixtures.OPEN_ACCESS, outcome -> {}, 479),
+                new FastHeaderParser(limits.headerLimits()),
                 new PreparedResponseEncoder(479),
                 new GlobalInboundQuota(0, "registrationInFlightMax").open(connection),
                 limits);

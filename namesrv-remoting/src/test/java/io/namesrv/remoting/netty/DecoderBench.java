@@ -4,6 +4,7 @@ import io.namesrv.remoting.BufferQuota;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Fixtures;
 import io.namesrv.remoting.GlobalInboundQuota;
+import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestHeader;
 import io.netty.buffer.Unpooled;
@@ -32,7 +33,12 @@ final class DecoderBench implements AutoCloseable, FrameListener {
     DecoderBench(TestOptions limits, GlobalInboundQuota quota) {
         this.quota = quota;
         this.account = quota.open(Fixtures.connection(1));
-        this.decoder = new FrameDecoder(limits.frameMaxLength, limits.frameDeadline, limits.headerLimits(), this);
+        this.decoder = new FrameDecoder(
+                limits.frameMaxLength,
+                limits.frameDeadline,
+                limits.headerLimits(),
+                new FastHeaderParser(limits.headerLimits()),
+                this);
         channel.pipeline().addLast(decoder).addLast(new ChannelInboundHandlerAdapter() {
             @Override
             public void userEventTriggered(ChannelHandlerContext ctx, Object event) {

@@ -48,7 +48,7 @@ class OnewayRequestTest {
                 new ProcessorTable()
                         .register(
                                 RequestCode.NOTIFY_MIN_BROKER_ID_CHANGE,
-                                (context, request) -> {
+                                (sender, request) -> {
                                     received.add(request);
                                     return RemotingCommand.success();
                                 },

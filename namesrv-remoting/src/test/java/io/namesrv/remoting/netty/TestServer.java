@@ -87,20 +87,20 @@ final class TestServer implements AutoCloseable {
         byte[] large = new byte[LARGE_BYTES];
         byte[] huge = new byte[HUGE_BYTES];
         return new ProcessorTable()
-                .register(ECHO, (context, request) -> RemotingCommand.success(request.bodyBytes()), inline)
+                .register(ECHO, (sender, request) -> RemotingCommand.success(request.bodyBytes()), inline)
                 .register(
                         LARGE,
-                        (context, request) -> {
+                        (sender, request) -> {
                             largeResponses.incrementAndGet();
                             return RemotingCommand.success(large);
                         },
                         requestExecutor)
-                .register(CACHED, (context, request) -> RemotingCommand.error(1, "not cached"), inline)
+                .register(CACHED, (sender, request) -> RemotingCommand.error(1, "not cached"), inline)
                 .fastPath(CACHED, (connection, request) -> PreparedResponse.success(new byte[1]))
-                .register(HUGE, (context, request) -> RemotingCommand.success(huge), requestExecutor)
+                .register(HUGE, (sender, request) -> RemotingCommand.success(huge), requestExecutor)
                 .async(
                         MANUAL,
-                        (context, request) -> {
+                        (sender, request) -> {
                             CompletableFuture<RemotingCommand> response = new CompletableFuture<>();
                             pendingResponses.add(response);
                             return response;
@@ -108,7 +108,7 @@ final class TestServer implements AutoCloseable {
                         inline)
                 .async(
                         DEFERRED,
-                        (context, request) -> {
+                        (sender, request) -> {
                             DeferredResponse response = new DeferredResponse();
                             pendingResponses.add(response);
                             return response;
@@ -116,12 +116,12 @@ final class TestServer implements AutoCloseable {
                         requestExecutor)
                 .ordered(
                         ORDERED,
-                        (context, request) -> {
+                        (sender, request) -> {
                             events.add("request " + request.opaque());
                             return RemotingCommand.success();
                         },
                         requestExecutor)
-                .ordered(ORDERED_LARGE, (context, request) -> RemotingCommand.success(large), requestExecutor);
+                .ordered(ORDERED_LARGE, (sender, request) -> RemotingCommand.success(large), requestExecutor);
     }
 
     RawConnection connect() throws IOException {

@@ -175,9 +175,9 @@ class FastHeaderParserTest {
     void fields_are_found_by_name() {
         byte[] header =
                 "{\"code\":105,\"extFields\":{\"a\":\"1\",\"topic\":\"T1\"}}".getBytes(StandardCharsets.US_ASCII);
-        FastHeaderParser parser = new FastHeaderParser();
+        FastHeaderParser parser = new FastHeaderParser(HeaderLimits.DEFAULT);
 
-        parser.parse(SerializeType.JSON, header, header.length, HeaderLimits.DEFAULT);
+        parser.parse(SerializeType.JSON, header, header.length);
 
         assertThat(parser.fieldCount()).isEqualTo(2);
         assertThat(parser.isName(1, "topic".getBytes(StandardCharsets.US_ASCII)))

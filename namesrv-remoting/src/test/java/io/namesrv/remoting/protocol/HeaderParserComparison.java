@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Compares the results of {@link FastHeaderParser} and a {@link HeaderCodec}. */
 final class HeaderParserComparison {
-    private final FastHeaderParser parser = new FastHeaderParser();
+    private final Map<HeaderLimits, FastHeaderParser> parsers = new HashMap<>();
+
+    /** Returns a parser that is reused, as in production. */
+    private FastHeaderParser parser(HeaderLimits limits) {
+        return parsers.computeIfAbsent(limits, FastHeaderParser::new);
+    }
 
     /** Returns whether the fast parser supports a header. If it does, asserts that the codec returns the same. */
     boolean agree(SerializeType type, byte[] header, HeaderLimits limits) {
@@ -16,6 +23,7 @@ final class HeaderParserComparison {
             return false;
         }
         String text = new String(header, StandardCharsets.ISO_8859_1);
+        FastHeaderParser parser = parser(limits);
         RemotingCommand parsed = parser.toCommand();
         RemotingCommand decoded;
         try {
@@ -26,6 +34,8 @@ final class HeaderParserComparison {
         assertThat(toList(parsed)).as(text).isEqualTo(toList(decoded));
         assertThat(List.of(parser.code(), parser.opaque(), parser.flag(), parser.version(), parser.serializeType()))
                 .isEqualTo(List.of(decoded.code(), decoded.opaque(), decoded.flag(), decoded.version(), type));
+        decoded.extFields()
+                .forEach((name, value) -> assertThat(parser.extField(name)).isEqualTo(value));
         return true;
     }
 
@@ -35,7 +45,7 @@ final class HeaderParserComparison {
      */
     boolean isSupported(SerializeType type, byte[] header, HeaderLimits limits) {
         byte[] larger = Arrays.copyOf(header, header.length + 5);
-        return parser.parse(type, larger, header.length, limits);
+        return parser(limits).parse(type, larger, header.length);
     }
 
     /** Returns all parts of a header for comparison. */

@@ -24,12 +24,11 @@ class RequestSignatureTest {
             RemotingCommand.request(105, Map.of("topic", "TopicTest", "acceptStandardJsonOnly", "true"));
 
     private static FastHeaderParser parsed(SerializeType type, RemotingCommand request) {
-        FastHeaderParser parser = new FastHeaderParser();
+        FastHeaderParser parser = new FastHeaderParser(HeaderLimits.DEFAULT);
         ByteBuf out = Unpooled.buffer();
         HeaderCodec.of(type, HeaderLimits.DEFAULT).encode(request, out);
         byte[] header = ByteBufUtil.getBytes(out);
-        assertThat(parser.parse(type, header, header.length, HeaderLimits.DEFAULT))
-                .isTrue();
+        assertThat(parser.parse(type, header, header.length)).isTrue();
         return parser;
     }
 

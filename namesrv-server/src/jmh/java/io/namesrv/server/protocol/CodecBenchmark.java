@@ -31,7 +31,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Warmup(iterations = 3, time = 1)
 @Measurement(iterations = 5, time = 1)
 public class CodecBenchmark {
-    private final FastHeaderParser headerParser = new FastHeaderParser();
+    private final FastHeaderParser headerParser = new FastHeaderParser(HeaderLimits.DEFAULT);
     private final HeaderCodec jsonCodec = HeaderCodec.of(SerializeType.JSON, HeaderLimits.DEFAULT);
     private final HeaderCodec binaryCodec = HeaderCodec.of(SerializeType.ROCKETMQ, HeaderLimits.DEFAULT);
     private final PreparedResponseEncoder responseEncoder = new PreparedResponseEncoder(479);
@@ -60,12 +60,12 @@ public class CodecBenchmark {
 
     @Benchmark
     public boolean parseJsonFast() {
-        return headerParser.parse(SerializeType.JSON, json, json.length, HeaderLimits.DEFAULT);
+        return headerParser.parse(SerializeType.JSON, json, json.length);
     }
 
     @Benchmark
     public boolean parseBinaryFast() {
-        return headerParser.parse(SerializeType.ROCKETMQ, binary, binary.length, HeaderLimits.DEFAULT);
+        return headerParser.parse(SerializeType.ROCKETMQ, binary, binary.length);
     }
 
     @Benchmark

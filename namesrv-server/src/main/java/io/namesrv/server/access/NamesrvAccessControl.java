@@ -4,7 +4,6 @@ import io.namesrv.remoting.AccessControl;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.RejectionPolicy;
-import io.namesrv.remoting.RequestContext;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.RequestCode;
@@ -191,17 +190,17 @@ public final class NamesrvAccessControl implements AccessControl {
      * Returns a description of the caller for logs and events. The description contains the address and, if they are
      * verified, the access key and the certificate name. Example: {@code 10.0.0.5:40122 accessKey=operators}.
      */
-    public String describeCaller(RequestContext context, RemotingCommand request) {
-        StringBuilder caller = new StringBuilder(context.remote());
+    public String describeCaller(Connection connection, RemotingCommand request) {
+        StringBuilder caller = new StringBuilder(connection.remote());
         Accounts accounts = accounts();
         String accessKey = request.extFields().get(RequestSignature.ACCESS_KEY);
         if (accounts != null && accessKey != null) {
             accounts.find(accessKey)
-                    .filter(account -> Accounts.matches(account.trustedAddresses(), context.remoteAddress())
+                    .filter(account -> Accounts.matches(account.trustedAddresses(), connection.remoteAddress())
                             || account.hasSigned(request))
                     .ifPresent(account -> caller.append(" accessKey=").append(account.accessKey()));
         }
-        return caller.append(certificate(context.connection())).toString();
+        return caller.append(certificate(connection)).toString();
     }
 
     private String certificate(Connection connection) {

@@ -22,10 +22,10 @@ public final class ConnectionEndpoints {
     private static final Map<String, Comparator<ConnectionStats>> ORDERS = Map.of(
             "id", Comparator.comparing(ConnectionStats::id),
             "idleMs", Comparator.comparing(ConnectionStats::idleMillis),
-            "requests", Comparator.comparing(ConnectionStats::requests),
-            "bytesIn", Comparator.comparing(ConnectionStats::bytesIn),
-            "bytesOut", Comparator.comparing(ConnectionStats::bytesOut),
-            "pendingBytes", Comparator.comparing(ConnectionStats::pendingBytes));
+            "requests", Comparator.comparing(stats -> stats.traffic().requests()),
+            "bytesIn", Comparator.comparing(stats -> stats.traffic().bytesIn()),
+            "bytesOut", Comparator.comparing(stats -> stats.traffic().bytesOut()),
+            "pendingBytes", Comparator.comparing(stats -> stats.traffic().pendingBytes()));
 
     private static final List<PeerType> KINDS = Stream.of(PeerType.values())
             .sorted(Comparator.comparing(PeerType::name))
@@ -119,10 +119,10 @@ public final class ConnectionEndpoints {
         fields.put("tls", connection.tls());
         fields.put("connectedAt", Instant.ofEpochMilli(connection.openedAtMillis()));
         fields.put("idleMs", connection.idleMillis());
-        fields.put("requests", connection.requests());
-        fields.put("bytesIn", connection.bytesIn());
-        fields.put("bytesOut", connection.bytesOut());
-        fields.put("pendingBytes", connection.pendingBytes());
+        fields.put("requests", connection.traffic().requests());
+        fields.put("bytesIn", connection.traffic().bytesIn());
+        fields.put("bytesOut", connection.traffic().bytesOut());
+        fields.put("pendingBytes", connection.traffic().pendingBytes());
         fields.put("brokers", brokers);
         return fields;
     }

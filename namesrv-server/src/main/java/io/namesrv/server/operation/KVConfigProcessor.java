@@ -2,8 +2,8 @@ package io.namesrv.server.operation;
 
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.kv.KVUpdateResult;
+import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.LogRateLimiter;
-import io.namesrv.remoting.RequestContext;
 import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
@@ -78,7 +78,7 @@ public final class KVConfigProcessor {
         }
     }
 
-    public CompletionStage<RemotingCommand> putKVConfig(RequestContext context, RemotingCommand request)
+    public CompletionStage<RemotingCommand> putKVConfig(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         requireWritable();
         ExtFields fields = request.fields();
@@ -102,19 +102,19 @@ public final class KVConfigProcessor {
                     ResponseCode.SYSTEM_ERROR, "the value has more than " + valueBytesMax + " bytes (kvValueMax)");
         }
         if (namespace.get().equals(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG)) {
-            orderTopicPolicy.check(key.get(), value.get(), context.remote());
+            orderTopicPolicy.check(key.get(), value.get(), connection.remote());
         }
         KVKey kvKey = new KVKey(namespace.get(), key.get());
-        String caller = access.describeCaller(context, request);
+        String caller = access.describeCaller(connection, request);
         return kvConfig.putKVConfig(kvKey.namespace(), kvKey.key(), value.get())
                 .handle((change, failure) -> respond("put", kvKey, value, change, failure, caller));
     }
 
-    public CompletionStage<RemotingCommand> deleteKVConfig(RequestContext context, RemotingCommand request)
+    public CompletionStage<RemotingCommand> deleteKVConfig(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         requireWritable();
         KVKey header = KVKey.from(request.fields());
-        String caller = access.describeCaller(context, request);
+        String caller = access.describeCaller(connection, request);
         return kvConfig.deleteKVConfig(header.namespace(), header.key())
                 .handle((change, failure) -> respond("delete", header, Optional.empty(), change, failure, caller));
     }
@@ -161,8 +161,7 @@ public final class KVConfigProcessor {
                 .orElse("none");
     }
 
-    public RemotingCommand getKVConfig(RequestContext context, RemotingCommand request)
-            throws RemotingCommandException {
+    public RemotingCommand getKVConfig(Connection connection, RemotingCommand request) throws RemotingCommandException {
         KVKey header = KVKey.from(request.fields());
         String value = kvConfig.getKVConfig(header.namespace(), header.key())
                 .orElseThrow(() -> new RemotingCommandException(
@@ -172,7 +171,7 @@ public final class KVConfigProcessor {
         return RemotingCommand.success().withExtField("value", value);
     }
 
-    public RemotingCommand getKVListByNamespace(RequestContext context, RemotingCommand request)
+    public RemotingCommand getKVListByNamespace(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         String namespace = request.fields().required("namespace");
         Map<String, String> table = kvConfig.getKVListByNamespace(namespace)

@@ -1,6 +1,6 @@
 package io.namesrv.server.operation;
 
-import io.namesrv.remoting.RequestContext;
+import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
@@ -62,15 +62,15 @@ public final class NamesrvConfigProcessor {
         this.readOnlyReason = readOnlyReason;
     }
 
-    public RemotingCommand getNamesrvConfig(RequestContext context, RemotingCommand request) {
+    public RemotingCommand getNamesrvConfig(Connection connection, RemotingCommand request) {
         String text = config.configValues().text(boundPort.getAsInt());
         return RemotingCommand.success(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    public CompletionStage<RemotingCommand> updateNamesrvConfig(RequestContext context, RemotingCommand request)
+    public CompletionStage<RemotingCommand> updateNamesrvConfig(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         byte[] body = request.bodyBytes();
-        return update(settings -> settings.update(body), access.describeCaller(context, request));
+        return update(settings -> settings.update(body), access.describeCaller(connection, request));
     }
 
     /**

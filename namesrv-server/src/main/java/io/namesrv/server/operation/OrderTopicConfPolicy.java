@@ -9,14 +9,13 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Checks the order configuration of a topic when it is set. A value is invalid if producers cannot parse it. Invalid
- * values are logged and counted. With {@code orderConfCheck=strict}, they are also rejected.
+ * values are logged. With {@code orderConfCheck=strict}, they are also rejected.
  */
 public final class OrderTopicConfPolicy {
     private static final Logger log = LoggerFactory.getLogger(OrderTopicConfPolicy.class);
@@ -25,7 +24,6 @@ public final class OrderTopicConfPolicy {
     private static final int HALF_REMARK = UntrustedText.REMARK_MAX / 2;
 
     private final LogRateLimiter warnings = new LogRateLimiter(20, Duration.ofSeconds(10));
-    private final LongAdder invalidUpdates = new LongAdder();
     private final BooleanSupplier strict;
 
     /**
@@ -35,14 +33,6 @@ public final class OrderTopicConfPolicy {
      */
     public OrderTopicConfPolicy(BooleanSupplier strict) {
         this.strict = strict;
-    }
-
-    /**
-     * Returns the number of invalid order configurations that clients have sent, whether they were accepted or
-     * rejected.
-     */
-    public long invalidUpdates() {
-        return invalidUpdates.sum();
     }
 
     /** Logs a warning if any stored value is invalid. The warning contains the first invalid value as an example. */
@@ -76,7 +66,6 @@ public final class OrderTopicConfPolicy {
         if (invalidEntry.isEmpty()) {
             return;
         }
-        invalidUpdates.increment();
         boolean rejected = strict.getAsBoolean();
         warnings.warn(
                 log,

@@ -41,12 +41,12 @@ public final class RejectedChangeAuditor {
 
     /** Returns a processor that calls the given asynchronous processor and records the requests that it rejects. */
     public AsyncRequestProcessor auditedAsync(AsyncRequestProcessor processor) {
-        return (context, request) -> {
+        return (connection, request) -> {
             Supplier<String> description = () -> describe(request);
-            Supplier<String> caller = () -> access.describeCaller(context, request);
+            Supplier<String> caller = () -> access.describeCaller(connection, request);
             try {
                 return processor
-                        .process(context, request)
+                        .process(connection, request)
                         .whenComplete((response, failure) -> recordRejection(response, description, caller));
             } catch (RemotingCommandException e) {
                 recordRejection(e.remark(), description, caller);
@@ -57,11 +57,11 @@ public final class RejectedChangeAuditor {
 
     /** Returns a processor that calls the given synchronous processor and records the requests that it rejects. */
     public RequestProcessor audited(RequestProcessor processor) {
-        return (context, request) -> {
+        return (connection, request) -> {
             try {
-                return processor.process(context, request);
+                return processor.process(connection, request);
             } catch (RemotingCommandException e) {
-                recordRejection(e.remark(), () -> describe(request), () -> access.describeCaller(context, request));
+                recordRejection(e.remark(), () -> describe(request), () -> access.describeCaller(connection, request));
                 throw e;
             }
         };

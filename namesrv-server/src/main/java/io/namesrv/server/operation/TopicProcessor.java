@@ -6,8 +6,8 @@ import io.namesrv.core.data.RegisterTopicResult;
 import io.namesrv.core.data.RegisterTopicResult.Done;
 import io.namesrv.core.data.RegisterTopicResult.LimitReached;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.LogRateLimiter;
-import io.namesrv.remoting.RequestContext;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
@@ -58,29 +58,29 @@ public final class TopicProcessor {
         this.allTopics = new VersionedBodyCache(routes, () -> ResponseBodyEncoder.topicList(routes.allTopicList()));
     }
 
-    public RemotingCommand getAllTopicList(RequestContext context, RemotingCommand request)
+    public RemotingCommand getAllTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         requireEnabled(config.get(ConfigKeys.ENABLE_ALL_TOPIC_LIST));
         return RemotingCommand.success(allTopics.get());
     }
 
-    public RemotingCommand getTopicsByCluster(RequestContext context, RemotingCommand request)
+    public RemotingCommand getTopicsByCluster(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         String cluster = request.fields().required("cluster");
         return listTopics(() -> routes.topicsByCluster(cluster));
     }
 
-    public RemotingCommand getUnitTopicList(RequestContext context, RemotingCommand request)
+    public RemotingCommand getUnitTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         return listTopics(routes::unitTopics);
     }
 
-    public RemotingCommand getHasUnitSubTopicList(RequestContext context, RemotingCommand request)
+    public RemotingCommand getHasUnitSubTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         return listTopics(routes::hasUnitSubTopicList);
     }
 
-    public RemotingCommand getHasUnitSubUnUnitTopicList(RequestContext context, RemotingCommand request)
+    public RemotingCommand getHasUnitSubUnUnitTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         return listTopics(routes::hasUnitSubUnUnitTopicList);
     }
@@ -96,16 +96,15 @@ public final class TopicProcessor {
         }
     }
 
-    public RemotingCommand deleteTopic(RequestContext context, RemotingCommand request)
-            throws RemotingCommandException {
+    public RemotingCommand deleteTopic(Connection connection, RemotingCommand request) throws RemotingCommandException {
         DeleteTopic header = DeleteTopic.from(request.fields());
-        ConnectionId connection = new ConnectionId(context.connectionId());
+        ConnectionId connectionId = new ConnectionId(connection.id());
         publisher.topicDeleted(
                 header.topic(),
                 header.clusterName()
-                        .map(cluster -> routes.deleteTopic(header.topic(), cluster, connection))
-                        .orElseGet(() -> routes.deleteTopic(header.topic(), connection)),
-                access.describeCaller(context, request));
+                        .map(cluster -> routes.deleteTopic(header.topic(), cluster, connectionId))
+                        .orElseGet(() -> routes.deleteTopic(header.topic(), connectionId)),
+                access.describeCaller(connection, request));
         return RemotingCommand.success();
     }
 
@@ -113,7 +112,7 @@ public final class TopicProcessor {
      * Registers a topic on the brokers in the request body. Ignores unknown brokers and still returns success, as
      * NameServer 5.3.3 does.
      */
-    public RemotingCommand registerTopic(RequestContext context, RemotingCommand request)
+    public RemotingCommand registerTopic(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         String topic = request.fields().required("topic");
         Optional<String> violation = validator.checkTopic(topic);
@@ -122,23 +121,23 @@ public final class TopicProcessor {
                     ResponseCode.SYSTEM_ERROR, "the custom field <topic> " + violation.get());
         }
         List<QueueData> queues = parseQueues(request.bodyBytes());
-        RegisterTopicResult result = routes.registerTopic(topic, queues, new ConnectionId(context.connectionId()));
+        RegisterTopicResult result = routes.registerTopic(topic, queues, new ConnectionId(connection.id()));
         if (result instanceof LimitReached limitReached) {
-            warn(topic, limitReached, context);
+            warn(topic, limitReached, connection);
             throw new RemotingCommandException(
                     ResponseCode.SYSTEM_ERROR, "register topic failed, " + limitReached.limit());
         }
-        publisher.changed(((Done) result).change(), context.remote());
+        publisher.changed(((Done) result).change(), connection.remote());
         return RemotingCommand.success();
     }
 
-    private void warn(String topic, LimitReached limitReached, RequestContext context) {
+    private void warn(String topic, LimitReached limitReached, Connection connection) {
         warnings.warn(
                 log,
                 "register topic rejected reason=\"{}\" topic={} from={}",
                 limitReached.limit(),
                 UntrustedText.sanitizeForLog(topic),
-                context);
+                connection);
     }
 
     private List<QueueData> parseQueues(byte[] body) throws RemotingCommandException {

@@ -6,8 +6,8 @@ import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.WritePermResult;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.LogRateLimiter;
-import io.namesrv.remoting.RequestContext;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
@@ -20,8 +20,8 @@ import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.route.RouteChangePublisher;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -53,14 +53,12 @@ public final class WritePermProcessor {
     private final RouteChangePublisher publisher;
     private final NamesrvAccessControl access;
     private final EventLog eventLog;
-    private final Clock clock;
     private final Optional<String> readOnlyReason;
 
     /**
      * Creates a processor.
      *
      * @param access identifies the caller for the log
-     * @param clock provides the time that is stored with a removal
      * @param readOnlyReason why this server must not change the key/value configuration; empty if changes are allowed.
      *     The response to a rejected change contains this text as the remark.
      */
@@ -72,7 +70,6 @@ public final class WritePermProcessor {
             RouteChangePublisher publisher,
             NamesrvAccessControl access,
             EventLog eventLog,
-            Clock clock,
             Optional<String> readOnlyReason) {
         this.routes = routes;
         this.kvConfig = kvConfig;
@@ -81,16 +78,15 @@ public final class WritePermProcessor {
         this.publisher = publisher;
         this.access = access;
         this.eventLog = eventLog;
-        this.clock = clock;
         this.readOnlyReason = readOnlyReason;
     }
 
-    public CompletionStage<RemotingCommand> wipeWritePermOfBroker(RequestContext context, RemotingCommand request)
+    public CompletionStage<RemotingCommand> wipeWritePermOfBroker(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         return wipe(
                 request.fields().required("brokerName"),
-                new ConnectionId(context.connectionId()),
-                access.describeCaller(context, request));
+                new ConnectionId(connection.id()),
+                access.describeCaller(connection, request));
     }
 
     CompletionStage<RemotingCommand> wipe(String brokerName, ConnectionId connection, String peer)
@@ -105,7 +101,7 @@ public final class WritePermProcessor {
                     ResponseCode.SYSTEM_ERROR, "the custom field <brokerName> " + violation.get());
         }
         requireWritable();
-        String mark = "by=" + peer + " at=" + clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        String mark = "by=" + peer + " at=" + Instant.now().truncatedTo(ChronoUnit.SECONDS);
         return kvConfig.putKVConfig(NAMESPACE_WRITE_PERM_WIPED, brokerName, mark)
                 .handle((change, failure) ->
                         change != null && change.exceededLimit().isPresent()
@@ -115,12 +111,12 @@ public final class WritePermProcessor {
                                 : respondPersisted(WIPE_COUNT_FIELD, brokerName, failure, peer));
     }
 
-    public CompletionStage<RemotingCommand> addWritePermOfBroker(RequestContext context, RemotingCommand request)
+    public CompletionStage<RemotingCommand> addWritePermOfBroker(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         return add(
                 request.fields().required("brokerName"),
-                new ConnectionId(context.connectionId()),
-                access.describeCaller(context, request));
+                new ConnectionId(connection.id()),
+                access.describeCaller(connection, request));
     }
 
     CompletionStage<RemotingCommand> add(String brokerName, ConnectionId connection, String peer)

@@ -3,7 +3,7 @@ package io.namesrv.server.query;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.SystemTopics;
 import io.namesrv.core.route.RouteInfoManager;
-import io.namesrv.remoting.RequestContext;
+import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
@@ -24,16 +24,16 @@ public final class ClusterProcessor {
         this.cache = cache;
     }
 
-    public RemotingCommand getBrokerClusterInfo(RequestContext context, RemotingCommand request)
+    public RemotingCommand getBrokerClusterInfo(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        AddressView view = views.accept(context.connection(), request).get();
+        AddressView view = views.accept(connection, request).get();
         Dialect dialect = request.fields().bool("acceptStandardJsonOnly") ? Dialect.STANDARD : Dialect.BARE_KEYS;
         return RemotingCommand.success(cache.clusterInfo(view, dialect));
     }
 
-    public RemotingCommand getSystemTopicList(RequestContext context, RemotingCommand request)
+    public RemotingCommand getSystemTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        AddressView view = views.accept(context.connection(), request).get();
+        AddressView view = views.accept(connection, request).get();
         SystemTopics topics = routes.systemTopicList();
         if (!view.isNone()) {
             // Any broker can list its system topics, but the client must be able to reach it.

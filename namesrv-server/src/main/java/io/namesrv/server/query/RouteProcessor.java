@@ -1,9 +1,9 @@
 package io.namesrv.server.query;
 
+import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.DeferredResponse;
 import io.namesrv.remoting.FastPathHandler;
 import io.namesrv.remoting.RejectionPolicy;
-import io.namesrv.remoting.RequestContext;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
@@ -35,10 +35,10 @@ public final class RouteProcessor {
         return startupGate.guard(cache);
     }
 
-    public CompletionStage<RemotingCommand> getRouteInfoByTopic(RequestContext context, RemotingCommand request)
+    public CompletionStage<RemotingCommand> getRouteInfoByTopic(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         RouteQuery query = RouteQuery.from(request);
-        Supplier<AddressView> view = queryService.addressViews().accept(context.connection(), request);
+        Supplier<AddressView> view = queryService.addressViews().accept(connection, request);
         ClientRoute route = queryService.current(query.topic(), view.get());
         if (startupGate.remainingMillis() > 0) {
             rejectUnlessGroupIsKnown(request, route);
@@ -46,7 +46,7 @@ public final class RouteProcessor {
         if (route.diffEnabled() && request.fields().has(RouteWatchRequest.FIELD) && !request.isOneway()) {
             return watchers.watch(
                     new RouteWatchRequest(request, queryService),
-                    context.connection(),
+                    connection,
                     RouteWait.from(request.fields()).timeout());
         }
         if (route.isVersionedFor(query)) {
@@ -55,7 +55,7 @@ public final class RouteProcessor {
                 Optional<DeferredResponse> deferred = watchers.tryWatch(
                         query,
                         route.version(),
-                        context.connection(),
+                        connection,
                         maxWait,
                         () -> respond(query, queryService.current(query.topic(), view.get())));
                 if (deferred.isPresent()) {

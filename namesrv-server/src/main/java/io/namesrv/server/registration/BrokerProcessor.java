@@ -4,7 +4,7 @@ import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.HeartbeatResult;
 import io.namesrv.core.route.RouteInfoManager;
-import io.namesrv.remoting.RequestContext;
+import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommand;
@@ -31,7 +31,7 @@ public final class BrokerProcessor {
     }
 
     /** Unregisters a broker. The broker is removed from the route tables before the response is sent. */
-    public RemotingCommand unregisterBroker(RequestContext context, RemotingCommand request)
+    public RemotingCommand unregisterBroker(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         RequestHeaders.BrokerIdentity broker = RequestHeaders.BrokerIdentity.from(request.fields());
         publisher.brokersRemoved(
@@ -39,34 +39,34 @@ public final class BrokerProcessor {
                         broker.clusterName(),
                         broker.brokerName(),
                         broker.brokerAddr(),
-                        new ConnectionId(context.connectionId())),
-                context.remote());
+                        new ConnectionId(connection.id())),
+                connection.remote());
         return RemotingCommand.success();
     }
 
-    public RemotingCommand brokerHeartbeat(RequestContext context, RemotingCommand request)
+    public RemotingCommand brokerHeartbeat(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         ExtFields fields = request.fields();
         String cluster = fields.required("clusterName");
         fields.required("brokerName"); // not used, but Apache's NameServer rejects a heartbeat without it
-        heartbeat(cluster, fields.required("brokerAddr"), context);
+        heartbeat(cluster, fields.required("brokerAddr"), connection);
         return RemotingCommand.success();
     }
 
-    private HeartbeatResult heartbeat(String cluster, String addr, RequestContext context) {
+    private HeartbeatResult heartbeat(String cluster, String addr, Connection connection) {
         HeartbeatResult result = routes.heartbeat(cluster, addr);
         if (!result.change().isEmpty()) {
-            publisher.heartbeatReceived(result, context.remote());
+            publisher.heartbeatReceived(result, connection.remote());
         }
         return result;
     }
 
-    public RemotingCommand queryDataVersion(RequestContext context, RemotingCommand request)
+    public RemotingCommand queryDataVersion(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         RequestHeaders.BrokerIdentity broker = RequestHeaders.BrokerIdentity.from(request.fields());
         Optional<DataVersion> requested = requestedVersion(request);
         Optional<DataVersion> registered =
-                heartbeat(broker.clusterName(), broker.brokerAddr(), context).dataVersion();
+                heartbeat(broker.clusterName(), broker.brokerAddr(), connection).dataVersion();
         boolean changed = registered.isEmpty() || !registered.equals(requested);
         return RemotingCommand.success(
                         registered.map(ResponseBodyEncoder::dataVersion).orElseGet(() -> new byte[0]))
@@ -82,7 +82,7 @@ public final class BrokerProcessor {
         }
     }
 
-    public RemotingCommand getBrokerMemberGroup(RequestContext context, RemotingCommand request)
+    public RemotingCommand getBrokerMemberGroup(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         String cluster = request.fields().required("clusterName");
         String brokerName = request.fields().required("brokerName");

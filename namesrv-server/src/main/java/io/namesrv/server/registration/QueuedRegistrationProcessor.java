@@ -1,9 +1,9 @@
 package io.namesrv.server.registration;
 
 import io.namesrv.remoting.AsyncRequestProcessor;
+import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.LogRateLimiter;
-import io.namesrv.remoting.RequestContext;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
@@ -54,55 +54,55 @@ public final class QueuedRegistrationProcessor implements AsyncRequestProcessor 
     }
 
     @Override
-    public CompletionStage<RemotingCommand> process(RequestContext context, RemotingCommand command)
+    public CompletionStage<RemotingCommand> process(Connection connection, RemotingCommand command)
             throws RemotingCommandException {
-        UndecodedRegistration request = processor.parse(context, command);
-        Optional<RemotingCommand> renewed = processor.renew(context, request);
+        UndecodedRegistration request = processor.parse(connection, command);
+        Optional<RemotingCommand> renewed = processor.renew(connection, request);
         if (renewed.isPresent()) {
             return CompletableFuture.completedFuture(renewed.get());
         }
         return request.isLarge()
                 ? CompletableFuture.completedFuture(request)
-                        .thenComposeAsync(large -> tryDecode(context, large, System.nanoTime()), executor)
-                : decode(context, request, System.nanoTime());
+                        .thenComposeAsync(large -> tryDecode(connection, large, System.nanoTime()), executor)
+                : decode(connection, request, System.nanoTime());
     }
 
     private CompletableFuture<RemotingCommand> tryDecode(
-            RequestContext context, UndecodedRegistration request, long startNanos) {
+            Connection connection, UndecodedRegistration request, long startNanos) {
         try {
-            return decode(context, request, startNanos);
+            return decode(connection, request, startNanos);
         } catch (RemotingCommandException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
     private CompletableFuture<RemotingCommand> decode(
-            RequestContext context, UndecodedRegistration request, long startNanos) throws RemotingCommandException {
+            Connection connection, UndecodedRegistration request, long startNanos) throws RemotingCommandException {
         long reservedBytes;
         try (GlobalInboundQuota.DecodeReservation reservation = inboundQuota.newReservation()) {
-            return CompletableFuture.completedFuture(processor.register(context, request, reservation));
+            return CompletableFuture.completedFuture(processor.register(connection, request, reservation));
         } catch (QuotaExceededException e) {
             reservedBytes = e.reservedBytes();
         }
         Duration remaining = maxWait.minusNanos(System.nanoTime() - startNanos);
         if (remaining.toMillis() <= 0) {
-            throw busyException(context);
+            throw busyException(connection);
         }
         return inboundQuota
                 .awaitCapacity(reservedBytes + reservedBytes / 4 + EXTRA_BYTES, remaining)
                 .thenComposeAsync(
                         acquired -> acquired
-                                ? tryDecode(context, request, startNanos)
-                                : CompletableFuture.failedFuture(busyException(context)),
+                                ? tryDecode(connection, request, startNanos)
+                                : CompletableFuture.failedFuture(busyException(connection)),
                         executor);
     }
 
-    private RemotingCommandException busyException(RequestContext context) {
+    private RemotingCommandException busyException(Connection connection) {
         warnings.warn(
                 log,
                 "register broker rejected reason=\"inbound quota exceeded\" from={} inFlightBytes={}"
                         + " setting=registrationInFlightMax",
-                context,
+                connection,
                 inboundQuota.total());
         return new RemotingCommandException(
                 ResponseCode.SYSTEM_BUSY,

@@ -62,8 +62,7 @@ public final class RegistrationBodyParser {
 
     /** Parses a complete JSON text. */
     private <T> T parse(byte[] text, Function<JsonReader, T> reader) {
-        JsonReader json =
-                new JsonReader(text, 0, text.length, jsonMaxDepth, jsonMaxNumberLength, JsonReader.MAX_EXPONENT_LENGTH);
+        JsonReader json = new JsonReader(text, 0, text.length, jsonMaxDepth, jsonMaxNumberLength);
         T value = reader.apply(json);
         json.end();
         return value;

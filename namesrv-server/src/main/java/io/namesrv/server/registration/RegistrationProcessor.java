@@ -11,9 +11,9 @@ import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.TopicSummary;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.LogRateLimiter;
-import io.namesrv.remoting.RequestContext;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
@@ -86,7 +86,7 @@ public final class RegistrationProcessor {
     }
 
     /** Parses the header of a registration. */
-    UndecodedRegistration parse(RequestContext context, RemotingCommand command) throws RemotingCommandException {
+    UndecodedRegistration parse(Connection connection, RemotingCommand command) throws RemotingCommandException {
         try {
             return UndecodedRegistration.from(command);
         } catch (RemotingCommandException e) {
@@ -94,18 +94,18 @@ public final class RegistrationProcessor {
                     RegistrationRejection.INVALID,
                     e.remark(),
                     BrokerIdentity.fromRawFields(command.extFields()),
-                    context);
+                    connection);
             throw e;
         }
     }
 
     private Registration decode(
-            RequestContext context, UndecodedRegistration request, GlobalInboundQuota.DecodeReservation reservation)
+            Connection connection, UndecodedRegistration request, GlobalInboundQuota.DecodeReservation reservation)
             throws RemotingCommandException {
         try {
             return decoder.decode(request, reservation);
         } catch (RemotingCommandException e) {
-            reportRejection(e.remark(), request.broker(), context);
+            reportRejection(e.remark(), request.broker(), connection);
             throw e;
         }
     }
@@ -114,35 +114,35 @@ public final class RegistrationProcessor {
      * Renews an unchanged registration without decoding its body. Returns an empty result if the registration has changed
      * and must be {@linkplain #register decoded}.
      */
-    Optional<RemotingCommand> renew(RequestContext context, UndecodedRegistration request)
+    Optional<RemotingCommand> renew(Connection connection, UndecodedRegistration request)
             throws RemotingCommandException {
-        requireOpen(context);
+        requireOpen(connection);
         BrokerAddrInfo key = new BrokerAddrInfo(
                 request.broker().clusterName(), request.broker().brokerAddr());
-        return routes.renewRegistration(key, request.fingerprint(), connection(context), deleteMissing())
-                .map(renewal -> accept(renewal.result(), request.broker(), renewal.topics(), context));
+        return routes.renewRegistration(key, request.fingerprint(), connectionId(connection), deleteMissing())
+                .map(renewal -> accept(renewal.result(), request.broker(), renewal.topics(), connection));
     }
 
     /** Decodes a registration and registers the broker. */
     RemotingCommand register(
-            RequestContext context, UndecodedRegistration request, GlobalInboundQuota.DecodeReservation reservation)
+            Connection connection, UndecodedRegistration request, GlobalInboundQuota.DecodeReservation reservation)
             throws RemotingCommandException {
-        requireOpen(context);
-        Registration registration = decode(context, request, reservation);
-        requireOpen(context);
+        requireOpen(connection);
+        Registration registration = decode(connection, request, reservation);
+        requireOpen(connection);
         RegisterBrokerResult result =
-                routes.registerBroker(registration, connection(context), deleteMissing(), request.fingerprint());
+                routes.registerBroker(registration, connectionId(connection), deleteMissing(), request.fingerprint());
         if (result instanceof Registered registered) {
             if (registered.first()) {
-                logClampedTimeout(registration, request, context);
+                logClampedTimeout(registration, request, connection);
             }
-            return accept(registered, request.broker(), registration.table().summary(), context);
+            return accept(registered, request.broker(), registration.table().summary(), connection);
         }
-        return reject(result, request.broker(), context);
+        return reject(result, request.broker(), connection);
     }
 
-    private static ConnectionId connection(RequestContext context) {
-        return new ConnectionId(context.connectionId());
+    private static ConnectionId connectionId(Connection connection) {
+        return new ConnectionId(connection.id());
     }
 
     private boolean deleteMissing() {
@@ -153,27 +153,27 @@ public final class RegistrationProcessor {
      * Rejects a request whose connection has closed. Called before and after a body is decoded, because the connection
      * can close while a long body is decoded.
      */
-    private static void requireOpen(RequestContext context) throws RemotingCommandException {
-        if (!context.isOpen()) {
+    private static void requireOpen(Connection connection) throws RemotingCommandException {
+        if (!connection.isOpen()) {
             throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "the connection is closed");
         }
     }
 
     private RemotingCommand accept(
-            Registered registered, BrokerIdentity broker, TopicSummary topics, RequestContext context) {
-        logTraffic(broker, topics, registered, context);
+            Registered registered, BrokerIdentity broker, TopicSummary topics, Connection connection) {
+        logTraffic(broker, topics, registered, connection);
         if (topics.skipped() > 0) {
             warn(
                     "invalid topics skipped count=" + topics.skipped() + " example="
                             + UntrustedText.sanitizeForLog(topics.skippedExample()),
                     broker,
-                    context);
+                    connection);
         }
-        publisher.registered(registered, context.remote());
+        publisher.registered(registered, connection.remote());
         return RemotingCommand.success(orderTopicConf()).withExtFields(masterFields(registered));
     }
 
-    private RemotingCommand reject(RegisterBrokerResult result, BrokerIdentity broker, RequestContext context)
+    private RemotingCommand reject(RegisterBrokerResult result, BrokerIdentity broker, Connection connection)
             throws RemotingCommandException {
         if (result instanceof StaleStateVersion stale) {
             recordRejection(
@@ -183,7 +183,7 @@ public final class RegistrationProcessor {
                             + stale.currentStateVersion()
                             + " offered=" + stale.newStateVersion(),
                     broker,
-                    context);
+                    connection);
             return RemotingCommand.success(orderTopicConf());
         }
         if (result instanceof IdentityConflict conflict) {
@@ -193,45 +193,47 @@ public final class RegistrationProcessor {
                     RegistrationRejection.IDENTITY,
                     "broker identity belongs to a live broker: holder=" + UntrustedText.sanitizeForLog(holder),
                     broker,
-                    context);
+                    connection);
             throw new RemotingCommandException(
                     ResponseCode.NO_PERMISSION,
                     "register broker failed, the identity belongs to the live broker "
                             + UntrustedText.sanitizeForRemark(holder) + " (brokerIdentity)");
         }
         if (result instanceof LimitReached limitReached) {
-            recordRejection(RegistrationRejection.INVALID, limitReached.limit().toString(), broker, context);
+            recordRejection(RegistrationRejection.INVALID, limitReached.limit().toString(), broker, connection);
             throw new RemotingCommandException(
                     ResponseCode.SYSTEM_ERROR, "register broker failed, " + limitReached.limit());
         }
-        recordRejection(RegistrationRejection.SINGLE_TOPIC, "single topic of an unregistered broker", broker, context);
+        recordRejection(
+                RegistrationRejection.SINGLE_TOPIC, "single topic of an unregistered broker", broker, connection);
         throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "register broker failed");
     }
 
     private void recordRejection(
-            RegistrationRejection reason, String cause, BrokerIdentity broker, RequestContext context) {
+            RegistrationRejection reason, String cause, BrokerIdentity broker, Connection connection) {
         rejections.accept(reason);
-        reportRejection(cause, broker, context);
+        reportRejection(cause, broker, connection);
     }
 
     /**
      * Logs a rejection and records an event for it. Log lines and events are rate-limited, because a rejected broker
      * can retry immediately.
      */
-    private void reportRejection(String cause, BrokerIdentity broker, RequestContext context) {
-        if (warn("register broker rejected reason=\"" + UntrustedText.sanitizeForLog(cause) + '"', broker, context)) {
+    private void reportRejection(String cause, BrokerIdentity broker, Connection connection) {
+        if (warn(
+                "register broker rejected reason=\"" + UntrustedText.sanitizeForLog(cause) + '"', broker, connection)) {
             eventLog.record(EventDetails.of(EventType.BROKER_REFUSED, cause)
                     .broker(broker.clusterName(), broker.brokerName(), broker.brokerId(), broker.brokerAddr())
-                    .by(context.remote()));
+                    .by(connection.remote()));
         }
     }
 
-    private boolean warn(String message, BrokerIdentity broker, RequestContext context) {
-        return warnings.warn(log, "{} {} from={}", message, logFields(broker), context);
+    private boolean warn(String message, BrokerIdentity broker, Connection connection) {
+        return warnings.warn(log, "{} {} from={}", message, logFields(broker), connection);
     }
 
     private static void logClampedTimeout(
-            Registration registration, UndecodedRegistration request, RequestContext context) {
+            Registration registration, UndecodedRegistration request, Connection connection) {
         long requested = request.header()
                 .heartbeatTimeoutMillis()
                 .orElse(registration.broker().timeoutMillis());
@@ -241,12 +243,12 @@ public final class RegistrationProcessor {
                     requested,
                     registration.broker().timeoutMillis(),
                     logFields(request.broker()),
-                    context);
+                    connection);
         }
     }
 
     private static void logTraffic(
-            BrokerIdentity broker, TopicSummary topics, Registered result, RequestContext context) {
+            BrokerIdentity broker, TopicSummary topics, Registered result, Connection connection) {
         if (traffic.isDebugEnabled()) {
             traffic.debug(
                     "register broker {} topics={} skipped={} edits={} from={}",
@@ -254,7 +256,7 @@ public final class RegistrationProcessor {
                     topics.topics(),
                     topics.skipped(),
                     result.change().edits().size(),
-                    context);
+                    connection);
         }
     }
 

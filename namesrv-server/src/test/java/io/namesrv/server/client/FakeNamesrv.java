@@ -34,7 +34,7 @@ public final class FakeNamesrv implements AutoCloseable {
         ProcessorTable table = new ProcessorTable();
         RequestExecutor inline = RequestExecutor.inline("inline");
         for (int code : CODES) {
-            table.async(code, (context, request) -> handle(request), inline);
+            table.async(code, (sender, request) -> handle(request), inline);
         }
         server = new RemotingServer(
                 RemotingSettings.of(TestConfig.of("bindAddress=127.0.0.1", "listenPort=0"), null),

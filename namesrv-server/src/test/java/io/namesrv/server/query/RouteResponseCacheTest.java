@@ -87,9 +87,8 @@ class RouteResponseCacheTest {
         HeaderCodec.of(SerializeType.JSON, HeaderLimits.DEFAULT).encode(RemotingCommand.request(105, fields), out);
         byte[] header = new byte[out.readableBytes()];
         out.readBytes(header);
-        FastHeaderParser parser = new FastHeaderParser();
-        assertThat(parser.parse(SerializeType.JSON, header, header.length, HeaderLimits.DEFAULT))
-                .isTrue();
+        FastHeaderParser parser = new FastHeaderParser(HeaderLimits.DEFAULT);
+        assertThat(parser.parse(SerializeType.JSON, header, header.length)).isTrue();
         return parser;
     }
 

@@ -6,7 +6,6 @@ import static org.mockito.ArgumentMatchers.any;
 
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
-import io.namesrv.remoting.RequestContext;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
@@ -36,7 +35,7 @@ class QueuedRegistrationProcessorTest {
     private final GlobalInboundQuota.DecodeReservation otherReservation = inboundQuota.newReservation();
     private final Deque<Runnable> executorTasks = new ArrayDeque<>();
     private final AtomicInteger attempts = new AtomicInteger();
-    private final RequestContext context = new RequestContext(Mockito.mock(Connection.class), System.nanoTime());
+    private final Connection connection = Mockito.mock(Connection.class);
     private final RegistrationProcessor registrations = Mockito.mock(RegistrationProcessor.class);
 
     /** Lets each registration need 1 MiB of quota. */
@@ -58,7 +57,7 @@ class QueuedRegistrationProcessorTest {
     private CompletableFuture<RemotingCommand> register(RemotingCommand request, Executor executor, Duration maxWait)
             throws RemotingCommandException {
         return new QueuedRegistrationProcessor(registrations, inboundQuota, executor, maxWait)
-                .process(context, request)
+                .process(connection, request)
                 .toCompletableFuture();
     }
 

@@ -12,7 +12,6 @@ import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
-import io.namesrv.remoting.RequestContext;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.RequestCode;
@@ -122,7 +121,7 @@ class RegistrationProcessorTest {
         Mockito.when(peer.isOpen()).thenReturn(true);
         Mockito.when(peer.remote()).thenReturn("test");
         return new QueuedRegistrationProcessor(processor, quota, Runnable::run, Duration.ZERO)
-                .process(new RequestContext(peer, 0), request)
+                .process(peer, request)
                 .toCompletableFuture()
                 .join();
     }

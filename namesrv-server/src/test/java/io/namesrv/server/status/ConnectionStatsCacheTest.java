@@ -28,7 +28,15 @@ class ConnectionStatsCacheTest {
 
     private static ConnectionStats connection(long id, PeerType kind) {
         return new ConnectionStats(
-                id, new InetSocketAddress("10.0.0.5", 40122), kind, Optional.empty(), 0, false, 0, 0, 0, 0, 0, 0);
+                id,
+                new InetSocketAddress("10.0.0.5", 40122),
+                kind,
+                Optional.empty(),
+                0,
+                false,
+                0,
+                0,
+                new ConnectionStats.Traffic(0, 0, 0, 0));
     }
 
     @Test
