@@ -1,6 +1,5 @@
 package io.namesrv.server;
 
-import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.monitor.ExpiredBrokerScanner;
@@ -22,26 +21,26 @@ record BackgroundMonitors(
      * @param onFatalError called with the name of the component if the scanner cannot be restarted
      */
     static BackgroundMonitors create(
-            PersistentState persistentState,
+            PersistentState state,
             RouteModule routeModule,
             RemotingServer server,
-            ServerContext serverContext,
+            ServerContext context,
             Consumer<String> onFatalError) {
         ExpiredBrokerScanner scanner = new ExpiredBrokerScanner(
-                persistentState.routes(),
+                state.routes(),
                 routeModule.changePublisher(),
-                serverContext.eventLog(),
-                connection -> server.close(connection.value(), CloseReason.EVICTED),
-                serverContext.clock(),
-                () -> serverContext.dynamicConfig().current());
+                context.eventLog(),
+                server,
+                context.clock(),
+                context.dynamicConfig());
         return new BackgroundMonitors(
                 scanner,
                 new ScannerWatchdog(
                         scanner,
-                        serverContext.config().get(ConfigKeys.SCAN_NOT_ACTIVE_BROKER_INTERVAL),
-                        serverContext.clock(),
+                        context.config().get(ConfigKeys.SCAN_NOT_ACTIVE_BROKER_INTERVAL),
+                        context.clock(),
                         onFatalError),
-                new PauseMonitor(serverContext.clock(), serverContext.eventLog()),
-                new MemoryMonitor(serverContext.executors().bulk()::setShedding));
+                new PauseMonitor(context.clock(), context.eventLog()),
+                new MemoryMonitor(context.executors().bulk()::setShedding));
     }
 }

@@ -1,7 +1,7 @@
 package io.namesrv.server;
 
-import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,23 +14,17 @@ final class Lifecycle implements AutoCloseable {
 
     private record Component(String name, AutoCloseable closeable) {}
 
-    private final Deque<Component> components = new ArrayDeque<>();
+    private final Deque<Component> components = new ConcurrentLinkedDeque<>();
 
-    /** Adds a started component. {@link #close} stops it. */
-    synchronized void started(String name, AutoCloseable closeable) {
-        components.push(new Component(name, closeable));
+    /** Adds a component that {@link #close} stops, and returns it. Add it before its start, which can fail halfway. */
+    <T extends AutoCloseable> T add(String name, T component) {
+        components.push(new Component(name, component));
+        return component;
     }
 
     @Override
     public void close() {
-        while (true) {
-            Component last;
-            synchronized (this) {
-                if (components.isEmpty()) {
-                    return;
-                }
-                last = components.pop();
-            }
+        for (Component last = components.poll(); last != null; last = components.poll()) {
             try {
                 last.closeable().close();
             } catch (Exception e) {

@@ -7,9 +7,9 @@ import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
-import io.namesrv.server.access.NamesrvAccessControl;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LoadedConfig;
+import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLogWriter;
 import io.namesrv.server.event.EventType;
@@ -23,10 +23,8 @@ import io.namesrv.server.snapshot.RouteSnapshotManager;
 import io.namesrv.server.view.AddressViewsLoader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -61,18 +59,16 @@ public final class NamesrvController implements AutoCloseable {
     /** How often TLS, accounts and views files are checked for changes; the same interval as in Apache's programs. */
     private static final Duration RELOAD_INTERVAL = Duration.ofMillis(500);
 
+    final ServerContext context;
+    final PersistentState state;
+    final RouteModule routeModule;
+    final RemotingModule remoting;
+    final BackgroundMonitors monitors;
+    private final AdminModule admin;
+    private final NamesrvConfig config;
     private final ReloadingSslContexts tls;
-    private final ServerContext serverContext;
-    private final PersistentState persistentState;
-    private final RemotingClient sender;
-    private final RouteModule routeModule;
-    private final RemotingModule remotingModule;
-    private final BackgroundMonitors backgroundMonitors;
-    private final AdminModule adminModule;
     private final Lifecycle lifecycle = new Lifecycle();
-    private final CountDownLatch stopped = new CountDownLatch(1);
-    private Optional<EventLogWriter> eventFile = Optional.empty();
-    private volatile long stopDeadline;
+    private volatile long stopDeadline = System.nanoTime();
 
     /**
      * Creates all components without starting them.
@@ -92,20 +88,19 @@ public final class NamesrvController implements AutoCloseable {
             Consumer<String> onFatalError)
             throws IOException {
         this.tls = tls;
-        serverContext = ServerContext.of(loaded, monotonicClock);
-        LogLevelUpdater.subscribe(serverContext.dynamicConfig());
+        config = loaded.config();
+        context = ServerContext.of(loaded, monotonicClock);
+        LogLevelUpdater.subscribe(context.dynamicConfig());
         try {
-            persistentState = PersistentState.open(serverContext, lifecycle);
-            sender = new RemotingClient(
-                    MinBrokerIdNotifier.clientOptions(serverContext.config(), serializeType), tls::client);
-            lifecycle.started("notifications", sender);
-            routeModule = RouteModule.create(persistentState, serverContext, sender);
-            remotingModule = RemotingModule.create(persistentState, routeModule, serverContext, tls);
-            remotingModule.server().onFatalError(onFatalError);
-            backgroundMonitors = BackgroundMonitors.create(
-                    persistentState, routeModule, remotingModule.server(), serverContext, onFatalError);
-            adminModule = new AdminModule(
-                    persistentState, routeModule, remotingModule, backgroundMonitors, serverContext, tls);
+            state = PersistentState.open(context, lifecycle);
+            RemotingClient sender =
+                    new RemotingClient(MinBrokerIdNotifier.clientOptions(config, serializeType), tls::client);
+            lifecycle.add("notifications", sender);
+            routeModule = RouteModule.create(state, context, sender);
+            remoting = RemotingModule.create(state, routeModule, context, tls);
+            remoting.server().onFatalError(onFatalError);
+            monitors = BackgroundMonitors.create(state, routeModule, remoting.server(), context, onFatalError);
+            admin = new AdminModule(state, routeModule, remoting, monitors, context, tls);
         } catch (IOException | RuntimeException e) {
             lifecycle.close();
             throw e;
@@ -114,142 +109,116 @@ public final class NamesrvController implements AutoCloseable {
 
     /** Writes all events to {@code namesrv_events.log}. Must be called before {@link #start}. */
     void keepEvents() {
-        eventFile = Optional.of(new EventLogWriter(serverContext.eventLog()));
+        lifecycle
+                .add("event log writer", new EventLogWriter(context.eventLog()))
+                .start();
     }
 
     /**
-     * Starts the server. The port is open when this method returns.
+     * Starts the server. The port is open when this method returns. The admin server starts first and stops last, so
+     * that operators can observe a long start or stop.
      *
      * @return the address that the server listens on
      * @throws IOException if a port cannot be opened; in this case, the server is closed
      */
     public InetSocketAddress start() throws IOException {
         try {
-            return startAll();
+            lifecycle.add("admin server", admin.adminService()).start();
+            restoreRoutes();
+            lifecycle.add("file writer", this::closeFileWriter);
+            lifecycle.add("route watchers", routeModule.watchers());
+            lifecycle.add("request executors", this::closeExecutors);
+            startTimers();
+            startFileJobs();
+            InetSocketAddress address = openPorts();
+            lifecycle.add("peer comparison", admin.peerComparison()).start();
+            lifecycle.add("standing checks", admin.inspector()).start();
+            config.get(ConfigKeys.PID_FILE).ifPresent(path -> lifecycle.add("pid file", PidFile.write(path)));
+            lifecycle.add("shutdown notice", this::announceShutdown);
+            context.readinessState().setReady();
+            recordEvent(EventType.DAEMON_STARTED, BuildInfo.describe() + " listens on " + address);
+            // These steps are slow, and requests do not depend on them.
+            context.schedulers().files().submit("memory monitor", monitors.memoryMonitor()::start);
+            context.schedulers().files().submit("TLS contexts", tls::prepare);
+            return address;
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
         }
     }
 
-    /**
-     * Starts all components. The admin server starts early and stops late, so that operators can observe a long start
-     * or stop.
-     */
-    private InetSocketAddress startAll() throws IOException {
-        eventFile.ifPresent(file -> {
-            lifecycle.started("event log writer", file);
-            file.start();
-        });
-        lifecycle.started("admin server", adminModule.adminService());
-        adminModule.adminService().start();
-        lifecycle.started("route snapshots", persistentState.snapshots());
-        loadRoutes();
-        lifecycle.started("route snapshot writer", this::closeSnapshotJobs);
-        startSnapshotJobs();
-        lifecycle.started("file writer", this::closeFileWriter);
-        lifecycle.started("route watchers", routeModule.watchers());
-        lifecycle.started("request executors", this::closeExecutors);
-        startTicks(serverContext.schedulers().timers());
-        startFileJobs(serverContext.schedulers().files());
-        lifecycle.started("remoting", this::stopServer);
-        InetSocketAddress address = startServer();
-        startViews();
-        serverContext.readinessState().setPort(address.getPort());
-        persistentState.snapshots().serving();
-        lifecycle.started("peer comparison", adminModule.peerComparison());
-        adminModule.peerComparison().start();
-        lifecycle.started("standing checks", adminModule.inspector());
-        adminModule.inspector().start();
-        Optional<Path> pidFile = serverContext.config().get(ConfigKeys.PID_FILE);
-        pidFile.ifPresent(path -> lifecycle.started("pid file", PidFile.write(path)));
-        lifecycle.started("shutdown notice", this::announceShutdown);
-        serverContext.readinessState().setReady();
-        recordEvent(EventType.DAEMON_STARTED, BuildInfo.describe() + " listens on " + address);
-        serverContext.schedulers().files().submit("memory monitor", backgroundMonitors.memoryMonitor()::start);
-        serverContext.schedulers().files().submit("TLS contexts", tls::prepare);
-        return address;
-    }
-
-    private void startTicks(JobScheduler ticks) {
-        lifecycle.started("timers", ticks);
-        tick();
-        ticks.scheduleWithFixedDelay(TICK_INTERVAL, "pause monitor", backgroundMonitors.pauseMonitor());
-        ticks.scheduleWithFixedDelay(RATES_INTERVAL, "throughput sampler", adminModule.throughputSampler());
-        lifecycle.started("expired broker scanner", backgroundMonitors.watchdog());
-        backgroundMonitors.watchdog().start();
-        ticks.scheduleWithFixedDelay(TICK_INTERVAL, "scanner watchdog", backgroundMonitors.watchdog());
-    }
-
-    private void startFileJobs(JobScheduler files) {
-        lifecycle.started("file watcher", files);
-        lifecycle.started("memory monitor", backgroundMonitors.memoryMonitor());
-        files.scheduleWithFixedDelay(COLLECTION_INTERVAL, "memory monitor", backgroundMonitors.memoryMonitor());
-        Duration statusLog = serverContext.config().get(ConfigKeys.STATUS_LOG_SECONDS);
-        if (!statusLog.isZero()) {
-            files.scheduleWithFixedDelay(statusLog, "summary line", adminModule.statusReport()::logTotals);
+    /** Loads the route snapshot, and starts to save changes. */
+    private void restoreRoutes() {
+        RouteSnapshotManager snapshots = lifecycle.add("route snapshots", state.snapshots());
+        boolean loaded = snapshots
+                .start(config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS))
+                .isPresent();
+        if (loaded && config.get(ConfigKeys.NEED_WAIT_FOR_SERVICE)) {
+            log.info("routes are loaded from the snapshot, but needWaitForService still rejects route queries");
         }
-        if (remotingModule.access().usesAccountsFile()) {
-            files.scheduleWithFixedDelay(RELOAD_INTERVAL, "accounts", remotingModule.access()::reload);
+        JobScheduler writer = context.schedulers().snapshots();
+        lifecycle.add("route snapshot writer", writer::closeAndWait);
+        writer.scheduleWithFixedDelay(RouteSnapshotManager.WRITE_INTERVAL, "route snapshot", snapshots);
+        routeModule.changePublisher().addListener((change, peer) -> {
+            if (snapshots.isUrgent(change)) {
+                writer.submit("route snapshot", snapshots);
+            }
+        });
+    }
+
+    private void startTimers() {
+        JobScheduler timers = lifecycle.add("timers", context.schedulers().timers());
+        monitors.pauseMonitor().run();
+        timers.scheduleWithFixedDelay(TICK_INTERVAL, "pause monitor", monitors.pauseMonitor());
+        timers.scheduleWithFixedDelay(RATES_INTERVAL, "throughput sampler", admin.throughputSampler());
+        lifecycle.add("expired broker scanner", monitors.watchdog()).start();
+        timers.scheduleWithFixedDelay(TICK_INTERVAL, "scanner watchdog", monitors.watchdog());
+    }
+
+    private void startFileJobs() {
+        JobScheduler files = lifecycle.add("file watcher", context.schedulers().files());
+        lifecycle.add("memory monitor", monitors.memoryMonitor());
+        files.scheduleWithFixedDelay(COLLECTION_INTERVAL, "memory monitor", monitors.memoryMonitor());
+        Duration statusLog = config.get(ConfigKeys.STATUS_LOG_SECONDS);
+        if (!statusLog.isZero()) {
+            files.scheduleWithFixedDelay(statusLog, "summary line", admin.statusReport()::logTotals);
+        }
+        if (remoting.access().usesAccountsFile()) {
+            files.scheduleWithFixedDelay(RELOAD_INTERVAL, "accounts", remoting.access()::reload);
         }
         if (tls.usesFiles()) {
             files.scheduleWithFixedDelay(RELOAD_INTERVAL, "TLS files", this::reloadTls);
         }
     }
 
-    private void startViews() throws IOException {
-        Optional<AddressViewsLoader> loader = remotingModule.viewsLoader();
-        if (loader.isPresent()) {
-            loader.get().start();
-            serverContext
-                    .schedulers()
-                    .files()
-                    .scheduleWithFixedDelay(RELOAD_INTERVAL, "address views", loader.get()::reload);
-        }
-    }
-
-    private InetSocketAddress startServer() throws IOException {
+    private InetSocketAddress openPorts() throws IOException {
+        lifecycle.add("remoting", this::stopServer);
+        InetSocketAddress address;
         try {
-            return remotingModule.server().start();
+            address = remoting.server().start();
         } catch (IOException e) {
             throw new IOException(e.getMessage() + " (change listenPort or stop the other process)", e);
         }
-    }
-
-    private void startSnapshotJobs() {
-        RouteSnapshotManager snapshots = persistentState.snapshots();
-        JobScheduler jobs = serverContext.schedulers().snapshots();
-        jobs.scheduleWithFixedDelay(RouteSnapshotManager.WRITE_INTERVAL, "route snapshot", snapshots);
-        routeModule.changePublisher().addListener((change, peer) -> {
-            if (snapshots.isUrgent(change)) {
-                jobs.submit("route snapshot", snapshots);
-            }
-        });
-    }
-
-    private void closeSnapshotJobs() {
-        serverContext.schedulers().snapshots().close();
-        serverContext.schedulers().snapshots().awaitEnd();
-    }
-
-    private void loadRoutes() {
-        boolean loaded = persistentState
-                .snapshots()
-                .start(serverContext.config().get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS))
-                .isPresent();
-        if (loaded && serverContext.config().get(ConfigKeys.NEED_WAIT_FOR_SERVICE)) {
-            log.info("routes are loaded from the snapshot, but needWaitForService still rejects route queries");
+        Optional<AddressViewsLoader> views = remoting.viewsLoader();
+        if (views.isPresent()) {
+            views.get().start();
+            context.schedulers().files().scheduleWithFixedDelay(RELOAD_INTERVAL, "address views", views.get()::reload);
         }
+        context.readinessState().setPort(address.getPort());
+        state.snapshots().serving();
+        return address;
     }
 
     private void announceShutdown() {
-        serverContext.readinessState().setStopping();
-        recordEvent(
-                EventType.DAEMON_STOPPING,
-                "after " + serverContext.requestStats().requests() + " requests");
-        remotingModule.disconnectListener().stopping();
+        context.readinessState().setStopping();
+        recordEvent(EventType.DAEMON_STOPPING, "after " + context.requestStats().requests() + " requests");
+        remoting.disconnectListener().stopping();
         routeModule.watchers().respondToAll();
-        sleep(serverContext.config().shutdownWait());
+        try {
+            Thread.sleep(config.shutdownWait().toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void reloadTls() {
@@ -259,28 +228,20 @@ public final class NamesrvController implements AutoCloseable {
     }
 
     private void recordEvent(EventType type, String text) {
-        serverContext.eventLog().record(EventDetails.of(type, text));
+        context.eventLog().record(EventDetails.of(type, text));
     }
 
     private void stopServer() {
         stopDeadline = System.nanoTime() + TOTAL_STOP_LIMIT.toNanos();
-        remotingModule.server().stop(STOP_LIMIT);
-        serverContext.requestStats().logTotals();
-    }
-
-    private static void sleep(Duration duration) {
-        try {
-            TimeUnit.MILLISECONDS.sleep(duration.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        remoting.server().stop(STOP_LIMIT);
+        context.requestStats().logTotals();
     }
 
     private void closeExecutors() {
-        serverContext.executors().registrations().close(remainingStopTime());
-        serverContext.executors().liveness().close(remainingStopTime());
-        serverContext.executors().routes().close(remainingStopTime());
-        serverContext.executors().bulk().close(remainingStopTime());
+        context.executors().registrations().close(remainingStopTime());
+        context.executors().liveness().close(remainingStopTime());
+        context.executors().routes().close(remainingStopTime());
+        context.executors().bulk().close(remainingStopTime());
     }
 
     /**
@@ -293,8 +254,8 @@ public final class NamesrvController implements AutoCloseable {
     }
 
     private void closeFileWriter() throws InterruptedException {
-        persistentState.fileWriter().shutdown();
-        if (!persistentState.fileWriter().awaitTermination(remainingStopTime().toMillis(), TimeUnit.MILLISECONDS)) {
+        state.fileWriter().shutdown();
+        if (!state.fileWriter().awaitTermination(remainingStopTime().toMillis(), TimeUnit.MILLISECONDS)) {
             log.error("stopped before a file was completely written");
         }
     }
@@ -303,100 +264,34 @@ public final class NamesrvController implements AutoCloseable {
     @Override
     public void close() {
         lifecycle.close();
-        stopped.countDown();
-    }
-
-    /**
-     * Blocks until the server has stopped. All threads of the server are daemon threads, so only the caller that waits
-     * here keeps the process alive.
-     */
-    void awaitStop() throws InterruptedException {
-        stopped.await();
     }
 
     /** Returns the port that the server listens on; before the start, the value of {@code listenPort}. */
     public int port() {
-        return serverContext.readinessState().port();
+        return context.readinessState().port();
     }
 
     /** Returns the port of the admin server, or 0 if it is not running. */
     public int adminPort() {
-        return adminModule.adminService().port();
+        return admin.adminService().port();
     }
 
     public RouteInfoManager routes() {
-        return persistentState.routes();
+        return state.routes();
     }
 
     /** Returns the route of a topic as clients receive it now; empty if the topic has no route. */
     public Optional<TopicRouteData> route(String topic) {
-        boolean actingMaster = serverContext.dynamicConfig().get(ConfigKeys.SUPPORT_ACTING_MASTER);
-        return persistentState.routes().pickupTopicRouteData(topic, actingMaster);
-    }
-
-    /**
-     * Calls the listener after each change of the route tables, on the thread that made the change. The listener must
-     * not block.
-     */
-    public void onRouteChange(Runnable listener) {
-        routeModule.changePublisher().addListener((change, peer) -> listener.run());
+        boolean actingMaster = context.dynamicConfig().get(ConfigKeys.SUPPORT_ACTING_MASTER);
+        return state.routes().pickupTopicRouteData(topic, actingMaster);
     }
 
     public KVConfigManager kvConfig() {
-        return persistentState.kvConfig();
-    }
-
-    public RouteSnapshotManager snapshots() {
-        return persistentState.snapshots();
-    }
-
-    public NamesrvAccessControl access() {
-        return remotingModule.access();
+        return state.kvConfig();
     }
 
     /** Returns the route queries that wait for a change. */
     public RouteWatchers routeWatchers() {
         return routeModule.watchers();
-    }
-
-    /** Returns whether the port is open and the server is not stopping. */
-    public boolean isReady() {
-        return serverContext.readinessState().isReady();
-    }
-
-    /**
-     * Returns the milliseconds since the last complete scan for expired brokers. The time in which the process was
-     * paused is not included.
-     */
-    public long scanAgeMillis() {
-        return backgroundMonitors.watchdog().ageMillis();
-    }
-
-    /** Returns the number of detected pauses of the process. */
-    public long pauses() {
-        return serverContext.clock().read().pauses();
-    }
-
-    /** Scans for expired brokers now. */
-    public void scanNow() {
-        backgroundMonitors.scanner().run();
-    }
-
-    /** Runs a hook at the beginning of each scan, so that tests can make scans fail. */
-    public void beforeScans(Runnable hook) {
-        backgroundMonitors.scanner().setBeforeScan(hook);
-    }
-
-    /** Updates the clock for broker timeouts now. Tests with a simulated clock must call this method. */
-    public void tick() {
-        backgroundMonitors.pauseMonitor().run();
-    }
-
-    /**
-     * Simulates low memory for tests. If {@code low} is true, the server rejects topic list queries and the requests of
-     * operators.
-     */
-    public void setMemoryPressure(boolean low) {
-        serverContext.executors().bulk().setShedding(low);
     }
 }

@@ -192,7 +192,8 @@ public final class NamesrvStartup {
         console.print("The Name Server boot success. serializeType=" + serializeType + ", address " + listening);
         console.close();
         systemdNotifier.ready("listening on " + listening);
-        controller.awaitStop();
+        // All other threads are daemon threads. This thread keeps the process alive until the shutdown hook ends it.
+        Thread.currentThread().join();
     }
 
     /** Prints where users find the console and the log files. */

@@ -10,6 +10,7 @@ import io.namesrv.server.file.KVConfigFile;
 import io.namesrv.server.file.Quarantine;
 import io.namesrv.server.process.BuildInfo;
 import io.namesrv.server.snapshot.RouteSnapshotManager;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -44,20 +45,20 @@ record PersistentState(
      * @param lifecycle releases the locks when it is closed. The caller must close it even if this method fails.
      * @throws IOException if the key/value settings exist but cannot be read
      */
-    static PersistentState open(ServerContext serverContext, Lifecycle lifecycle) throws IOException {
-        NamesrvConfig config = serverContext.config();
+    static PersistentState open(ServerContext context, Lifecycle lifecycle) throws IOException {
+        NamesrvConfig config = context.config();
         RouteInfoManager routes = new RouteInfoManager(
-                serverContext.clock(), config.routeTableLimits(), config.get(ConfigKeys.BROKER_IDENTITY));
+                context.clock(), config.routeTableLimits(), config.get(ConfigKeys.BROKER_IDENTITY));
         DataFileLock dataFileLock = DataFileLock.tryLock(
                 config.get(ConfigKeys.KV_CONFIG_PATH),
                 "kvConfigPath",
                 "settings and key/value settings cannot be changed");
-        lifecycle.started("data file lock", dataFileLock);
-        lifecycle.started("settings file lock", serverContext.dynamicConfig());
-        RouteSnapshotManager snapshots = snapshots(serverContext, routes);
-        lifecycle.started("route snapshot lock", snapshots.lock());
+        lifecycle.add("data file lock", dataFileLock);
+        lifecycle.add("settings file lock", context.dynamicConfig());
+        RouteSnapshotManager snapshots = snapshots(context, routes);
+        lifecycle.add("route snapshot lock", snapshots.lock());
         DataFileLock.warn(List.of(dataFileLock, snapshots.lock()));
-        ExecutorService fileWriter = Executors.newSingleThreadExecutor(PersistentState::fileWriterThread);
+        ExecutorService fileWriter = Executors.newSingleThreadExecutor(new DefaultThreadFactory("namesrv-files", true));
         new AtomicFile(config.get(ConfigKeys.CONFIG_STORE_PATH)).completePendingWrite();
         KVConfigFile file = new KVConfigFile(config.get(ConfigKeys.KV_CONFIG_PATH), dataFileLock);
         Map<String, Map<String, String>> configTable = file.load();
@@ -79,8 +80,8 @@ record PersistentState(
         return List.copyOf(files);
     }
 
-    private static RouteSnapshotManager snapshots(ServerContext serverContext, RouteInfoManager routes) {
-        NamesrvConfig config = serverContext.config();
+    private static RouteSnapshotManager snapshots(ServerContext context, RouteInfoManager routes) {
+        NamesrvConfig config = context.config();
         RouteSnapshotManager.Settings settings = new RouteSnapshotManager.Settings(
                 config.get(ConfigKeys.ROUTE_SNAPSHOT_ENABLE),
                 config.get(ConfigKeys.ROUTE_SNAPSHOT_DIR),
@@ -94,12 +95,6 @@ record PersistentState(
                         "route snapshots are neither read nor written")
                 : DataFileLock.none();
         return new RouteSnapshotManager(
-                settings, routes, lock, serverContext.clock(), BuildInfo.describe(), serverContext.eventLog());
-    }
-
-    private static Thread fileWriterThread(Runnable work) {
-        Thread thread = new Thread(work, "namesrv-files");
-        thread.setDaemon(true);
-        return thread;
+                settings, routes, lock, context.clock(), BuildInfo.describe(), context.eventLog());
     }
 }

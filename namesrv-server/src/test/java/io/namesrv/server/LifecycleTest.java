@@ -16,8 +16,8 @@ class LifecycleTest {
 
     @Test
     void components_stop_once_in_reverse_order() {
-        lifecycle.started("first", () -> stopped.add("first"));
-        lifecycle.started("second", () -> stopped.add("second"));
+        lifecycle.add("first", () -> stopped.add("first"));
+        lifecycle.add("second", () -> stopped.add("second"));
 
         lifecycle.close();
         lifecycle.close();
@@ -27,8 +27,8 @@ class LifecycleTest {
 
     @Test
     void other_components_stop_after_one_has_failed_to_stop() {
-        lifecycle.started("first", () -> stopped.add("first"));
-        lifecycle.started("broken", () -> {
+        lifecycle.add("first", () -> stopped.add("first"));
+        lifecycle.add("broken", () -> {
             throw new IOException("cannot stop");
         });
 

@@ -1,19 +1,18 @@
 package io.namesrv.server.monitor;
 
 import io.namesrv.core.MonotonicClock;
-import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.ExpiredBrokerCount;
 import io.namesrv.core.data.ScanResult;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.route.SelfPreservation;
+import io.namesrv.remoting.CloseReason;
+import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.server.config.ConfigKeys;
-import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.route.RouteChangePublisher;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,51 +26,41 @@ public final class ExpiredBrokerScanner implements Runnable {
     private final RouteInfoManager routes;
     private final RouteChangePublisher routeChangePublisher;
     private final EventLog eventLog;
-    private final Consumer<ConnectionId> close;
+    private final RemotingServer server;
     private final MonotonicClock monotonicClock;
-    private final Supplier<NamesrvConfig> settings;
+    private final DynamicConfig config;
     private final SelfPreservation selfPreservation = new SelfPreservation();
     private volatile boolean suppressed;
-    private volatile Runnable beforeScan = () -> {};
 
-    /**
-     * Creates a scanner.
-     *
-     * @param close closes a connection
-     * @param settings returns the current settings; called at each scan
-     */
     public ExpiredBrokerScanner(
             RouteInfoManager routes,
             RouteChangePublisher routeChangePublisher,
             EventLog eventLog,
-            Consumer<ConnectionId> close,
+            RemotingServer server,
             MonotonicClock monotonicClock,
-            Supplier<NamesrvConfig> settings) {
+            DynamicConfig config) {
         this.routes = routes;
         this.routeChangePublisher = routeChangePublisher;
         this.eventLog = eventLog;
-        this.close = close;
+        this.server = server;
         this.monotonicClock = monotonicClock;
-        this.settings = settings;
-    }
-
-    /** Runs a hook at the beginning of each scan, so that tests can make scans fail. */
-    public void setBeforeScan(Runnable hook) {
-        beforeScan = hook;
+        this.config = config;
     }
 
     /** Scans once. */
     @Override
     public void run() {
-        beforeScan.run();
-        NamesrvConfig liveness = settings.get();
-        if (liveness.get(ConfigKeys.EVICTION_BRAKE) && checkSelfPreservation()) {
+
+        if (config.get(ConfigKeys.EVICTION_BRAKE) && checkSelfPreservation()) {
             return;
         }
         suppressed = false;
-        ScanResult result = routes.scanNotActiveBroker(liveness.get(ConfigKeys.EVICTION_MISSES));
-        routeChangePublisher.scanCompleted(result, monotonicClock.millis(), liveness.get(ConfigKeys.EVICTION_MISSES));
-        result.removal().orphanedConnections().forEach(close);
+        int misses = config.get(ConfigKeys.EVICTION_MISSES);
+        ScanResult result = routes.scanNotActiveBroker(misses);
+        routeChangePublisher.scanCompleted(result, monotonicClock.millis(), misses);
+        result.removal()
+                .orphanedConnections()
+                .forEach(connection -> server.close(connection.value(), CloseReason.EVICTED));
     }
 
     /** Returns whether the last scan kept all expired brokers because there were too many of them. */

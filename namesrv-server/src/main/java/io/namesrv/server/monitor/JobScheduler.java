@@ -71,8 +71,9 @@ public final class JobScheduler implements AutoCloseable {
         scheduler.shutdownNow();
     }
 
-    /** Waits up to five seconds for the running job to end. Call {@link #close} first. */
-    public void awaitEnd() {
+    /** Stops the scheduler, and waits up to five seconds for the running job to end. */
+    public void closeAndWait() {
+        close();
         try {
             if (!scheduler.awaitTermination(5, TimeUnit.SECONDS)) {
                 log.warn("a job is still running");

@@ -72,7 +72,7 @@ class OverviewBrowserTest {
 
         clock.advance(76_000);
         daemon.register(master());
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
         browser.awaitHeading("b2 is offline");
         browser.awaitText("Offline brokers", "b2/0");
         assertThat(browser.text("#summary")).contains("Brokers alive\n1 of 2");

@@ -192,11 +192,11 @@ class AclDaemonTest {
             assertThat(responseCode(PUT, "operator")).isEqualTo(16);
 
             Files.writeString(accounts, "accounts: [");
-            daemon.controller().access().reload();
+            daemon.internals().access().reload();
             assertThat(responseCode(PUT, "client")).isZero();
 
             Files.delete(accounts);
-            daemon.controller().access().reload();
+            daemon.internals().access().reload();
             assertThat(responseCode(PUT, "client")).isZero();
         } finally {
             Files.writeString(accounts, ACCOUNTS);

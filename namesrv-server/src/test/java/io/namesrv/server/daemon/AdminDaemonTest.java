@@ -62,7 +62,7 @@ class AdminDaemonTest {
 
     @Test
     void server_under_memory_pressure_is_degraded_but_ready() throws Exception {
-        daemon.controller().setMemoryPressure(true);
+        daemon.internals().setMemoryPressure(true);
 
         assertThat(http.json("/healthz").getString("status")).isEqualTo("degraded");
         assertThat(http.get("/healthz").statusCode()).isEqualTo(200);

@@ -130,6 +130,6 @@ final class BrokerExpiryDaemonTest {
 
     private void scanAfter(long millis) {
         clock.advance(millis);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
     }
 }

@@ -140,7 +140,7 @@ final class BrokerRequestsDaemonTest {
         daemon.request(master().counter(2).queryDataVersion().encodedAs(serializeType));
 
         clock.advance(2_000);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
         assertThat(daemon.routes().sizes()).isEqualTo(new RouteTableSizes(1, 1, 1, 2));
     }
 
@@ -153,7 +153,7 @@ final class BrokerRequestsDaemonTest {
         Reply reply = daemon.request(master().heartbeat().encodedAs(serializeType));
 
         clock.advance(2_000);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
         assertThat(reply).isEqualTo(Reply.SUCCESS);
         assertThat(daemon.routes().sizes()).isEqualTo(new RouteTableSizes(1, 1, 1, 2));
     }
@@ -195,7 +195,7 @@ final class BrokerRequestsDaemonTest {
         daemon.request(Request.of(105).with("topic", "t1"));
 
         clock.advance(2_000);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
         assertThat(daemon.routes().sizes()).isEqualTo(new RouteTableSizes(0, 0, 0, 0));
     }
 

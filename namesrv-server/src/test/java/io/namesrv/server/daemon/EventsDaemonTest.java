@@ -117,7 +117,7 @@ class EventsDaemonTest {
         daemon.register(master());
         clock.advance(121_000);
 
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
 
         JSONObject evicted = singleEvent("&kind=broker_evicted");
         assertThat(evicted.getString("broker")).isEqualTo("b1");
@@ -130,8 +130,8 @@ class EventsDaemonTest {
         daemon.register(master());
         clock.advance(121_000);
 
-        daemon.controller().scanNow();
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
+        daemon.internals().scanNow();
         daemon.request(Request.of(904)
                 .with("clusterName", "c1")
                 .with("brokerName", "b1")
@@ -252,7 +252,7 @@ class EventsDaemonTest {
         daemon.register(master());
 
         clock.pause(60_000);
-        daemon.controller().tick();
+        daemon.internals().tick();
 
         await().untilAsserted(() -> assertThat(events("&kind=clock_jump"))
                 .isNotEmpty()

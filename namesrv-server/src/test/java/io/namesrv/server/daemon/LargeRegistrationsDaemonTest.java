@@ -32,7 +32,7 @@ class LargeRegistrationsDaemonTest {
         TestBroker unchanged = master().topics(TOPICS);
         daemon.register(unchanged);
         CountDownLatch released = new CountDownLatch(1);
-        daemon.controller().onRouteChange(() -> awaitUninterruptibly(released));
+        daemon.internals().onRouteChange(() -> awaitUninterruptibly(released));
         List<RawConnection> connections = new ArrayList<>();
         try {
             for (int number = 2; number < BROKERS + 2; number++) {

@@ -132,7 +132,7 @@ final class LifecycleDaemonTest {
         assertThat(openFiles()).isLessThan(openFilesBefore + 20);
         daemon.with("aclEnable", false).with("adminPort", 0).restart();
         assertThat(daemon.request(PUT)).isEqualTo(Reply.SUCCESS);
-        assertThat(daemon.controller().snapshots().isActive()).isTrue();
+        assertThat(daemon.internals().snapshots().isActive()).isTrue();
     }
 
     private static long openFiles() {
@@ -149,7 +149,7 @@ final class LifecycleDaemonTest {
         try (RawConnection peer = daemon.connect()) {
             Thread stop = new Thread(daemon.controller()::close, "stop");
             stop.start();
-            await().until(() -> !daemon.controller().isReady());
+            await().until(() -> !daemon.internals().isReady());
 
             assertThat(peer.request(NO_ROUTE.version(version)).code()).isEqualTo(17);
             try (RawConnection newPeer = daemon.connect()) {
@@ -170,7 +170,7 @@ final class LifecycleDaemonTest {
             TestDaemon.register(broker, TestBroker.master());
             Thread stop = new Thread(daemon.controller()::close, "stop");
             stop.start();
-            await().until(() -> !daemon.controller().isReady());
+            await().until(() -> !daemon.internals().isReady());
 
             broker.close();
 

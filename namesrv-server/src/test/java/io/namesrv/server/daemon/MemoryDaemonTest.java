@@ -24,7 +24,7 @@ final class MemoryDaemonTest {
     void only_lists_and_admin_requests_are_rejected_while_memory_is_low() throws Exception {
         daemon.register(master());
 
-        daemon.controller().setMemoryPressure(true);
+        daemon.internals().setMemoryPressure(true);
         List<Request> bulk = List.of(CLUSTERS, PUT, Request.of(206), Request.of(319));
         for (Request request : bulk) {
             assertThat(daemon.request(request))
@@ -34,7 +34,7 @@ final class MemoryDaemonTest {
         daemon.register(master());
         assertThat(daemon.request(Request.of(105).with("topic", "t1")).code()).isZero();
         assertThat(daemon.request(master().heartbeat())).isEqualTo(Reply.SUCCESS);
-        daemon.controller().setMemoryPressure(false);
+        daemon.internals().setMemoryPressure(false);
 
         assertThat(bulk)
                 .allSatisfy(

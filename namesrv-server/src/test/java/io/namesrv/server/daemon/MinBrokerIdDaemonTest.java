@@ -88,7 +88,7 @@ final class MinBrokerIdDaemonTest {
         ticker.advance(119_000);
         daemon.request(broker2.heartbeat());
         ticker.advance(2_000);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
         assertThat(listener2.nextFrame()).isEqualTo(removed(2, broker2, broker1));
     }
 

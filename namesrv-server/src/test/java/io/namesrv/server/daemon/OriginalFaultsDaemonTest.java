@@ -53,7 +53,7 @@ final class OriginalFaultsDaemonTest {
         ticker.advance(119_000);
         daemon.request(master().addr("10.0.0.5:10911").heartbeat());
         ticker.advance(2_000);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
 
         assertThat(response).isEqualTo(Reply.SUCCESS.with("changed", "true"));
         assertThat(daemon.dumpTables()).isEqualTo(moved);
@@ -238,7 +238,7 @@ final class OriginalFaultsDaemonTest {
         container.request(numbered(2).heartbeat());
         ticker.advance(2_000);
 
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
 
         assertThat(daemon.brokerGroups()).containsExactly("b2");
         assertThat(container.request(CLUSTERS).code()).isZero();
@@ -253,7 +253,7 @@ final class OriginalFaultsDaemonTest {
         TestDaemon.register(container, numbered(2));
         ticker.advance(121_000);
 
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
 
         assertThat(daemon.brokerGroups()).isEmpty();
         assertThat(container.isClosedByServer()).isTrue();

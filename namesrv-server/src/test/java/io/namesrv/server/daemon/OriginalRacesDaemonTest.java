@@ -113,7 +113,7 @@ final class OriginalRacesDaemonTest {
                 long pause = random.nextInt(200_000);
                 Future<?> scan = second.submit(() -> {
                     spin(pause);
-                    daemon.controller().scanNow();
+                    daemon.internals().scanNow();
                 });
                 List<Reply> replies = heartbeats.requestAll(queries);
                 scan.get();

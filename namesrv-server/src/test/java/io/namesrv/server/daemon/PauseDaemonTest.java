@@ -31,17 +31,17 @@ final class PauseDaemonTest {
     void pause_removes_no_broker_and_dead_brokers_expire_after_it() throws Exception {
         daemon.register(master());
         ticker.pause(150_000);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
         assertThat(daemon.brokerGroups()).containsExactly("b1");
 
         ticker.advance(120_000 + 30_000);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
         assertThat(daemon.brokerGroups()).containsExactly("b1");
         ticker.advance(5_000);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
 
         assertThat(daemon.brokerGroups()).isEmpty();
-        assertThat(daemon.controller().pauses()).isEqualTo(1);
+        assertThat(daemon.internals().pauses()).isEqualTo(1);
     }
 
     @Test
@@ -62,7 +62,7 @@ final class PauseDaemonTest {
         daemon.register(numbered(2));
         ticker.advance(60_000);
         daemon.request(numbered(2).heartbeat());
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
 
         assertThat(daemon.brokerGroups()).containsExactly("b2");
     }
@@ -72,7 +72,7 @@ final class PauseDaemonTest {
         RawConnection peer = daemon.connect();
         TestDaemon.register(peer, master());
         ticker.pause(10_000);
-        daemon.controller().tick();
+        daemon.internals().tick();
         ticker.advance(31_000);
 
         peer.close();
@@ -89,7 +89,7 @@ final class PauseDaemonTest {
         log.addAppender(lines);
         try {
             ticker.pause(7_000);
-            daemon.controller().tick();
+            daemon.internals().tick();
             ticker.advance(60_000);
         } finally {
             log.detachAppender(lines);

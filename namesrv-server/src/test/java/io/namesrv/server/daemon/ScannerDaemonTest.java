@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
@@ -16,21 +17,35 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 final class ScannerDaemonTest {
     private final FakeMonotonicClock ticker = new FakeMonotonicClock();
+    private volatile Runnable scannerFault = () -> {};
 
     @RegisterExtension
-    final TestDaemon daemon = new TestDaemon().with(ticker).with("scanNotActiveBrokerInterval", 5);
+    final TestDaemon daemon = new TestDaemon().with(this::readClock).with("scanNotActiveBrokerInterval", 5);
+
+    @BeforeEach
+    void connectClock() {
+        ticker.setTickTask(daemon.internals()::tick);
+    }
+
+    /** Each scan reads the clock, so a clock that throws on the scanner's thread makes the scan fail. */
+    private long readClock() {
+        if (Thread.currentThread().getName().startsWith("namesrv-scan")) {
+            scannerFault.run();
+        }
+        return ticker.millis();
+    }
 
     @Test
     void scanner_continues_after_any_error() throws Exception {
         AtomicInteger scans = new AtomicInteger();
-        daemon.controller().beforeScans(() -> {
+        scannerFault = () -> {
             switch (scans.incrementAndGet()) {
                 case 1 -> throw new IllegalStateException("an exception");
                 case 2 -> throw new StackOverflowError("an error");
                 case 3 -> throw new OutOfMemoryError("simulated");
                 default -> {}
             }
-        });
+        };
         daemon.register(numbered(1));
         await().until(() -> scans.get() > 3);
 
@@ -42,9 +57,9 @@ final class ScannerDaemonTest {
 
     @Test
     void scanner_that_never_completes_a_scan_is_a_fatal_error() throws Exception {
-        daemon.controller().beforeScans(() -> {
+        scannerFault = () -> {
             throw new IllegalStateException("each time");
-        });
+        };
 
         await().pollInterval(Duration.ofMillis(20)).until(() -> {
             ticker.advance(1_000);
@@ -52,7 +67,7 @@ final class ScannerDaemonTest {
         });
 
         assertThat(daemon.fatalErrors()).containsExactly("expired broker scanner");
-        assertThat(daemon.controller().scanAgeMillis()).isGreaterThan(5_000);
+        assertThat(daemon.internals().scanAgeMillis()).isGreaterThan(5_000);
     }
 
     @Test
@@ -66,13 +81,13 @@ final class ScannerDaemonTest {
         daemon.request(numbered(4).heartbeat());
         ticker.advance(2_000);
 
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
         assertThat(daemon.brokerGroups()).hasSize(4);
         ticker.advance(29_000);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
         assertThat(daemon.brokerGroups()).hasSize(4);
         ticker.advance(2_000);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
 
         assertThat(daemon.brokerGroups()).containsExactly("b4");
     }
@@ -84,7 +99,7 @@ final class ScannerDaemonTest {
         }
         ticker.advance(121_000);
 
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
 
         assertThat(daemon.brokerGroups()).isEmpty();
     }

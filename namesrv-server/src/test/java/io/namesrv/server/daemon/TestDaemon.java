@@ -12,6 +12,7 @@ import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.NamesrvController;
+import io.namesrv.server.ServerInternals;
 import io.namesrv.server.config.ConfigException;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.LoadedConfig;
@@ -95,7 +96,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     private void start() throws Exception {
         controller = newController();
         if (monotonicClock instanceof FakeMonotonicClock fake) {
-            fake.setTickTask(() -> controller.tick());
+            fake.setTickTask(() -> internals().tick());
         }
         controller.start();
         connection = connect();
@@ -154,6 +155,10 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
 
     RouteInfoManager routes() {
         return controller.routes();
+    }
+
+    public ServerInternals internals() {
+        return new ServerInternals(controller);
     }
 
     RouteTableDump dumpTables() {

@@ -58,7 +58,7 @@ final class ToolsDaemonTest {
 
     @Test
     void status_exits_with_1_after_a_failed_check_but_health_succeeds() {
-        daemon.controller().setMemoryPressure(true);
+        daemon.internals().setMemoryPressure(true);
 
         Result result = run("status");
 

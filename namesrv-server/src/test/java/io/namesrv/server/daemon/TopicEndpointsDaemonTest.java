@@ -114,7 +114,7 @@ class TopicEndpointsDaemonTest {
     void unavailable_broker_is_omitted_and_explained() throws Exception {
         daemon.register(master());
         ticker.advance(121_000);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
 
         JSONObject explanation = explain("topic=t1");
 

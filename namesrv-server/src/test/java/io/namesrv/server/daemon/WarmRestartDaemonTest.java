@@ -67,7 +67,7 @@ final class WarmRestartDaemonTest {
         assertThat(daemon.request(master().queryDataVersion())).isEqualTo(Reply.SUCCESS.with("changed", "true"));
         assertThat(daemon.request(master().heartbeat())).isEqualTo(Reply.SUCCESS);
         ticker.advance(1_001);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
 
         assertThat(daemon.brokerGroups()).isEmpty();
         assertThat(daemon.request(ROUTE).code()).isEqualTo(17);
@@ -81,10 +81,10 @@ final class WarmRestartDaemonTest {
 
         ticker.advance(120_000);
         daemon.register(numbered(2));
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
         assertThat(daemon.brokerGroups()).containsExactlyInAnyOrder("b1", "b2");
         ticker.advance(1);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
 
         assertThat(daemon.brokerGroups()).containsExactly("b2");
         assertThat(daemon.request(Request.of(105).with("topic", "t2a")).code()).isZero();
@@ -100,7 +100,7 @@ final class WarmRestartDaemonTest {
         assertThat(daemon.request(Request.of(105).with("topic", "t3")).code()).isZero();
 
         ticker.advance(60_001);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
 
         assertThat(daemon.request(Request.of(105).with("topic", "t3")).code()).isEqualTo(17);
         assertThat(daemon.request(ROUTE).code()).isZero();
@@ -116,7 +116,7 @@ final class WarmRestartDaemonTest {
         ticker.advance(60_000);
         daemon.register(acting);
         ticker.advance(60_001);
-        daemon.controller().scanNow();
+        daemon.internals().scanNow();
 
         assertThat(daemon.request(ROUTE).body()).contains(TestBroker.SLAVE_ADDR).doesNotContain(TestBroker.ADDR);
     }
@@ -172,7 +172,7 @@ final class WarmRestartDaemonTest {
 
         daemon.register(master());
         assertThat(daemon.request(ROUTE).code()).isZero();
-        await().until(() -> daemon.controller().snapshots().status().errors() > 0);
+        await().until(() -> daemon.internals().snapshots().status().errors() > 0);
         daemon.restart();
 
         assertThat(daemon.brokerGroups()).isEmpty();
