@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An accepted connection, with the operations that request processors need. {@code toString()} returns the peer's address
- * and the id for log messages, for example {@code 10.0.0.5:40122#17}. Thread-safe.
+ * An accepted connection, with the operations that request processors need. {@code toString()} returns the peer's
+ * address and the id for log messages, for example {@code 10.0.0.5:40122#17}. Thread-safe.
  */
 public interface Connection {
     /** Returns the id of the connection, which is unique within this process. */

@@ -8,9 +8,9 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns processors and executors to request codes. Filled at startup, before the {@link RequestDispatcher} is created.
- * The methods throw an {@link IllegalStateException} if a request code is registered twice, or if it is configured
- * before it is registered.
+ * Assigns processors and executors to request codes. Filled before the {@link RequestDispatcher} is created. The
+ * methods throw an {@link IllegalStateException} if a request code is registered twice, or if it is configured before
+ * it is registered.
  */
 public final class ProcessorTable {
     private final IntObjectMap<Entry> entries = new IntObjectHashMap<>();

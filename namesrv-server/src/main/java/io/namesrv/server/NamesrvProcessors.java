@@ -25,6 +25,7 @@ import io.namesrv.server.registration.QueuedRegistrationProcessor;
 import io.namesrv.server.registration.RegistrationBodyParser;
 import io.namesrv.server.registration.RegistrationDecoder;
 import io.namesrv.server.registration.RegistrationProcessor;
+import java.time.Clock;
 import java.time.Duration;
 
 /** Creates the request processors and assigns them to the request codes. */
@@ -164,6 +165,7 @@ final class NamesrvProcessors {
                 routeModule.changePublisher(),
                 access,
                 context.eventLog(),
+                Clock.systemUTC(),
                 state.dataFileLock().whyReadOnly());
         table.async(RequestCode.WIPE_WRITE_PERM_OF_BROKER, changes.auditedAsync(writePerm::wipeWritePermOfBroker), bulk)
                 .async(

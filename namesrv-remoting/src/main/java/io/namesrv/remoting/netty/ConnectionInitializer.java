@@ -10,6 +10,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.socket.SocketChannel;
+import java.time.Clock;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,7 +57,8 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
                 channel,
                 dispatcher.newSerialExecutor(),
                 outboundQuota,
-                options.outboundMax());
+                options.outboundMax(),
+                Clock.systemUTC());
         if (options.proxyProtocolFrom().contains(connection.remoteAddress())) {
             channel.pipeline()
                     .addLast(new ProxyProtocolDetector(connection, connectionLimiter, options.handshakeDeadline()));

@@ -16,6 +16,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +47,7 @@ final class NettyConnection implements Connection {
     final ResponseWriter writer;
     private final long id;
     private final int localPort;
-    private final long openedAtMillis = System.currentTimeMillis();
+    private final long openedAtMillis;
     private volatile InetSocketAddress remoteAddress;
     private volatile Object[] attachments = NO_ATTACHMENTS;
     private volatile @Nullable CloseReason closeReason;
@@ -65,8 +66,10 @@ final class NettyConnection implements Connection {
             Channel channel,
             ConnectionSerialExecutor serialExecutor,
             BufferQuota outboundQuota,
-            int outboundMax) {
+            int outboundMax,
+            Clock clock) {
         this.id = id;
+        this.openedAtMillis = clock.millis();
         this.channel = channel;
         this.localPort = channel.localAddress() instanceof InetSocketAddress local ? local.getPort() : 0;
         this.remoteAddress = channel.remoteAddress() instanceof InetSocketAddress remote ? remote : UNKNOWN;

@@ -16,6 +16,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayOutputStream;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,7 +44,8 @@ class ProxyHeaderFuzzTest {
                 new RequestDispatcher(new ProcessorTable(), Fixtures.OPEN_ACCESS, outcome -> {}, 479)
                         .newSerialExecutor(),
                 new BufferQuota("outbound", Long.MAX_VALUE, "outboundTotalMax", CloseReason.SLOW_READER),
-                Integer.MAX_VALUE);
+                Integer.MAX_VALUE,
+                Clock.systemUTC());
     }
 
     private static Outcome outcome(byte[] bytes, int pieceLength) {

@@ -20,8 +20,8 @@ import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.route.RouteChangePublisher;
+import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -53,12 +53,14 @@ public final class WritePermProcessor {
     private final RouteChangePublisher publisher;
     private final NamesrvAccessControl access;
     private final EventLog eventLog;
+    private final Clock clock;
     private final Optional<String> readOnlyReason;
 
     /**
      * Creates a processor.
      *
      * @param access identifies the caller for the log
+     * @param clock provides the time that is stored with a removal
      * @param readOnlyReason why this server must not change the key/value configuration; empty if changes are allowed.
      *     The response to a rejected change contains this text as the remark.
      */
@@ -70,6 +72,7 @@ public final class WritePermProcessor {
             RouteChangePublisher publisher,
             NamesrvAccessControl access,
             EventLog eventLog,
+            Clock clock,
             Optional<String> readOnlyReason) {
         this.routes = routes;
         this.kvConfig = kvConfig;
@@ -78,6 +81,7 @@ public final class WritePermProcessor {
         this.publisher = publisher;
         this.access = access;
         this.eventLog = eventLog;
+        this.clock = clock;
         this.readOnlyReason = readOnlyReason;
     }
 
@@ -101,7 +105,7 @@ public final class WritePermProcessor {
                     ResponseCode.SYSTEM_ERROR, "the custom field <brokerName> " + violation.get());
         }
         requireWritable();
-        String mark = "by=" + peer + " at=" + Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        String mark = "by=" + peer + " at=" + clock.instant().truncatedTo(ChronoUnit.SECONDS);
         return kvConfig.putKVConfig(NAMESPACE_WRITE_PERM_WIPED, brokerName, mark)
                 .handle((change, failure) ->
                         change != null && change.exceededLimit().isPresent()

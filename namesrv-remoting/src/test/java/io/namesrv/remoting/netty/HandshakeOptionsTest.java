@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @ExtendWith(LeakDetectionExtension.class)
-class HandshakeTest {
+class HandshakeOptionsTest {
     private static final String HEADER = "{\"code\":1,\"opaque\":7}";
     private static final byte[] REQUEST = frame();
     private static final byte[] PROXY_V2 = HexFormat.of()
