@@ -28,7 +28,7 @@ for /f "skip=10 delims=" %%f in ('dir /b /a-d /o-d "%NAMESRV_LOG_DIR%\gc-*.log*"
 
 rem Commands write no log files.
 set "logging=logback.xml"
-for %%c in (brokers check-config class-archive clients clusters compare completion config doctor drain events explain health impact route snapshot status topics) do if "%~1"=="%%c" set "logging=logback-none.xml"
+for %%c in (bench brokers check-config class-archive clients clusters compare completion config doctor drain events explain health impact route snapshot status topics) do if "%~1"=="%%c" set "logging=logback-none.xml"
 
 rem "set JAVA_OPT" prints JAVA_OPT and JAVA_OPT_EXT. If one of them sets the heap size, there is no default.
 set JAVA_OPT 2>nul | findstr /r /c:"-Xm[sx]" /c:"HeapSize=" /c:"RAMPercentage=" >nul

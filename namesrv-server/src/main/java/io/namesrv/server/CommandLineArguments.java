@@ -49,6 +49,7 @@ record CommandLineArguments(Action action, Optional<Path> configFile) {
               snapshot                 inspect saved routes
               compare                  show differences between name servers, also Apache's
               drain                    remove the write permission of a broker at all name servers
+              bench                    measure name servers under load, also Apache's
               class-archive            create a class data archive for shorter starts
               completion               print the Bash completion script
             """;

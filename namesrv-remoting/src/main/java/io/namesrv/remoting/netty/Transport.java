@@ -15,7 +15,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
 /** The network I/O implementations of Netty: epoll on Linux, NIO elsewhere. */
-enum Transport {
+public enum Transport {
     EPOLL(EpollServerSocketChannel.class, EpollSocketChannel.class),
     NIO(NioServerSocketChannel.class, NioSocketChannel.class);
 
@@ -28,26 +28,29 @@ enum Transport {
     }
 
     /** Returns epoll if it is preferred and available, otherwise NIO. */
-    static Transport select(boolean preferNative) {
+    public static Transport select(boolean preferNative) {
         return preferNative && Epoll.isAvailable() ? EPOLL : NIO;
     }
 
-    Class<? extends ServerSocketChannel> serverChannel() {
+    public Class<? extends ServerSocketChannel> serverChannel() {
         return serverChannel;
     }
 
-    Class<? extends SocketChannel> clientChannel() {
+    public Class<? extends SocketChannel> clientChannel() {
         return clientChannel;
     }
 
     /** Creates an event loop group. Its threads start on demand. */
-    EventLoopGroup newEventLoopGroup(String name, int count) {
-        IoHandlerFactory ioHandlers = this == EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        return new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true), ioHandlers);
+    public EventLoopGroup newEventLoopGroup(String name, int count) {
+        return new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true), ioHandlers());
+    }
+
+    public IoHandlerFactory ioHandlers() {
+        return this == EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
     }
 
     /** Returns the system's error message without a prefix such as {@code bind(..) failed with error(-98): }. */
-    static String errorMessage(Throwable cause) {
+    public static String errorMessage(Throwable cause) {
         return String.valueOf(cause.getMessage()).replaceFirst("^.*failed with error\\(-?\\d+\\): ", "");
     }
 }

@@ -42,6 +42,7 @@ public final class NamesrvCli {
         COMMANDS.put("snapshot", SnapshotCommand::new);
         COMMANDS.put("compare", CompareCommand::new);
         COMMANDS.put("drain", DrainCommand::new);
+        COMMANDS.put("bench", BenchCommand::new);
         COMMANDS.put("class-archive", ClassArchiveCommand::new);
         COMMANDS.put("completion", CompletionCommand::new);
     }

@@ -8,6 +8,7 @@ import java.util.List;
  */
 public final class SubCommands {
     public static final List<String> NAMES = List.of(
+            "bench",
             "brokers",
             "check-config",
             "class-archive",

@@ -1,0 +1,91 @@
+package io.namesrv.server.bench;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.remoting.protocol.ResponseCode;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The registrations (103) and heartbeats (322) of the simulated brokers. Connection {@code n} is broker {@code n}. */
+final class BrokerRequests {
+    /** The content of repeated registrations. Changed registrations alternate between two revisions. */
+    enum Content {
+        UNCHANGED,
+        CHANGED,
+        CHANGED_COMPRESSED
+    }
+
+    private interface SuccessfulRequests extends Requests {
+        @Override
+        default void check(int broker, FrameReader response) throws IOException {
+            response.expectCode(ResponseCode.SUCCESS);
+        }
+    }
+
+    private final Names names;
+    private final Layout layout;
+
+    /** The revision that each broker has registered last. */
+    private final int[] revisions;
+
+    BrokerRequests(Names names, Layout layout) {
+        this.names = names;
+        this.layout = layout;
+        revisions = new int[layout.brokers()];
+    }
+
+    /**
+     * Returns registrations. If all brokers have the same topics, they share prepared bodies. Otherwise each body is
+     * encoded when it is sent, because all bodies together can have hundreds of megabytes.
+     */
+    Requests registrations(Content content) {
+        boolean compressed = content == Content.CHANGED_COMPRESSED;
+        List<RegistrationBody> shared = layout.brokersPerTopic() == layout.brokers()
+                ? List.of(body(0, 0, compressed), body(0, 1, compressed))
+                : List.of();
+        return (SuccessfulRequests) (connection, opaque) -> {
+            int broker = connection.index();
+            int revision = content == Content.UNCHANGED ? revisions[broker] : 1 - revisions[broker];
+            revisions[broker] = revision;
+            RegistrationBody body = shared.isEmpty() ? body(broker, revision, compressed) : shared.get(revision);
+            Map<String, String> fields = identity(broker);
+            fields.put("haServerAddr", Names.address(broker));
+            fields.put("compressed", Boolean.toString(compressed));
+            fields.put("bodyCrc32", Integer.toString(body.checksum()));
+            fields.put("heartbeatTimeoutMillis", "120000");
+            fields.put("enableActingMaster", "false");
+            connection.write(
+                    RemotingCommand.request(RequestCode.REGISTER_BROKER, fields).withOpaque(opaque), body.content());
+            return broker;
+        };
+    }
+
+    Requests heartbeats() {
+        return (SuccessfulRequests) (connection, opaque) -> {
+            int broker = connection.index();
+            connection.write(
+                    RemotingCommand.request(RequestCode.QUERY_DATA_VERSION, identity(broker))
+                            .withOpaque(opaque),
+                    Unpooled.copiedBuffer(RegistrationBody.dataVersion(revisions[broker]), US_ASCII));
+            return broker;
+        };
+    }
+
+    private RegistrationBody body(int broker, int revision, boolean compressed) {
+        return new RegistrationBody(names, layout.topicsOf(broker).toArray(), revision, compressed);
+    }
+
+    private Map<String, String> identity(int broker) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("brokerName", names.broker(broker));
+        fields.put("brokerAddr", Names.address(broker));
+        fields.put("clusterName", names.cluster());
+        fields.put("brokerId", "0");
+        return fields;
+    }
+}

@@ -1,0 +1,88 @@
+package io.namesrv.server.bench;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32;
+import java.util.zip.DeflaterOutputStream;
+
+/** The body of a registration, as a broker of RocketMQ 5 encodes it. */
+final class RegistrationBody {
+    private static final int QUEUES = 8;
+
+    private final ByteBuffer bytes;
+    private final int checksum;
+
+    /** Encodes the topics of a broker. Revisions differ in the data version and in the queues of 1 % of the topics. */
+    RegistrationBody(Names names, int[] topics, int revision, boolean compressed) {
+        byte[] body = compressed ? compressed(names, topics, revision) : json(names, topics, revision);
+        CRC32 crc = new CRC32();
+        crc.update(body);
+        checksum = (int) crc.getValue() & Integer.MAX_VALUE;
+        bytes = ByteBuffer.allocateDirect(body.length).put(body).flip();
+    }
+
+    /** Returns a buffer that can be sent without a copy. */
+    ByteBuf content() {
+        return Unpooled.wrappedBuffer(bytes);
+    }
+
+    int checksum() {
+        return checksum;
+    }
+
+    static String dataVersion(int revision) {
+        return "{\"counter\":" + (revision + 1) + ",\"stateVersion\":0,\"timestamp\":1700000000000}";
+    }
+
+    private static int queues(int topic, int revision) {
+        return topic % 100 == 0 ? QUEUES + revision : QUEUES;
+    }
+
+    private static byte[] json(Names names, int[] topics, int revision) {
+        String table = Arrays.stream(topics)
+                .mapToObj(topic -> topicJson(names.topic(topic), queues(topic, revision)))
+                .collect(Collectors.joining(","));
+        return ("{\"filterServerList\":[],\"topicConfigSerializeWrapper\":{\"dataVersion\":" + dataVersion(revision)
+                        + ",\"topicConfigTable\":{" + table
+                        + "},\"topicQueueMappingDetailMap\":{},\"topicQueueMappingInfoMap\":{}}}")
+                .getBytes(US_ASCII);
+    }
+
+    private static String topicJson(String name, int queues) {
+        return "\"" + name + "\":{\"attributes\":{},\"order\":false,\"perm\":6,\"readQueueNums\":" + queues
+                + ",\"topicFilterType\":\"SINGLE_TAG\",\"topicName\":\"" + name
+                + "\",\"topicSysFlag\":0,\"writeQueueNums\":" + queues + "}";
+    }
+
+    private static byte[] compressed(Names names, int[] topics, int revision) {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(body)))) {
+            writeText(out, dataVersion(revision));
+            out.writeInt(topics.length);
+            for (int topic : topics) {
+                int queues = queues(topic, revision);
+                writeText(out, names.topic(topic) + " " + queues + " " + queues + " 6 SINGLE_TAG {}");
+            }
+            writeText(out, "[]"); // filter servers
+            out.writeInt(0); // queue mappings
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return body.toByteArray();
+    }
+
+    private static void writeText(DataOutputStream out, String text) throws IOException {
+        out.writeInt(text.length());
+        out.writeBytes(text);
+    }
+}

@@ -1,0 +1,116 @@
+package io.namesrv.server.bench;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.remoting.protocol.FrameEncoder;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.remoting.protocol.SerializeType;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntSupplier;
+
+/** Route queries (105). All queries use one frame, in which only the topic number and the opaque change. */
+final class RouteQueries implements Requests {
+    private static final int OPAQUE_DIGITS = 10;
+
+    /** In a binary header, the opaque follows the code, the language and the version. */
+    private static final int BINARY_OPAQUE_START = FrameEncoder.PREFIX_BYTES + 5;
+
+    private final Names names;
+    private final Layout layout;
+    private final IntSupplier topics;
+    private final boolean binary;
+    private final byte[] frame;
+    private final ByteBuffer frameView;
+    private final int topicStart;
+    private final int opaqueStart;
+
+    /** The last correct body of each route. An equal body is not parsed again. */
+    private final byte[][] correctBodies;
+
+    RouteQueries(Names names, Layout layout, IntSupplier topics, SerializeType type) {
+        this.names = names;
+        this.layout = layout;
+        this.topics = topics;
+        binary = type == SerializeType.ROCKETMQ;
+        correctBodies = new byte[layout.brokers()][];
+        String topic = names.topic(0);
+        frame = Requests.encode(request(topic).withSerializeType(type).withOpaque(Integer.MAX_VALUE));
+        frameView = ByteBuffer.wrap(frame);
+        String text = new String(frame, ISO_8859_1);
+        topicStart = text.indexOf(topic) + topic.length() - Names.TOPIC_DIGITS;
+        opaqueStart = binary ? BINARY_OPAQUE_START : text.indexOf(Integer.toString(Integer.MAX_VALUE));
+    }
+
+    static RemotingCommand request(String topic) {
+        return RemotingCommand.request(RequestCode.GET_ROUTEINFO_BY_TOPIC, Map.of("topic", topic));
+    }
+
+    @Override
+    public int write(LoadConnection connection, int opaque) {
+        int topic = topics.getAsInt();
+        putDigits(topicStart, Names.TOPIC_DIGITS, topic);
+        if (binary) {
+            frameView.putInt(opaqueStart, opaque);
+        } else {
+            putDigits(opaqueStart, OPAQUE_DIGITS, opaque);
+        }
+        connection.write(frame);
+        return topic;
+    }
+
+    private void putDigits(int start, int count, int value) {
+        int remaining = value;
+        for (int i = start + count - 1; i >= start; i--) {
+            frame[i] = (byte) ('0' + remaining % 10);
+            remaining /= 10;
+        }
+    }
+
+    @Override
+    public void check(int topic, FrameReader response) throws IOException {
+        if (topic >= layout.topics()) {
+            response.expectCode(ResponseCode.TOPIC_NOT_EXIST);
+            return;
+        }
+        response.expectCode(ResponseCode.SUCCESS);
+        int route = layout.routeOf(topic);
+        if (correctBodies[route] == null || !response.hasBody(correctBodies[route])) {
+            byte[] body = response.body();
+            checkRoute(topic, body);
+            correctBodies[route] = body;
+        }
+    }
+
+    private void checkRoute(int topic, byte[] body) throws IOException {
+        List<String> expected = new ArrayList<>();
+        layout.brokersOf(topic).forEach(broker -> {
+            expected.add(names.broker(broker) + " at {0=" + Names.address(broker) + "}");
+            expected.add("queues of " + names.broker(broker));
+        });
+        List<String> found = new ArrayList<>();
+        try {
+            JSONObject route = JSON.parseObject(body);
+            for (JSONObject broker : route.getList("brokerDatas", JSONObject.class)) {
+                found.add(broker.get("brokerName") + " at " + new HashMap<>(broker.getJSONObject("brokerAddrs")));
+            }
+            for (JSONObject queues : route.getList("queueDatas", JSONObject.class)) {
+                found.add("queues of " + queues.get("brokerName"));
+            }
+        } catch (RuntimeException e) {
+            throw new IOException("the response for " + names.topic(topic) + " is not a route", e);
+        }
+        if (found.size() != expected.size() || !found.containsAll(expected)) {
+            throw new IOException(
+                    "the route of " + names.topic(topic) + " has " + found + " (expected: " + expected + ")");
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.namesrv.server.bench;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
+
+/** The values of one metric for one server, in the order of the rounds. There is at least one value. */
+public record Series(Metric metric, String server, List<Double> values) {
+    public double median() {
+        return medianOf(values);
+    }
+
+    /**
+     * Returns the median of the ratios within each round, so that a slow period of the machine affects both sides.
+     * Returns empty if a value of the base is not positive.
+     */
+    public OptionalDouble ratioTo(Series base) {
+        if (base.values.size() != values.size() || Collections.min(base.values) <= 0) {
+            return OptionalDouble.empty();
+        }
+        return OptionalDouble.of(medianOf(IntStream.range(0, values.size())
+                .mapToObj(round -> values.get(round) / base.values.get(round))
+                .toList()));
+    }
+
+    private static double medianOf(List<Double> values) {
+        List<Double> sorted = values.stream().sorted().toList();
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+    }
+}

@@ -1,0 +1,216 @@
+package io.namesrv.server.bench;
+
+import io.namesrv.remoting.protocol.SerializeType;
+import io.namesrv.server.bench.BrokerRequests.Content;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One workload on one server. Each method that returns metrics runs one round. Closing the trial removes its simulated
+ * brokers and their topics from the server.
+ */
+final class Trial implements Closeable {
+    private static final int CONCURRENT_BROKERS = 4;
+    private static final int CONCURRENT_CLIENTS = 64;
+    private static final int PROBES_PER_SECOND = 1000;
+
+    private final IoLoop loop;
+    private final Target target;
+    private final ResourceUsage usage;
+    private final Names names;
+    private final Layout layout;
+    private final Timing timing;
+    private final BrokerRequests brokerRequests;
+    private final SplittableRandom random = new SplittableRandom(0);
+    private @Nullable Load brokers;
+    private @Nullable Double initialHeapBytes;
+
+    Trial(IoLoop loop, Target target, ResourceUsage usage, Names names, Layout layout, Timing timing) {
+        this.loop = loop;
+        this.target = target;
+        this.usage = usage;
+        this.names = names;
+        this.layout = layout;
+        this.timing = timing;
+        brokerRequests = new BrokerRequests(names, layout);
+    }
+
+    String server() {
+        return target.name();
+    }
+
+    /** Registers the brokers unless they are registered, and returns their connections. */
+    Load register() throws IOException {
+        if (brokers == null) {
+            brokers = new Load(loop, target, layout.brokers(), 1);
+            brokers.sendOnce(brokerRequests.registrations(Content.UNCHANGED), CONCURRENT_BROKERS);
+        }
+        return brokers;
+    }
+
+    void sendHeartbeats() throws IOException {
+        if (brokers != null) {
+            brokers.sendOnce(brokerRequests.heartbeats(), CONCURRENT_BROKERS);
+        }
+    }
+
+    Map<Metric, Double> queries(int connections, int depth, TopicChoice choice, SerializeType type) throws IOException {
+        try (Load clients = new Load(loop, target, connections, depth)) {
+            clients.start(routeQueries(choice, type));
+            Throughput throughput = measure(clients, () -> {});
+            clients.finish();
+            return withLatency(clients, throughput.ofQueries());
+        }
+    }
+
+    Map<Metric, Double> sequentialQueries(int count) throws IOException {
+        Requests queries = routeQueries(TopicChoice.UNIFORM, SerializeType.JSON);
+        try (Load client = new Load(loop, target, 1, 1)) {
+            client.start(queries);
+            client.await(() -> client.latencies().count() >= count - 1); // the last query is pending
+            client.finish();
+            return withLatency(client, Map.of());
+        }
+    }
+
+    Map<Metric, Double> registrations(Content content) throws IOException {
+        Load registered = register();
+        registered.start(brokerRequests.registrations(content));
+        Throughput throughput = measure(registered, () -> {});
+        registered.finish();
+        return throughput.ofRegistrations();
+    }
+
+    Map<Metric, Double> firstRegistrations() throws IOException {
+        Requests registrations = brokerRequests.registrations(Content.UNCHANGED);
+        brokers = new Load(loop, target, layout.brokers(), 1);
+        double cpuBefore = usage.cpuNanos();
+        long start = System.nanoTime();
+        brokers.sendOnce(registrations, CONCURRENT_BROKERS);
+        Throughput throughput = throughputSince(start, cpuBefore, layout.brokers());
+        removeBrokers();
+        return throughput.ofRegistrations();
+    }
+
+    Map<Metric, Double> storm(int connections, int queriesPerSecond, int registrationsPerSecond) throws IOException {
+        Load registered = register();
+        try (Load clients = new Load(loop, target, connections, LoadConnection.MAX_DEPTH)) {
+            registered.start(brokerRequests.registrations(Content.CHANGED), registrationsPerSecond);
+            clients.start(routeQueries(TopicChoice.UNIFORM, SerializeType.JSON), queriesPerSecond);
+            Throughput throughput = measure(registered, clients.latencies()::clear);
+            clients.await(() -> clients.latencies().count() > 0);
+            clients.finish();
+            registered.finish();
+            return withLatency(clients, Map.of(Metric.REGISTRATION_RATE, throughput.perSecond()));
+        }
+    }
+
+    Map<Metric, Double> removal() throws IOException {
+        register();
+        loop.runFor(timing.leadIn());
+        return Map.of(Metric.REMOVAL_TIME, removeBrokers().toNanos() / 1e6);
+    }
+
+    Map<Metric, Double> topicHeap() throws IOException {
+        double before = initialHeapBytes();
+        register();
+        double bytes = settledHeapBytes() - before;
+        removeBrokers();
+        return Map.of(Metric.TOPIC_HEAP, bytes / (1 << 20));
+    }
+
+    Map<Metric, Double> connectionHeap(int connections) throws IOException {
+        double before = initialHeapBytes();
+        try (Load clients = new Load(loop, target, connections, 1)) {
+            // A query for an unknown topic makes the server set up the connection completely.
+            clients.sendOnce(new RouteQueries(names, layout, layout::topics, SerializeType.JSON), CONCURRENT_CLIENTS);
+            return Map.of(Metric.CONNECTION_HEAP, (settledHeapBytes() - before) / connections);
+        }
+    }
+
+    /** Returns the heap before the first round. Hash tables do not shrink, so a later value would hide their size. */
+    private double initialHeapBytes() throws IOException {
+        if (initialHeapBytes == null) {
+            initialHeapBytes = settledHeapBytes();
+        }
+        return initialHeapBytes;
+    }
+
+    private double settledHeapBytes() throws IOException {
+        loop.runFor(timing.leadIn());
+        return usage.heapBytes();
+    }
+
+    private Requests routeQueries(TopicChoice choice, SerializeType type) {
+        return new RouteQueries(names, layout, choice.among(layout.topics(), random), type);
+    }
+
+    private record Throughput(double perSecond, double cpuNanosEach) {
+        Map<Metric, Double> ofQueries() {
+            return Map.of(Metric.QUERY_RATE, perSecond, Metric.QUERY_CPU, cpuNanosEach / 1e3);
+        }
+
+        Map<Metric, Double> ofRegistrations() {
+            return Map.of(Metric.REGISTRATION_RATE, perSecond, Metric.REGISTRATION_CPU, cpuNanosEach / 1e6);
+        }
+    }
+
+    /** Measures a running load for the length of a round, and at least until one response arrives. */
+    private Throughput measure(Load load, Runnable afterLeadIn) throws IOException {
+        loop.runFor(timing.leadIn());
+        afterLeadIn.run();
+        load.latencies().clear();
+        double cpuBefore = usage.cpuNanos();
+        long start = System.nanoTime();
+        loop.runFor(timing.length());
+        load.await(() -> load.latencies().count() > 0);
+        return throughputSince(start, cpuBefore, load.latencies().count());
+    }
+
+    private Throughput throughputSince(long start, double cpuBefore, long responses) {
+        return new Throughput(
+                responses * 1e9 / (System.nanoTime() - start), (usage.cpuNanos() - cpuBefore) / responses);
+    }
+
+    private static Map<Metric, Double> withLatency(Load clients, Map<Metric, Double> others) {
+        Map<Metric, Double> metrics = new HashMap<>(others);
+        metrics.put(Metric.QUERY_P50, clients.latencies().quantileMillis(0.5));
+        metrics.put(Metric.QUERY_P99, clients.latencies().quantileMillis(0.99));
+        return metrics;
+    }
+
+    /** Closes the connections of the brokers, and returns the time until the server has removed all of them. */
+    private Duration removeBrokers() throws IOException {
+        if (brokers == null) {
+            return Duration.ZERO;
+        }
+        Load registered = brokers;
+        brokers = null;
+        try {
+            // Apache's server keeps a broker if it processes the registration after the connection has closed.
+            registered.finish();
+            try (Load client = new Load(loop, target, 1, 1)) {
+                RemovalProbe probe = new RemovalProbe(names, layout);
+                long start = System.nanoTime();
+                registered.close();
+                client.start(probe, PROBES_PER_SECOND);
+                loop.await(probe::allRemoved, server() + ": cluster " + names.cluster() + " is still registered");
+                Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+                client.finish();
+                return elapsed;
+            }
+        } finally {
+            registered.close();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        removeBrokers();
+    }
+}

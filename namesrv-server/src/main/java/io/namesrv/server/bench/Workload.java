@@ -1,0 +1,120 @@
+package io.namesrv.server.bench;
+
+import io.namesrv.remoting.protocol.SerializeType;
+import io.namesrv.server.bench.BrokerRequests.Content;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A named measurement. {@code docs/performance.md} describes the workloads. */
+public final class Workload {
+    /** The procedure of one round. */
+    interface Round {
+        Map<Metric, Double> run(Trial trial) throws IOException;
+    }
+
+    enum Trait {
+        /** The rounds only query routes. The brokers register before them, and the echo server takes part. */
+        READ_ONLY,
+        /** Measures a server that has just started: there is one round and no warm-up. */
+        COLD
+    }
+
+    private static final Layout SMALL = new Layout(1000, 4, 4);
+    private static final Layout MEDIUM = new Layout(10_000, 4, 16);
+    private static final Layout WIDE = new Layout(10_000, 8, 16);
+    private static final Layout FULL_16 = new Layout(10_000, 16, 16);
+    private static final Layout FULL_64 = new Layout(10_000, 64, 64);
+
+    public static final List<Workload> ALL = List.of(
+            route("route-64x1", SMALL, 64, 1),
+            route("route-16x32", SMALL, 16, 32),
+            route("route-10k-topics", MEDIUM, 64, 1),
+            route("route-1000-connections", MEDIUM, 1000, 1),
+            route("route-9000-connections", MEDIUM, 9000, 1),
+            route("route-256-brokers", new Layout(10_000, 4, 256), 64, 1),
+            route("route-100k-topics", new Layout(100_000, 4, 32), 64, 1),
+            route("route-500k-topics", new Layout(500_000, 4, 32), 64, 1),
+            wideRoute("route-wide", TopicChoice.UNIFORM, SerializeType.JSON),
+            wideRoute("route-unknown", TopicChoice.PARTLY_UNKNOWN, SerializeType.JSON),
+            wideRoute("route-zipf", TopicChoice.ZIPF, SerializeType.JSON),
+            wideRoute("route-binary", TopicChoice.UNIFORM, SerializeType.ROCKETMQ),
+            new Workload("register-unchanged", FULL_16, trial -> trial.registrations(Content.UNCHANGED)),
+            new Workload("register-64-brokers", FULL_64, trial -> trial.registrations(Content.UNCHANGED)),
+            new Workload("register-changed", FULL_16, trial -> trial.registrations(Content.CHANGED)),
+            new Workload("register-compressed", FULL_16, trial -> trial.registrations(Content.CHANGED_COMPRESSED)),
+            new Workload("register-first", FULL_64, Trial::firstRegistrations),
+            new Workload("storm", FULL_16, trial -> trial.storm(16, 2000, 150)),
+            new Workload("removal", FULL_64, Trial::removal),
+            new Workload("heap-topics", new Layout(100_000, 4, 16), Trial::topicHeap),
+            new Workload("heap-connections", SMALL, trial -> trial.connectionHeap(5000)),
+            new Workload("cold-route", SMALL, trial -> trial.sequentialQueries(1000), Trait.COLD, Trait.READ_ONLY),
+            new Workload("cold-register", FULL_64, Trial::firstRegistrations, Trait.COLD));
+
+    private final String name;
+    private final Layout layout;
+    private final Round round;
+    private final Set<Trait> traits;
+
+    Workload(String name, Layout layout, Round round, Trait... traits) {
+        this.name = name;
+        this.layout = layout;
+        this.round = round;
+        this.traits = Set.of(traits);
+    }
+
+    private static Workload route(String name, Layout layout, int connections, int depth) {
+        Round round = trial -> trial.queries(connections, depth, TopicChoice.UNIFORM, SerializeType.JSON);
+        return new Workload(name, layout, round, Trait.READ_ONLY);
+    }
+
+    private static Workload wideRoute(String name, TopicChoice choice, SerializeType type) {
+        return new Workload(name, WIDE, trial -> trial.queries(64, 1, choice, type), Trait.READ_ONLY);
+    }
+
+    /**
+     * Returns the workloads with these names. The first word of a name, such as {@code route}, selects a group.
+     *
+     * @throws IllegalArgumentException if a name is unknown, or if a workload for a new server is not the first
+     */
+    public static List<Workload> select(List<String> names) {
+        List<Workload> selected =
+                names.stream().flatMap(name -> named(name).stream()).distinct().toList();
+        selected.stream()
+                .skip(1)
+                .filter(workload -> workload.is(Trait.COLD))
+                .findFirst()
+                .ifPresent(workload -> {
+                    throw new IllegalArgumentException(
+                            workload.name + " needs newly started servers and must run first");
+                });
+        return selected;
+    }
+
+    private static List<Workload> named(String name) {
+        List<Workload> matches = ALL.stream()
+                .filter(workload -> (workload.name + "-").startsWith(name + "-"))
+                .toList();
+        if (matches.isEmpty()) {
+            throw new IllegalArgumentException("unknown workload " + name + " (--help lists the workloads)");
+        }
+        return matches;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    Layout layout() {
+        return layout;
+    }
+
+    Round round() {
+        return round;
+    }
+
+    boolean is(Trait trait) {
+        return traits.contains(trait);
+    }
+}

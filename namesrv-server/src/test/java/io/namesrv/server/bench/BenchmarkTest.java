@@ -1,0 +1,181 @@
+package io.namesrv.server.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.namesrv.core.data.QueueData;
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.protocol.SerializeType;
+import io.namesrv.server.bench.BrokerRequests.Content;
+import io.namesrv.server.bench.Workload.Round;
+import io.namesrv.server.bench.Workload.Trait;
+import io.namesrv.server.daemon.TestDaemon;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs small workloads against a daemon. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class BenchmarkTest {
+    private static final Timing TIMING = new Timing(2, Duration.ofMillis(20), Duration.ZERO, Duration.ofSeconds(30));
+    private static final Layout LAYOUT = new Layout(200, 2, 5);
+    private static final Layout FULL = new Layout(200, 3, 3);
+
+    @RegisterExtension
+    private final TestDaemon daemon = new TestDaemon().with("topicsMax", 1000);
+
+    private Target target() {
+        return new Target("daemon", new InetSocketAddress(InetAddress.getLoopbackAddress(), daemon.port()));
+    }
+
+    private RouteInfoManager routes() {
+        return daemon.controller().routes();
+    }
+
+    private void assertNothingIsRegistered() {
+        assertThat(routes().brokers()).isEmpty();
+        assertThat(routes().allTopicList()).isEmpty();
+    }
+
+    private List<Series> run(Layout layout, Round round, Trait... traits) throws IOException {
+        try (Benchmark benchmark = new Benchmark(List.of(target()), TIMING)) {
+            List<Series> results = benchmark.run(new Workload("test", layout, round, traits));
+            assertNothingIsRegistered();
+            return results;
+        }
+    }
+
+    private static void assertMeasured(List<Series> results, Metric metric, int rounds, String... servers) {
+        assertThat(results)
+                .filteredOn(series -> series.metric() == metric)
+                .allSatisfy(
+                        series -> assertThat(series.values()).hasSize(rounds).allMatch(value -> value > 0))
+                .extracting(Series::server)
+                .containsExactly(servers);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PARTLY_UNKNOWN, JSON", "ZIPF, ROCKETMQ"})
+    void queries_are_measured_on_the_server_and_on_the_echo_server(TopicChoice choice, SerializeType type)
+            throws Exception {
+        List<Series> results = run(LAYOUT, trial -> trial.queries(2, 32, choice, type), Trait.READ_ONLY);
+
+        assertMeasured(results, Metric.QUERY_RATE, 2, "daemon", "echo");
+        assertMeasured(results, Metric.QUERY_P99, 2, "daemon", "echo");
+    }
+
+    @Test
+    void cold_workload_has_one_round() throws Exception {
+        List<Series> results = run(LAYOUT, trial -> trial.sequentialQueries(10), Trait.READ_ONLY, Trait.COLD);
+
+        assertMeasured(results, Metric.QUERY_P99, 1, "daemon", "echo");
+    }
+
+    @Test
+    void workloads_of_brokers_are_measured_without_the_echo_server() throws Exception {
+        assertMeasured(run(FULL, trial -> trial.registrations(Content.CHANGED)), Metric.REGISTRATION_RATE, 2, "daemon");
+        assertMeasured(run(FULL, Trial::firstRegistrations), Metric.REGISTRATION_RATE, 2, "daemon");
+        assertMeasured(run(FULL, trial -> trial.storm(2, 500, 100)), Metric.QUERY_P99, 2, "daemon");
+        assertMeasured(run(LAYOUT, Trial::removal), Metric.REMOVAL_TIME, 2, "daemon");
+    }
+
+    @Test
+    void servers_take_turns_in_alternating_order_and_unknown_values_are_omitted() throws Exception {
+        AtomicInteger turn = new AtomicInteger();
+        Round round = trial -> Map.of(Metric.QUERY_RATE, (double) turn.incrementAndGet(), Metric.QUERY_CPU, Double.NaN);
+
+        assertThat(run(LAYOUT, round, Trait.READ_ONLY))
+                .containsExactly(
+                        new Series(Metric.QUERY_RATE, "daemon", List.of(1.0, 4.0)),
+                        new Series(Metric.QUERY_RATE, "echo", List.of(2.0, 3.0)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UNCHANGED, 0", "CHANGED, 2", "CHANGED_COMPRESSED, 2"})
+    void each_changed_registration_changes_one_percent_of_the_topics(Content content, long changed) throws Exception {
+        Requests registrations = new BrokerRequests(Names.random(), new Layout(200, 1, 1)).registrations(content);
+        List<Long> topicsWithMoreQueues = new ArrayList<>();
+        try (IoLoop loop = new IoLoop(TIMING.timeout());
+                Load broker = new Load(loop, target(), 1, 1)) {
+            for (int i = 0; i < 3; i++) {
+                broker.sendOnce(registrations, 1);
+                topicsWithMoreQueues.add(routes().allTopicList().stream()
+                        .flatMap(topic ->
+                                routes().pickupTopicRouteData(topic, false).orElseThrow().queueDatas().stream())
+                        .map(QueueData::writeQueueNums)
+                        .filter(queues -> queues > 8)
+                        .count());
+            }
+            assertThat(routes().allTopicList()).hasSize(200);
+        }
+
+        assertThat(topicsWithMoreQueues).containsExactly(changed, 0L, changed);
+    }
+
+    @Test
+    void cancelled_run_removes_its_brokers() {
+        try (Benchmark benchmark = new Benchmark(List.of(target()), TIMING)) {
+            Workload workload = new Workload("test", FULL, trial -> {
+                trial.register();
+                assertThat(routes().brokers()).hasSize(3);
+                benchmark.cancel();
+                return trial.registrations(Content.CHANGED);
+            });
+
+            assertThatIOException().isThrownBy(() -> benchmark.run(workload)).withMessage("cancelled");
+            assertNothingIsRegistered();
+        }
+    }
+
+    @Test
+    void rejected_registration_ends_the_run_and_removes_the_other_brokers() {
+        assertThatIOException()
+                .isThrownBy(() -> run(new Layout(1200, 1, 2), Trial::removal))
+                .withMessageMatching("daemon: response with code 1 \\(expected: 0\\): .*topicsMax.*");
+        assertNothingIsRegistered();
+    }
+
+    @Test
+    void heap_is_the_difference_to_the_heap_before_the_first_round() throws Exception {
+        Iterator<Double> sizes = List.of(1_048_576.0, 4_194_304.0, 1_049_176.0).iterator();
+        ResourceUsage usage = new ResourceUsage() {
+            @Override
+            public double cpuNanos() {
+                return Double.NaN;
+            }
+
+            @Override
+            public double heapBytes() {
+                return sizes.next();
+            }
+        };
+        try (IoLoop loop = new IoLoop(TIMING.timeout());
+                Trial trial = new Trial(loop, target(), usage, Names.random(), LAYOUT, TIMING)) {
+            assertThat(trial.topicHeap()).isEqualTo(Map.of(Metric.TOPIC_HEAP, 3.0));
+            assertThat(trial.connectionHeap(3)).isEqualTo(Map.of(Metric.CONNECTION_HEAP, 200.0));
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void local_process_is_found_by_its_port() throws Exception {
+        ResourceUsage usage = LocalJvm.listeningOn(target().address(), TIMING.timeout());
+
+        assertThat(usage).isEqualTo(new LocalJvm(ProcessHandle.current(), TIMING.timeout()));
+        assertThat(usage.cpuNanos()).isPositive();
+    }
+}
