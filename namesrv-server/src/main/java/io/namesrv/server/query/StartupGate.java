@@ -8,15 +8,24 @@ import io.namesrv.server.config.NamesrvConfig;
 
 /** Rejects route queries for some time after the start, if {@code needWaitForService} is set. */
 public final class StartupGate {
-    private final DynamicConfig config;
     private final MonotonicClock monotonicClock;
     private final long startedAt;
 
+    /** The waiting time, or 0 if there is none. Stored here because every route query needs it. */
+    private volatile long waitMillis;
+
     /** Creates a gate whose waiting time starts now. */
     public StartupGate(DynamicConfig config, MonotonicClock monotonicClock) {
-        this.config = config;
         this.monotonicClock = monotonicClock;
         this.startedAt = monotonicClock.millis();
+        applySettings(config.current());
+        config.addListener((before, after) -> applySettings(after));
+    }
+
+    private void applySettings(NamesrvConfig config) {
+        waitMillis = config.get(ConfigKeys.NEED_WAIT_FOR_SERVICE)
+                ? config.get(ConfigKeys.WAIT_SECONDS_FOR_SERVICE).toMillis()
+                : 0;
     }
 
     /** Returns a handler that leaves all queries to their processor until the waiting time has passed. */
@@ -26,12 +35,6 @@ public final class StartupGate {
 
     /** Returns the time in milliseconds until route queries are accepted, or 0 if they are accepted now. */
     public long remainingMillis() {
-        NamesrvConfig settings = config.current();
-        if (!settings.get(ConfigKeys.NEED_WAIT_FOR_SERVICE)) {
-            return 0;
-        }
-        return Math.max(
-                0,
-                settings.get(ConfigKeys.WAIT_SECONDS_FOR_SERVICE).toMillis() - (monotonicClock.millis() - startedAt));
+        return waitMillis == 0 ? 0 : Math.max(0, waitMillis - (monotonicClock.millis() - startedAt));
     }
 }
