@@ -61,12 +61,7 @@ public final class ExplainEndpoint {
         Steps steps = new Steps();
         boolean waiting = isWaitingForService(steps);
         if (!views.all().isEmpty()) {
-            steps.add(
-                    "view",
-                    true,
-                    response.view().isNone()
-                            ? "no address view applies"
-                            : "address view " + response.view().name() + " applies");
+            steps.add("view", true, describeView(response.view(), views));
         }
         routes.topic(topic)
                 .ifPresentOrElse(
@@ -168,13 +163,25 @@ public final class ExplainEndpoint {
         }
     }
 
-    private static void explainAddresses(Steps steps, List<BrokerLiveInfo> members, AddressView view) {
+    private static String describeView(AddressView selected, AddressViews views) {
+        StringBuilder text = new StringBuilder(
+                selected.isNone() ? "no address view applies" : "address view " + selected.name() + " applies");
+        // The ports of earlier views have priority over the address of a client.
+        views.all().stream()
+                .takeWhile(view -> view.id() != selected.id())
+                .forEach(view -> view.port()
+                        .ifPresent(port -> text.append("; clients of port " + port + " get view " + view.name())));
+        return text.toString();
+    }
+
+    private void explainAddresses(Steps steps, List<BrokerLiveInfo> members, AddressView view) {
         for (BrokerLiveInfo member : members) {
+            Optional<String> conflict = routeQueryService.addressViews().conflict(view, member);
             steps.add(
                     "address",
-                    view.addressOf(member).isPresent(),
+                    conflict.isEmpty() && view.addressOf(member).isPresent(),
                     member.brokerName(),
-                    member.brokerAddr() + " " + view.explain(member));
+                    conflict.orElse(member.brokerAddr() + " " + view.explain(member)));
         }
     }
 

@@ -115,6 +115,11 @@ public final class YamlMap {
         return Collections.unmodifiableSet(values.keySet());
     }
 
+    /** Returns whether the value is a list. */
+    public boolean isList(String key) {
+        return values.get(key) instanceof SequenceNode;
+    }
+
     /** Returns whether the value is a map. */
     public boolean isMap(String key) {
         return values.get(key) instanceof MappingNode;

@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches a response body that depends on all route tables, such as the cluster list. After a change of the tables, the
+ * Caches a response body that depends on all route tables, such as the topic list. After a change of the tables, the
  * first thread that needs the body encodes it again. Other threads wait for the result. Very large bodies are not
  * cached. Thread-safe.
  */

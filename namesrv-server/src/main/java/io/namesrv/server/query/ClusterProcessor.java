@@ -26,14 +26,16 @@ public final class ClusterProcessor {
 
     public RemotingCommand getBrokerClusterInfo(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        AddressView view = views.accept(connection, request).get();
+        AddressView view = views.forRequest(connection, request).get();
+        views.countResponse(view);
         Dialect dialect = request.fields().bool("acceptStandardJsonOnly") ? Dialect.STANDARD : Dialect.BARE_KEYS;
         return RemotingCommand.success(cache.clusterInfo(view, dialect));
     }
 
     public RemotingCommand getSystemTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        AddressView view = views.accept(connection, request).get();
+        AddressView view = views.forRequest(connection, request).get();
+        views.countResponse(view);
         SystemTopics topics = routes.systemTopicList();
         if (!view.isNone()) {
             // Any broker can list its system topics, but the client must be able to reach it.

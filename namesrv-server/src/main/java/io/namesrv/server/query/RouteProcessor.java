@@ -38,17 +38,18 @@ public final class RouteProcessor {
     public CompletionStage<RemotingCommand> getRouteInfoByTopic(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         RouteQuery query = RouteQuery.from(request);
-        Supplier<AddressView> view = queryService.addressViews().accept(connection, request);
+        Supplier<AddressView> view = queryService.addressViews().forRequest(connection, request);
         ClientRoute route = queryService.current(query.topic(), view.get());
         if (startupGate.remainingMillis() > 0) {
             rejectUnlessGroupIsKnown(request, route);
         }
         if (route.diffEnabled() && request.fields().has(RouteWatchRequest.FIELD) && !request.isOneway()) {
             return watchers.watch(
-                    new RouteWatchRequest(request, queryService),
+                    new RouteWatchRequest(request, queryService, view),
                     connection,
                     RouteWait.from(request.fields()).timeout());
         }
+        queryService.addressViews().countResponse(route.view());
         if (route.isVersionedFor(query)) {
             Duration maxWait = RouteWait.from(request.fields()).timeout();
             if (!maxWait.isZero() && route.isUnchangedFor(query) && !request.isOneway()) {

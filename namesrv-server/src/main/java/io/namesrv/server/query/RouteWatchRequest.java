@@ -3,9 +3,11 @@ package io.namesrv.server.query;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.view.AddressView;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,12 +32,15 @@ final class RouteWatchRequest {
     private static final int TOPIC_BYTES = 240;
 
     private final RouteQueryService queryService;
+    private final Supplier<AddressView> view;
     private final long id;
     private final List<String> topics = new ArrayList<>();
     private final List<RouteVersion> knownVersions = new ArrayList<>();
 
-    RouteWatchRequest(RemotingCommand request, RouteQueryService queryService) throws RemotingCommandException {
+    RouteWatchRequest(RemotingCommand request, RouteQueryService queryService, Supplier<AddressView> view)
+            throws RemotingCommandException {
         this.queryService = queryService;
+        this.view = view;
         this.id = request.fields().requiredLong(FIELD);
         String body = new String(request.bodyBytes(), StandardCharsets.ISO_8859_1);
         Matcher line = LINE.matcher(body);
@@ -58,8 +63,8 @@ final class RouteWatchRequest {
                 ResponseCode.SYSTEM_ERROR, "line " + (topics.size() + 1) + " of the route watch: expected " + expected);
     }
 
-    private static String format(RouteVersion version) {
-        return version.number() < 0 ? "none" : version.toString();
+    private String format(RouteVersion version) {
+        return version.number() < 0 ? "none" : version.textFor(view.get());
     }
 
     long id() {

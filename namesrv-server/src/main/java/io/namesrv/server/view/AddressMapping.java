@@ -2,9 +2,13 @@ package io.namesrv.server.view;
 
 import io.namesrv.remoting.protocol.UntrustedText;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The rules that give a broker its address in one view. They are tried in the order of the components.
@@ -50,26 +54,37 @@ record AddressMapping(
                 : Optional.ofNullable(byAddress.get(BrokerAddresses.canonical(registered)));
     }
 
-    /** Describes the first rule that gives one of these brokers an invalid address or the address of another broker. */
-    Optional<String> findConflict(List<Broker> brokers) {
+    /** Returns a description of the conflict for each broker that gets an invalid address or shares its address. */
+    Map<Broker, String> findConflicts(List<Broker> brokers) {
+        Map<Broker, String> conflicts = new LinkedHashMap<>();
         Map<String, Broker> owners = new HashMap<>();
         for (Broker broker : brokers) {
             Optional<Target> target = find(broker);
             if (target.isEmpty() && pattern.isPresent()) {
-                return Optional.of("line " + pattern.get().line() + ": " + broker + " gets the invalid address "
-                        + UntrustedText.sanitizeForLog(pattern.get().expand(broker)));
+                conflicts.put(
+                        broker,
+                        "line " + pattern.get().line() + ": " + broker + " gets the invalid address "
+                                + UntrustedText.sanitizeForLog(pattern.get().expand(broker)));
             }
             Broker owner = orUnmapped(target, broker.address())
                     .map(address -> owners.putIfAbsent(BrokerAddresses.canonical(address), broker))
                     .orElse(null);
-            if (owner != null
-                    && !BrokerAddresses.canonical(owner.address())
-                            .equals(BrokerAddresses.canonical(broker.address()))) {
-                return target.or(() -> find(owner))
-                        .map(rule -> "line " + rule.line() + ": " + owner + " and " + broker + " get the same address "
-                                + rule.address());
+            if (owner != null && !owner.canonicalAddress().equals(broker.canonicalAddress())) {
+                Target rule = target.or(() -> find(owner)).orElseThrow();
+                String description = "line " + rule.line() + ": " + owner + " and " + broker + " get the same address "
+                        + rule.address();
+                conflicts.putIfAbsent(owner, description);
+                conflicts.putIfAbsent(broker, description);
             }
         }
-        return Optional.empty();
+        return conflicts;
+    }
+
+    /** Returns the lines of the rules for single brokers that apply to none of these brokers. */
+    IntStream unusedLines(List<Broker> brokers) {
+        Set<Target> unused = new HashSet<>(byAddress.values());
+        byName.values().forEach(byId -> unused.addAll(byId.values()));
+        brokers.forEach(broker -> find(broker).ifPresent(unused::remove));
+        return unused.stream().mapToInt(Target::line).distinct().sorted();
     }
 }

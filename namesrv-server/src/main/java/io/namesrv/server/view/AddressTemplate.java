@@ -25,7 +25,7 @@ record AddressTemplate(String text, int line) {
 
     /** Replaces the placeholders. The result can be invalid, because not every broker name is a valid host name. */
     String expand(Broker broker) {
-        String address = BrokerAddresses.canonical(broker.address());
+        String address = broker.canonicalAddress();
         int colon = address.lastIndexOf(':');
         return PLACEHOLDER.matcher(text).replaceAll(placeholder -> {
             String value = switch (placeholder.group()) {

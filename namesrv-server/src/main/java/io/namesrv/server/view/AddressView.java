@@ -25,7 +25,7 @@ public final class AddressView {
     public static final AddressView NONE = new AddressView(
             0,
             "none",
-            new ClientMatcher(List.of(), List.of(), OptionalInt.empty()),
+            new ClientMatcher(List.of(), List.of(), OptionalInt.empty(), 0),
             new AddressMapping(Map.of(), Map.of(), Optional.empty(), false));
 
     private final int id;
@@ -72,7 +72,7 @@ public final class AddressView {
 
     /** Returns a copy that matches only the clients of the port. */
     AddressView withoutNetworks() {
-        return new AddressView(id, name, new ClientMatcher(List.of(), List.of(), port()), mapping);
+        return new AddressView(id, name, new ClientMatcher(List.of(), List.of(), port(), clients.portLine()), mapping);
     }
 
     /** Returns whether {@link #apply(TopicRouteData, Map)} leaves at least one broker. */

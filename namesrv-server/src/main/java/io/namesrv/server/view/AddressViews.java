@@ -1,5 +1,6 @@
 package io.namesrv.server.view;
 
+import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.protocol.RemotingCommand;
@@ -36,6 +37,7 @@ public final class AddressViews {
     private record Selection(Generation generation, AddressView view) {}
 
     private volatile Generation current = new Generation(List.of());
+    private volatile AddressConflicts conflicts = AddressConflicts.NONE;
 
     /** Returns the views in the order of the file. */
     public List<AddressView> all() {
@@ -59,6 +61,17 @@ public final class AddressViews {
         Generation next = new Generation(List.copyOf(views));
         names(views).forEach(name -> next.responses.put(name, current.responses.getOrDefault(name, new LongAdder())));
         current = next;
+    }
+
+    AddressConflicts updateConflicts(List<Broker> brokers) {
+        AddressConflicts updated = conflicts.update(all(), brokers);
+        conflicts = updated;
+        return updated;
+    }
+
+    /** Describes why the address of a broker in a view is unusable, according to the last periodic check. */
+    public Optional<String> conflict(AddressView view, BrokerLiveInfo member) {
+        return conflicts.of(view, Broker.of(member));
     }
 
     /** Returns the view with this name, which can be the name of {@link AddressView#NONE}. */
@@ -97,22 +110,18 @@ public final class AddressViews {
     }
 
     /**
-     * Selects the view for a request and counts the response. The result is a supplier, because the views can change
-     * while a response is deferred.
+     * Selects the view for a request. Returns a supplier, because the views can change while a response is deferred.
      *
      * @throws RemotingCommandException if the request names a view that does not exist
      */
-    public Supplier<AddressView> accept(Connection connection, RemotingCommand request)
+    public Supplier<AddressView> forRequest(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         String name = request.fields().optional(HEADER_FIELD).orElse(null);
         if (name != null && named(name).isEmpty()) {
             throw new RemotingCommandException(
                     ResponseCode.SYSTEM_ERROR, "unknown address view: " + UntrustedText.sanitizeForRemark(name));
         }
-        Supplier<AddressView> view =
-                () -> name == null ? select(connection) : named(name).orElseGet(() -> select(connection));
-        countResponse(view.get());
-        return view;
+        return () -> name == null ? select(connection) : named(name).orElseGet(() -> select(connection));
     }
 
     /** Counts a response. Does nothing on a server without a views file. */

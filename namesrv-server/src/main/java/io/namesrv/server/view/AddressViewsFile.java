@@ -90,11 +90,12 @@ public final class AddressViewsFile {
 
     private List<AddressView> views(YamlMap file) throws BadYamlException {
         file.rejectUnknownKeys(Set.of("views"));
-        if (file.keys().isEmpty()) {
-            // A file can be empty because writing it has failed. This must not remove the views.
+        List<YamlMap> entries = file.mapList("views");
+        if (!file.isList("views")) {
+            // A file can end early because writing it has failed. This must not remove the views.
             throw file.invalidValue("views", "missing (for no views, write views: [])");
         }
-        List<YamlMap> entries = file.mapList("views");
+
         if (entries.size() > VIEWS_MAX) {
             throw file.invalidValue("views", "more than " + VIEWS_MAX + " views");
         }
@@ -142,7 +143,7 @@ public final class AddressViewsFile {
         if (networks.isEmpty() && port.isEmpty()) {
             throw view.invalidValue("networks", "missing (expected: networks, port or both)");
         }
-        return new ClientMatcher(List.copyOf(networks), List.copyOf(exceptions), port);
+        return new ClientMatcher(List.copyOf(networks), List.copyOf(exceptions), port, view.line("port"));
     }
 
     private List<Network> networks(String key, YamlMap.Item item) throws BadYamlException {
@@ -165,9 +166,10 @@ public final class AddressViewsFile {
 
     private void claim(Claim claim) throws BadYamlException {
         for (Claim earlier : claims) {
-            if (claim.overlaps(earlier)) {
+            if (!claim.view().equals(earlier.view()) && claim.overlaps(earlier)) {
                 throw new BadYamlException("line " + claim.line() + ": networks: " + claim.network() + " overlaps "
-                        + earlier.network() + " of view " + earlier.view() + " in line " + earlier.line());
+                        + earlier.network() + " of view " + earlier.view() + " in line " + earlier.line()
+                        + " (use except to separate them)");
             }
         }
         claims.add(claim);

@@ -15,10 +15,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the views and their ports up to date with the file. A changed file takes effect completely or not at all. If a
- * port is in use or a rule conflicts with the registered brokers, the file takes effect as soon as this cause is gone.
+ * port is in use or a rule adds a conflict between brokers, the file takes effect as soon as this cause is gone.
  */
 public final class AddressViewsLoader {
     private static final Logger log = LoggerFactory.getLogger(AddressViewsLoader.class);
+    private static final int LOGGED_LINES_MAX = 50;
 
     private final Path path;
     private final ReloadingFile<List<AddressView>> file;
@@ -27,10 +28,8 @@ public final class AddressViewsLoader {
     private final RouteInfoManager routes;
     private final Runnable changeListener;
 
-    // The arguments and the result of the last search for conflicts.
-    private List<AddressView> checkedViews = List.of();
-    private List<Broker> checkedBrokers = List.of();
-    private Optional<String> conflict = Optional.empty();
+    /** The conflicts of the last changed file, which may not be in effect. */
+    private AddressConflicts fileConflicts = AddressConflicts.NONE;
 
     private volatile Optional<String> problem = Optional.empty();
 
@@ -78,14 +77,14 @@ public final class AddressViewsLoader {
     /** Checks the file and the brokers. Must be called regularly after {@link #start}, by one thread at a time. */
     public void reload() {
         file.reload();
-        List<AddressView> next = file.error().isPresent() ? views.all() : file.current();
-        boolean changed = !next.equals(views.all());
-        Optional<String> found = findConflict(next)
-                .or(() -> changed ? activate(next) : Optional.empty())
-                .map(cause -> AddressViewsFile.describe(path, cause));
+        List<Broker> brokers = Broker.allOf(routes.clusterInfo());
+        boolean changed = file.error().isEmpty() && !file.current().equals(views.all());
+        Optional<String> rejection = changed ? tryChange(file.current(), brokers) : Optional.empty();
+        AddressConflicts conflicts = views.updateConflicts(brokers);
+        Optional<String> found = rejection.or(conflicts::first).map(cause -> AddressViewsFile.describe(path, cause));
         if (found.isPresent() && !found.equals(problem)) {
             log.error(
-                    changed
+                    rejection.isPresent()
                             ? "cannot reload address views, the previous ones stay in effect: {}"
                             : "address view conflicts with the registered brokers: {}",
                     found.get());
@@ -93,19 +92,19 @@ public final class AddressViewsLoader {
         problem = found;
     }
 
-    private Optional<String> findConflict(List<AddressView> candidates) {
-        List<Broker> brokers = Broker.allOf(routes.clusterInfo());
-        if (!candidates.equals(checkedViews) || !brokers.equals(checkedBrokers)) {
-            checkedViews = candidates;
-            checkedBrokers = brokers;
-            conflict = candidates.stream()
-                    .flatMap(view -> view.mapping().findConflict(brokers).stream())
-                    .findFirst();
+    /** Puts views into effect, or returns why not. A conflict that is already in effect does not prevent a change. */
+    private Optional<String> tryChange(List<AddressView> next, List<Broker> brokers) {
+        fileConflicts = fileConflicts.update(next, brokers);
+        Optional<String> rejection =
+                fileConflicts.firstAddedSince(views.updateConflicts(brokers)).or(() -> activate(next));
+        if (rejection.isEmpty()) {
+            logLoaded();
+            logUnusedRules(brokers);
         }
-        return conflict;
+        return rejection;
     }
 
-    /** Puts views into effect, or returns why this is impossible. */
+    /** Replaces the ports and the views, or returns why a port cannot be opened. */
     private Optional<String> activate(List<AddressView> next) {
         List<AddressView> previous = views.all();
         // The first client of a new port can arrive before all ports are open, and must already get its view.
@@ -122,8 +121,17 @@ public final class AddressViewsLoader {
         ports.retain(next);
         views.replace(next);
         changeListener.run();
-        logLoaded();
         return Optional.empty();
+    }
+
+    private void logUnusedRules(List<Broker> brokers) {
+        int[] lines = views.all().stream()
+                .flatMapToInt(view -> view.mapping().unusedLines(brokers))
+                .limit(LOGGED_LINES_MAX)
+                .toArray();
+        if (lines.length > 0) {
+            log.warn("address rules match no registered broker file={} lines={}", path, lines);
+        }
     }
 
     private void logLoaded() {

@@ -23,6 +23,10 @@ record Broker(String cluster, String name, long id, String address) {
         return brokers;
     }
 
+    String canonicalAddress() {
+        return BrokerAddresses.canonical(address);
+    }
+
     @Override
     public String toString() {
         return UntrustedText.sanitizeForLog(name + " (id " + id + ", " + address + ")");

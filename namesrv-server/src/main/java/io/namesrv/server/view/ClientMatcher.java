@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * Selects the clients of a view: those that connect to the port, and those in one of the networks.
  *
  * @param exceptions the parts of the networks that do not belong to the view
+ * @param portLine the line of the port in the file
  */
-record ClientMatcher(List<Network> networks, List<Network> exceptions, OptionalInt port) {
+record ClientMatcher(List<Network> networks, List<Network> exceptions, OptionalInt port, int portLine) {
     boolean matches(@Nullable InetAddress source, int localPort) {
         return port.equals(OptionalInt.of(localPort))
                 || (source != null && contain(networks, source) && !contain(exceptions, source));

@@ -36,7 +36,7 @@ final class ViewPorts {
             try {
                 openPorts.put(port, server.listen(bindAddress, port));
             } catch (IOException e) {
-                throw new IOException("view " + view.name() + ": " + e.getMessage(), e);
+                throw new IOException("line " + view.clients().portLine() + ": port: " + e.getMessage(), e);
             }
         }
     }

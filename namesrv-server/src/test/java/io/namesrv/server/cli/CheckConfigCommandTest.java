@@ -83,8 +83,9 @@ final class CheckConfigCommandTest {
         Files.writeString(file, "- {name: b, networks: 10.0.0.1}", StandardOpenOption.APPEND);
 
         assertThat(errors(invocation.run("check-config")))
-                .containsExactly("addressViewsFile: " + file
-                        + ": line 3: networks: 10.0.0.1 overlaps 10.0.0.0/8 of view a in line 2");
+                .containsExactly(
+                        "addressViewsFile: " + file
+                                + ": line 3: networks: 10.0.0.1 overlaps 10.0.0.0/8 of view a in line 2 (use except to separate them)");
     }
 
     @Test

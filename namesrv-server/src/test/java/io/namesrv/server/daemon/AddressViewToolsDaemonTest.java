@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
+import io.namesrv.server.interop.FreePorts;
 import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -22,7 +23,7 @@ final class AddressViewToolsDaemonTest {
               - {name: far, networks: 192.0.2.0/24, brokers: {b1: "far:1"}, unmapped: omit}
             """;
 
-    private final int adminPort = Http.freePort();
+    private final int adminPort = FreePorts.forServer();
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon();

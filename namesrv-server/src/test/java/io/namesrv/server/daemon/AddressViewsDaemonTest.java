@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.server.daemon.TestBroker.Topic;
+import io.namesrv.server.interop.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -50,7 +52,7 @@ final class AddressViewsDaemonTest {
     }
 
     private Http enableAdminServer() {
-        int port = Http.freePort();
+        int port = FreePorts.forServer();
         daemon.with("adminPort", port);
         return new Http(port);
     }
@@ -173,6 +175,7 @@ final class AddressViewsDaemonTest {
                     .isOne());
 
             write(LOCAL.replace(".mq:{port}", ":1"));
+            eventually(() -> assertThat(addresses(query(ROUTE))).startsWith("b1-0:1"));
 
             assertThat(List.of(client.nextReply(), client.request(ROUTE), client.request(CLUSTERS)))
                     .allSatisfy(reply -> assertThat(addresses(reply)).containsExactly("b1-0:1", "b1-1:1"));
@@ -183,10 +186,10 @@ final class AddressViewsDaemonTest {
     void port_opens_when_it_is_free_and_closes_without_removing_brokers() throws Exception {
         Http http = enableAdminServer();
         start(LOCAL);
-        int port = Http.freePort();
+        int port = FreePorts.forServer();
         try (ServerSocket occupant = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             write("- {name: nat, port: " + occupant.getLocalPort() + ", brokers: {b1: 'nat:1'}}");
-            awaitProblem(http, "view nat: cannot listen on 127.0.0.1:" + port + ": address already in use");
+            awaitProblem(http, "line 2: port: cannot listen on 127.0.0.1:" + port + ": address already in use");
             assertThat(addresses(query(ROUTE))).startsWith("b1-0.mq:10911");
         }
         eventually(() -> assertThat(addresses(query(ROUTE))).startsWith(TestBroker.ADDR));
@@ -194,9 +197,12 @@ final class AddressViewsDaemonTest {
         try (RawConnection client = new RawConnection(port);
                 RawConnection broker = new RawConnection(port)) {
             assertThat(addresses(client.request(ROUTE))).startsWith("nat:1");
+            assertThat(http.get("/api/v1/explain?topic=t1&client=127.0.0.1").body())
+                    .contains("no address view applies; clients of port " + port + " get view nat");
             TestDaemon.register(broker, numbered(2));
 
-            write("  []");
+            write(LOCAL);
+            eventually(() -> assertThat(addresses(query(ROUTE))).startsWith("b1-0.mq:10911"));
 
             assertThat(client.isClosedByServer()).isTrue();
             assertThatThrownBy(() -> new RawConnection(port)).isInstanceOf(ConnectException.class);
@@ -229,16 +235,34 @@ final class AddressViewsDaemonTest {
     }
 
     @Test
-    void conflict_with_a_later_broker_is_reported_and_does_not_affect_other_clients() throws Exception {
+    void conflict_with_a_later_broker_is_reported_and_affects_no_other_view() throws Exception {
         Http http = enableAdminServer();
-        start("- {name: far, networks: 192.0.2.0/24, brokers: {b1: '10.1.0.3:10911'}}");
+        String far = "- {name: far, networks: 192.0.2.0/24, brokers: {b1: '10.1.0.3:10911'}}";
+        String conflict = "b1 (id 0, 10.0.0.1:10911) and b2 (id 0, 10.1.0.3:10911) get the same address 10.1.0.3:10911";
+        start(far);
 
         daemon.register(numbered(2));
 
-        awaitProblem(
-                http,
-                "line 2: b1 (id 0, 10.0.0.1:10911) and b2 (id 0, 10.1.0.3:10911) get the same address 10.1.0.3:10911");
+        awaitProblem(http, "line 2: " + conflict);
+        assertThat(http.json("/api/v1/explain?topic=t1&view=far").getJSONArray("steps"))
+                .contains(JSONObject.of("step", "address", "ok", false, "broker", "b1", "text", "line 2: " + conflict));
         assertThat(addresses(query(CLUSTERS)))
                 .containsExactly(TestBroker.ADDR, TestBroker.SLAVE_ADDR, "10.1.0.3:10911");
+
+        write(LOCAL + far);
+        awaitProblem(http, "line 3: " + conflict);
+        assertThat(addresses(query(ROUTE))).containsExactly("b1-0.mq:10911", "b1-1.mq:10911");
+    }
+
+    @Test
+    void route_watch_reports_a_topic_whose_version_is_from_another_view() throws Exception {
+        start(LOCAL);
+        Request watch = ROUTE.with("routeWatch", 1);
+        String outsideOfView = daemon.request(watch.body("t1 0\n")).body();
+
+        String inView = query(watch.body(outsideOfView)).body();
+
+        assertThat(inView).startsWith("t1 ").isNotEqualTo(outsideOfView);
+        assertThat(query(watch.body(inView)).body()).isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.daemon.TestBroker.Topic;
+import io.namesrv.server.interop.FreePorts;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,7 +33,7 @@ final class AddressViewsPropertyTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void view_changes_only_addresses_and_only_for_its_clients(long seed) throws Exception {
-        int viewPort = Http.freePort();
+        int viewPort = FreePorts.forServer();
         Path file = Files.writeString(withViews.home().resolve("views.yml"), """
                 views:
                   - {name: other, networks: 192.0.2.0/24, brokers: {b1: "other:1"}, unmapped: omit}

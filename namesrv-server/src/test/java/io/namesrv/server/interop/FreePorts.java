@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Chooses free ports for programs that do not support port 0. */
-final class FreePorts {
+public final class FreePorts {
     /** Below the range that operating systems use for outgoing connections. */
     private static final int LOWEST = 20_000;
 
@@ -18,7 +18,7 @@ final class FreePorts {
     private FreePorts() {}
 
     /** Returns a free port for a server that is restarted on it. Never returns a port twice. */
-    static int forServer() {
+    public static int forServer() {
         return forBroker();
     }
 

@@ -19,13 +19,16 @@ import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.query.RouteQuery.BodyVariant;
 import io.namesrv.server.view.AddressView;
 import io.namesrv.server.view.AddressViews;
+import io.namesrv.server.view.AddressViewsFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -212,6 +215,29 @@ class RouteResponseCacheTest {
                 .extracting(PreparedResponse::body)
                 .isSameAs(bareKeys);
         assertThat(find("t1")).extracting(PreparedResponse::body).isSameAs(standard);
+    }
+
+    @Test
+    void views_are_cached_separately_and_count_towards_one_limit(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("views.yml"), "views: [{name: a, port: 1, brokers: {b1: '10.9.9.9:10911'}}]");
+        AddressView view = AddressViewsFile.read(file, TestConfig.of()).get(0);
+        register(1, 4, List.of("t1"));
+        byte[] registered = encode("t1");
+        byte[] clusters = cache.clusterInfo(AddressView.NONE, Dialect.STANDARD);
+        long bytesWithoutView = cache.bytes();
+
+        byte[] mapped = cache.body(queryService.current("t1", view), STANDARD);
+
+        assertThat(cache.find(view, parseHeader(new RouteQuery("t1", STANDARD, Optional.empty()))))
+                .extracting(PreparedResponse::body)
+                .isSameAs(mapped)
+                .isNotEqualTo(registered);
+        assertThat(find("t1")).extracting(PreparedResponse::body).isSameAs(registered);
+        assertThat(cache.clusterInfo(view, Dialect.STANDARD))
+                .isSameAs(cache.clusterInfo(view, Dialect.STANDARD))
+                .isNotEqualTo(clusters);
+        assertThat(cache.bytes()).isEqualTo(2 * bytesWithoutView);
     }
 
     @Test

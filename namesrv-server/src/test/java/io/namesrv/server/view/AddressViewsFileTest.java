@@ -44,6 +44,7 @@ final class AddressViewsFileTest {
     static Stream<Arguments> invalidFiles() {
         return Stream.of(
                 arguments("", "line 1: views: missing (for no views, write views: [])"),
+                arguments("views:\n", "line 1: views: missing (for no views, write views: [])"),
                 arguments("Views: []", "line 1: Views: unknown (did you mean views?)"),
                 arguments("views:\n  a: {port: 1}", "line 1: views: not a list (expected: - before each entry)"),
                 arguments("views: [" + "{},".repeat(65) + "]", "line 1: views: more than 64 views"),
@@ -58,10 +59,10 @@ final class AddressViewsFileTest {
                 arguments(VIEW + "- {name: b, port: 65536}", "line 4: port: 65536 (expected: 1..65535)"),
                 arguments(
                         VIEW + "  networks: 10.0.0.0/8\n- name: b\n  networks:\n  - ::1\n  - 10.1.0.0/16",
-                        "line 8: networks: 10.1.0.0/16 overlaps 10.0.0.0/8 of view a in line 4"),
+                        "line 8: networks: 10.1.0.0/16 overlaps 10.0.0.0/8 of view a in line 4 (use except to separate them)"),
                 arguments(
                         VIEW + "  networks: fd00:1::/32\n- name: b\n  networks: fd00::/8",
-                        "line 6: networks: fd00::/8 overlaps fd00:1::/32 of view a in line 4"));
+                        "line 6: networks: fd00::/8 overlaps fd00:1::/32 of view a in line 4 (use except to separate them)"));
     }
 
     @ParameterizedTest
@@ -141,7 +142,7 @@ final class AddressViewsFileTest {
         AddressViews views = new AddressViews();
         views.replace(parse("""
                 views:
-                  - {name: vpn, networks: "10.8.0.0/16; fd00:8::/32"}
+                  - {name: vpn, networks: "10.8.0.0/16; 10.8.0.1, fd00:8::/32"}
                   - {name: docker, port: 9877}
                   - {name: public, networks: [0.0.0.0/0, "2000::/3"], except: [10.0.0.0/8], port: 9878}
                 """));
@@ -174,12 +175,19 @@ final class AddressViewsFileTest {
         List<Broker> group = List.of(MASTER, SLAVE);
         String both = "line 4: b1 (id 0, 10.0.0.1:10911) and b1 (id 1, 10.0.0.2:10911) get the same address ";
 
-        assertThat(mapping("pattern: '{broker}-{id}:1'").findConflict(group)).isEmpty();
-        assertThat(mapping("pattern: '{broker}:1'").findConflict(group)).contains(both + "b1:1");
-        assertThat(mapping("brokers: {b1: '10.0.0.2:10911'}").findConflict(group))
-                .contains(both + "10.0.0.2:10911");
-        assertThat(mapping("pattern: mq:3{port}").findConflict(group))
-                .contains("line 4: b1 (id 0, 10.0.0.1:10911) gets the invalid address mq:310911");
+        assertThat(mapping("pattern: '{broker}-{id}:1'").findConflicts(group)).isEmpty();
+        assertThat(mapping("pattern: '{broker}:1'").findConflicts(group)).containsEntry(MASTER, both + "b1:1");
+        assertThat(mapping("brokers: {b1: '10.0.0.2:10911'}").findConflicts(group))
+                .containsEntry(MASTER, both + "10.0.0.2:10911");
+        assertThat(mapping("pattern: mq:3{port}").findConflicts(group))
+                .containsEntry(MASTER, "line 4: b1 (id 0, 10.0.0.1:10911) gets the invalid address mq:310911");
+    }
+
+    @Test
+    void rules_without_a_registered_broker_are_found() throws IOException {
+        AddressMapping mapping = mapping("brokers:\n  b1: mq:1\n  bl: mq:2\naddresses:\n  old:1: mq:3");
+
+        assertThat(mapping.unusedLines(List.of(MASTER, SLAVE))).containsExactly(6, 8);
     }
 
     @Test

@@ -1,0 +1,50 @@
+package io.namesrv.server.view;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The registered brokers to which a view gives an invalid address or the address of another broker. Immutable. */
+final class AddressConflicts {
+    static final AddressConflicts NONE = new AddressConflicts(List.of(), List.of());
+
+    private record Key(String view, Broker broker) {}
+
+    private final List<AddressView> views;
+    private final List<Broker> brokers;
+    private final Map<Key, String> descriptions = new LinkedHashMap<>();
+
+    private AddressConflicts(List<AddressView> views, List<Broker> brokers) {
+        this.views = views;
+        this.brokers = brokers;
+        for (AddressView view : views) {
+            view.mapping()
+                    .findConflicts(brokers)
+                    .forEach((broker, text) -> descriptions.put(new Key(view.name(), broker), text));
+        }
+    }
+
+    /** Returns the conflicts of these views and brokers. Searches only if they have changed. */
+    AddressConflicts update(List<AddressView> currentViews, List<Broker> currentBrokers) {
+        return currentViews.equals(views) && currentBrokers.equals(brokers)
+                ? this
+                : new AddressConflicts(currentViews, currentBrokers);
+    }
+
+    Optional<String> of(AddressView view, Broker broker) {
+        return Optional.ofNullable(descriptions.get(new Key(view.name(), broker)));
+    }
+
+    Optional<String> first() {
+        return descriptions.values().stream().findFirst();
+    }
+
+    /** Describes the first conflict of a broker that previously had none in the same view. */
+    Optional<String> firstAddedSince(AddressConflicts previous) {
+        return descriptions.keySet().stream()
+                .filter(key -> !previous.descriptions.containsKey(key))
+                .findFirst()
+                .map(descriptions::get);
+    }
+}
