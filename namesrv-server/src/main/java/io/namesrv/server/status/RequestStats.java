@@ -91,7 +91,7 @@ public final class RequestStats implements RequestObserver {
     public void onCompleted(RequestOutcome outcome) {
         long nanos = outcome.queuedNanos() + outcome.runNanos();
         int code = outcome.code();
-        if (outcome.result() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
+        if (RequestCode.kind(code) == RequestCode.Kind.UNKNOWN) {
             countUnsupported(outcome);
             code = UNSUPPORTED_CODE;
         } else if (code == RequestCode.GET_ROUTEINFO_BY_TOPIC) {

@@ -122,6 +122,16 @@ class MetricsDaemonTest {
     }
 
     @Test
+    void unknown_request_codes_with_invalid_headers_share_one_series() throws Exception {
+        for (int code = 7001; code <= 7003; code++) {
+            daemon.request(Request.of(code).with("n".repeat(300), "value"));
+        }
+
+        await().untilAsserted(() -> assertThat(scrape())
+                .containsEntry("rocketmq_namesrv_requests_total{code=\"unknown\",result=\"1\",type=\"OTHER\"}", 3.0));
+    }
+
+    @Test
     void metrics_port_serves_only_metrics_and_health_checks() throws Exception {
         assertThat(http.get("/readyz").statusCode()).isEqualTo(200);
         assertThat(http.get("/healthz").statusCode()).isEqualTo(200);
