@@ -123,7 +123,7 @@ public final class AdminService implements AutoCloseable {
 
     /** Returns whether this is a loopback address, which only processes on the same machine can reach. */
     public static boolean isLoopback(String address) {
-        return address.equals("localhost") || address.startsWith("127.") || address.equals("::1");
+        return address.equals("localhost") || address.matches("127\\.[0-9.]+") || address.equals("::1");
     }
 
     private AdminHttpServer server(Router router, AdminAuthorizer authorizer, String thread) {
