@@ -5,12 +5,17 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
 
 /** Forwards each call of a relocated logger to the application's logger of the same name. Markers are not supported. */
 final class ForwardingLogger implements InvocationHandler {
+    /** The method of the application's logger for each method of the relocated logger. */
+    private static final Map<Method, Method> TARGET_METHODS = new ConcurrentHashMap<>();
+
     private final Class<?> targetType;
     private final Object target;
 
@@ -39,9 +44,14 @@ final class ForwardingLogger implements InvocationHandler {
             // SLF4J 1.7 lacks these methods. They call the other methods of the proxy.
             return InvocationHandler.invokeDefault(proxy, method, arguments);
         }
-        Class<?> type = method.getDeclaringClass() == Object.class ? Object.class : targetType;
+        Method targetMethod = TARGET_METHODS.get(method);
+        if (targetMethod == null) {
+            Class<?> type = method.getDeclaringClass() == Object.class ? Object.class : targetType;
+            targetMethod = type.getMethod(method.getName(), method.getParameterTypes());
+            TARGET_METHODS.put(method, targetMethod);
+        }
         try {
-            return type.getMethod(method.getName(), method.getParameterTypes()).invoke(target, arguments);
+            return targetMethod.invoke(target, arguments);
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
