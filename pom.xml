@@ -22,6 +22,7 @@
     <module>namesrv-remoting</module>
     <module>namesrv-server</module>
     <module>namesrv-server/embedded</module>
+    <module>namesrv-server/route-watch</module>
   </modules>
 
   <properties>

@@ -70,6 +70,11 @@ final class ApachePeers {
         return new ApachePeers(PeerJars.allProgramsClassPath(version), directory, namesrv, List.of());
     }
 
+    /** Creates the clients of a release with the route watch. */
+    static ApachePeers withRouteWatch(String version, Path directory) throws IOException, InterruptedException {
+        return new ApachePeers(PeerJars.routeWatchClassPath(version), directory, "", List.of());
+    }
+
     /** Creates the gRPC client, which connects to a proxy. */
     static ApachePeers grpc(Path directory) throws IOException, InterruptedException {
         return new ApachePeers(PeerJars.grpcClassPath(), directory, "", List.of());

@@ -10,12 +10,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /** Provides class paths with the jars of one release of Apache RocketMQ and our test clients. */
 final class PeerJars {
     private static final Duration FETCH_LIMIT = Duration.ofMinutes(8);
+
+    private static boolean routeWatchCompiled;
 
     private PeerJars() {}
 
@@ -36,6 +39,28 @@ final class PeerJars {
         String profiles = version.startsWith("4.") ? "-Pfield" : "-Pfield,field-5";
         return classPath(
                 version, "all", "pom.xml", List.of(profiles), List.of("PeerClient.java", "TrafficClient.java"));
+    }
+
+    /** Returns the class path of a release with the route watch. Like its jar, the watch is compiled against 5.3.3. */
+    static synchronized String routeWatchClassPath(String version) throws IOException, InterruptedException {
+        if (!routeWatchCompiled) {
+            Path sources = BuildPaths.home().resolve("namesrv-server/route-watch/src/main/java/io/namesrv/watch");
+            try (Stream<Path> files = Files.list(sources)) {
+                compileClients(
+                        files.map(Path::toString).toList(),
+                        classPath("5.3.3"),
+                        BuildPaths.peerCache().resolve("route-watch"));
+            }
+            routeWatchCompiled = true;
+        }
+        String jars =
+                classPath(version) + File.pathSeparator + BuildPaths.peerCache().resolve("route-watch");
+        return jars
+                + File.pathSeparator
+                + compileClients(
+                        List.of("WatchClient.java"),
+                        jars,
+                        BuildPaths.peerCache().resolve(version).resolve("watch-classes"));
     }
 
     /** Returns the class path of the gRPC client, which connects to a proxy. */
