@@ -34,7 +34,8 @@ public final class TrafficClient {
     private volatile long longestGapMillis;
 
     public static void main(String[] args) throws Exception {
-        new TrafficClient().run(args[0], args[1], args[2], Path.of(args[3]));
+        // Without an address, the clients poll the list at rocketmq.namesrv.domain.
+        new TrafficClient().run(args[0].isEmpty() ? null : args[0], args[1], args[2], Path.of(args[3]));
     }
 
     private void run(String namesrv, String topic, String group, Path stopFile) throws Exception {

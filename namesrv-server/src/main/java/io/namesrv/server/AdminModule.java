@@ -19,6 +19,7 @@ import io.namesrv.server.admin.ExplainEndpoint;
 import io.namesrv.server.admin.HealthEndpoints;
 import io.namesrv.server.admin.InspectionEndpoints;
 import io.namesrv.server.admin.NameServerAddressEndpoint;
+import io.namesrv.server.admin.NameServerList;
 import io.namesrv.server.admin.RouteTableCache;
 import io.namesrv.server.admin.Router;
 import io.namesrv.server.admin.SnapshotEndpoints;
@@ -46,6 +47,7 @@ import io.namesrv.server.status.ServerPhase;
 import io.namesrv.server.status.StatusReport;
 import io.namesrv.server.status.ThroughputSampler;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +64,7 @@ final class AdminModule {
     private final HealthChecks health;
     private final PeerComparisonJob peerComparison;
     private final Inspector inspector;
+    private final NameServerList nameServers;
     private final AdminService adminService;
 
     /**
@@ -106,6 +109,7 @@ final class AdminModule {
                 context.readinessState(),
                 context.schedulers().checks(),
                 Clock.systemUTC());
+        nameServers = new NameServerList(context.dynamicConfig(), InetAddress::getAllByName);
         adminService = new AdminService(config, context.eventLog(), context.metrics());
         registerMetrics(tableStats, monitors);
         adminService.metricsRouter().ifPresent(this::addCommonEndpoints);
@@ -145,7 +149,7 @@ final class AdminModule {
     /** Adds the endpoints that both ports have. They expose no sensitive data. */
     private void addCommonEndpoints(Router router) {
         new HealthEndpoints(health, context.metrics()).addTo(router);
-        new NameServerAddressEndpoint(String.join(";", context.config().get(ConfigKeys.NSADDR_LIST))).addTo(router);
+        new NameServerAddressEndpoint(nameServers).addTo(router);
     }
 
     private void addAllEndpoints(Router router) {
@@ -209,6 +213,10 @@ final class AdminModule {
 
     Inspector inspector() {
         return inspector;
+    }
+
+    NameServerList nameServers() {
+        return nameServers;
     }
 
     AdminService adminService() {

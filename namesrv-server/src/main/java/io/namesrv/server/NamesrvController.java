@@ -7,6 +7,7 @@ import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
+import io.namesrv.server.bootstrap.PeerBootstrap;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.config.NamesrvConfig;
@@ -123,6 +124,7 @@ public final class NamesrvController implements AutoCloseable {
      */
     public InetSocketAddress start() throws IOException {
         try {
+            lifecycle.add("name server list", admin.nameServers()).start();
             lifecycle.add("admin server", admin.adminService()).start();
             restoreRoutes();
             lifecycle.add("file writer", this::closeFileWriter);
@@ -147,7 +149,7 @@ public final class NamesrvController implements AutoCloseable {
         }
     }
 
-    /** Loads the route snapshot, and starts to save changes. */
+    /** Loads the routes from the snapshot or from a peer, and starts to save changes. */
     private void restoreRoutes() {
         RouteSnapshotManager snapshots = lifecycle.add("route snapshots", state.snapshots());
         boolean loaded = snapshots
@@ -156,6 +158,8 @@ public final class NamesrvController implements AutoCloseable {
         if (loaded && config.get(ConfigKeys.NEED_WAIT_FOR_SERVICE)) {
             log.info("routes are loaded from the snapshot, but needWaitForService still rejects route queries");
         }
+        new PeerBootstrap(config, state.routes(), state.kvConfig(), snapshots).run(tls::client);
+        routeModule.watchers().monitor().checkAll(); // HTTP requests can already wait
         JobScheduler writer = context.schedulers().snapshots();
         lifecycle.add("route snapshot writer", writer::closeAndWait);
         writer.scheduleWithFixedDelay(RouteSnapshotManager.WRITE_INTERVAL, "route snapshot", snapshots);

@@ -26,8 +26,12 @@ class DocsTest {
     private static final Path ROOT =
             Path.of(System.getProperty("basedir", "."), "..").normalize();
 
-    private static final List<String> SOURCE_FOLDERS =
-            List.of("namesrv-core/src", "namesrv-remoting/src", "namesrv-server/src", "namesrv-server/embedded/src");
+    private static final List<String> SOURCE_FOLDERS = List.of(
+            "namesrv-core/src",
+            "namesrv-remoting/src",
+            "namesrv-server/src",
+            "namesrv-server/embedded/src",
+            "namesrv-server/route-watch/src");
 
     private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
 

@@ -29,7 +29,7 @@ final class WatchedConsumer implements WatchedClient {
     private final WatchProtocol protocol = new WatchProtocol();
     private final AtomicBoolean rebalanceQueued = new AtomicBoolean();
     private final Map<String, Object> routes = new HashMap<>();
-private final MQConsumerInner consumer;
+    private final MQConsumerInner consumer;
     private final Supplier<ServiceState> state;
     private final Supplier<MQClientInstance> instance;
 
@@ -83,14 +83,14 @@ private final MQConsumerInner consumer;
     @Override
     public void refresh(List<String> topics) {
         boolean changed = false;
-for (String topic : topics) {
-changed |= instance.get().updateTopicRouteInfoFromNameServer(topic);
-// A poll, or the watch of a client with the same instance, may have stored the new route first.
-Object route = instance.get().getTopicRouteTable().get(topic);
-Object previous = routes.put(topic, route);
-changed |= previous != null && previous != route;
-}
-if (changed && rebalanceQueued.compareAndSet(false, true)) {
+        for (String topic : topics) {
+            changed |= instance.get().updateTopicRouteInfoFromNameServer(topic);
+            // A poll, or the watch of a client with the same instance, may have stored the new route first.
+            Object route = instance.get().getTopicRouteTable().get(topic);
+            Object previous = routes.put(topic, route);
+            changed |= previous != null && previous != route;
+        }
+        if (changed && rebalanceQueued.compareAndSet(false, true)) {
             // A heartbeat to a dead broker takes seconds, which must not delay the next route change.
             instance.get().getScheduledExecutorService().execute(this::rebalance);
         }

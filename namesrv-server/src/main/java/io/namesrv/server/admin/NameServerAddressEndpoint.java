@@ -9,22 +9,20 @@ import io.netty.handler.codec.http.HttpResponseStatus;
  * requires no token, because brokers and clients do not send a token.
  */
 public final class NameServerAddressEndpoint {
-    private final String list;
+    private final NameServerList servers;
 
-    /**
-     * Creates the endpoint.
-     *
-     * @param list the addresses as {@code host:port;host:port}; empty to disable the endpoint
-     */
-    public NameServerAddressEndpoint(String list) {
-        this.list = list;
+    public NameServerAddressEndpoint(NameServerList servers) {
+        this.servers = servers;
     }
 
     public void addTo(Router router) {
         router.addUnauthenticated("/rocketmq/*", request -> {
+            String list = String.join(";", servers.current());
             if (list.isEmpty()) {
                 throw AdminException.notFound(
-                        "no_list", "this server does not provide a list of name servers", "set nsaddrList");
+                        "no_list",
+                        "this server does not provide a list of name servers",
+                        "set nsaddrList, nsaddrFile or nsaddrDns");
             }
             return AdminResponse.text(HttpResponseStatus.OK, list);
         });

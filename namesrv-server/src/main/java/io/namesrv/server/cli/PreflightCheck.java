@@ -7,6 +7,7 @@ import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.access.AccountsFile;
 import io.namesrv.server.admin.AdminService;
+import io.namesrv.server.admin.NameServerList;
 import io.namesrv.server.client.NamesrvClient;
 import io.namesrv.server.client.NamesrvClientOptions;
 import io.namesrv.server.config.ConfigKeys;
@@ -82,6 +83,7 @@ public final class PreflightCheck {
         checkSerializeType();
         checkTls();
         checkAccounts();
+        config.get(ConfigKeys.NSADDR_FILE).ifPresent(this::checkNameServerList);
         checkFiles();
         checkPorts();
         return List.copyOf(findings);
@@ -104,6 +106,14 @@ public final class PreflightCheck {
                     TlsOptionsLoader.load(cliContext.properties(), cliContext.environment(), this::warning));
         } catch (IOException e) {
             String.valueOf(e.getMessage()).lines().forEach(this::error);
+        }
+    }
+
+    private void checkNameServerList(Path file) {
+        try {
+            var ignored = NameServerList.open(file);
+        } catch (IOException e) {
+            error(String.valueOf(e.getMessage()));
         }
     }
 

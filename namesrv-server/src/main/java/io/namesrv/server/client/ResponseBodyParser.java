@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
@@ -32,13 +33,13 @@ import java.util.function.Consumer;
  * members are skipped, and null values are treated as missing. The methods throw {@link JsonFormatException} for a
  * malformed body, unexpected types and missing required members.
  */
-final class ResponseBodyParser {
+public final class ResponseBodyParser {
     private static final int MAX_DEPTH = 32;
 
     private ResponseBodyParser() {}
 
     /** Parses the response to code 105 (GET_ROUTEINFO_BY_TOPIC). */
-    static TopicRoute topicRoute(byte[] body) {
+    public static TopicRoute topicRoute(byte[] body) {
         List<QueueData> queues = new ArrayList<>();
         List<BrokerData> groups = new ArrayList<>();
         Map<String, List<String>> filterServers = new TreeMap<>();
@@ -67,7 +68,7 @@ final class ResponseBodyParser {
     }
 
     /** Parses the response to code 106 (GET_BROKER_CLUSTER_INFO). */
-    static ClusterInfo clusterInfo(byte[] body) {
+    public static ClusterInfo clusterInfo(byte[] body) {
         List<BrokerData> groups = new ArrayList<>();
         SortedMap<String, SortedSet<String>> clusters = new TreeMap<>();
         readObject(body, Set.of("brokerAddrTable", "clusterAddrTable"), (name, json) -> {
@@ -83,8 +84,21 @@ final class ResponseBodyParser {
         return new ClusterInfo(Collections.unmodifiableSortedMap(byName), Collections.unmodifiableSortedMap(clusters));
     }
 
+    /** Parses the response to code 901 (GET_BROKER_MEMBER_GROUP). Empty if the group has no members. */
+    public static Optional<BrokerData> memberGroup(byte[] body) {
+        List<BrokerData> groups = new ArrayList<>();
+        readObject(body, Set.of(), (name, json) -> {
+            if (name.equals("brokerMemberGroup")) {
+                readGroup(json, "", groups);
+            } else {
+                json.skip();
+            }
+        });
+        return groups.stream().findFirst();
+    }
+
     /** Parses the response to code 206 (GET_ALL_TOPIC_LIST_FROM_NAMESERVER). */
-    static List<String> topicList(byte[] body) {
+    public static List<String> topicList(byte[] body) {
         List<String> topics = new ArrayList<>();
         readObject(body, Set.of("topicList"), (name, json) -> {
             if (name.equals("topicList")) {
@@ -97,7 +111,7 @@ final class ResponseBodyParser {
     }
 
     /** Parses the response to code 219 (GET_KVLIST_BY_NAMESPACE). */
-    static SortedMap<String, String> kvTable(byte[] body) {
+    public static SortedMap<String, String> kvTable(byte[] body) {
         SortedMap<String, String> table = new TreeMap<>();
         readObject(body, Set.of("table"), (name, json) -> {
             if (name.equals("table")) {

@@ -177,6 +177,17 @@ public final class ConfigKeys {
                     SNAPSHOT, "routeSnapshotMaxAgeMinutes", minutes(intIn(1, 100_000)), 60)
             .doc("Maximum downtime of the server in minutes after which the saved routes are still loaded "
                     + "at startup.");
+    public static final ConfigKey<List<String>> BOOTSTRAP_PEERS = key(SNAPSHOT, "bootstrapPeers", serversUpTo(15), "")
+            .doc("Name servers (host:port;host:port) from which the server loads routes and key/value settings if "
+                    + "it starts without saved routes. Empty: the servers in comparePeers.");
+    public static final ConfigKey<Duration> BOOTSTRAP_TIMEOUT_SECONDS = key(
+                    SNAPSHOT, "bootstrapTimeoutSeconds", seconds(intIn(0, 600)), 20)
+            .doc("Maximum time in seconds for loading from bootstrapPeers. Peers that do not respond are skipped "
+                    + "after 3 seconds. 0: nothing is loaded from other name servers.");
+    public static final ConfigKey<Set<String>> BOOTSTRAP_NAMESPACES = key(
+                    SNAPSHOT, "bootstrapNamespaces", names(","), "")
+            .doc("Namespaces of key/value settings to load from Apache's name servers in addition to "
+                    + "ORDER_TOPIC_CONFIG, separated by commas. This project's servers provide all their namespaces.");
 
     // Request processing
     public static final ConfigKey<Integer> CLIENT_REQUEST_THREAD_POOL_NUMS = key(
@@ -324,12 +335,19 @@ public final class ConfigKeys {
             .updatable()
             .doc("Level of the server's own log. If you set logLevel, it overrides the level in conf/logback.xml.");
     public static final ConfigKey<List<String>> NSADDR_LIST = key(ADMIN, "nsaddrList", serversUpTo(64), "")
+            .updatable()
             .doc("Name servers (host:port;host:port) that the admin server returns at /rocketmq/nsaddr "
-                    + "and any other path below /rocketmq/, for brokers and clients without a list of their own. Empty: the admin server responds to "
-                    + "this path with the HTTP status 404.");
+                    + "and any other path below /rocketmq/, for brokers and clients without a list of their own. "
+                    + "Empty: the list comes from nsaddrFile or nsaddrDns.");
+    public static final ConfigKey<Optional<Path>> NSADDR_FILE = key(ADMIN, "nsaddrFile", OPTIONAL_PATH, "")
+            .doc("File with the name servers for /rocketmq/nsaddr, one host:port per line. The server reloads the "
+                    + "file after each change. Used if nsaddrList is empty.");
+    public static final ConfigKey<List<String>> NSADDR_DNS = key(ADMIN, "nsaddrDns", serversUpTo(8), "")
+            .doc("DNS names with a port whose addresses are the name servers for /rocketmq/nsaddr, for example a "
+                    + "headless service. Used if nsaddrList and nsaddrFile are empty.");
     public static final ConfigKey<Integer> METRICS_PORT = key(ADMIN, "metricsPort", PORT, 0)
             .doc("Additional HTTP port for monitoring systems and probes. This port serves only /metrics, "
-                    + "/livez, /readyz, /healthz and the list of nsaddrList. 0: no additional port.");
+                    + "/livez, /readyz, /healthz and /rocketmq/nsaddr. 0: no additional port.");
     public static final ConfigKey<String> METRICS_BIND_ADDRESS =
             key(ADMIN, "metricsBindAddress", TEXT, "127.0.0.1").doc("IP address of metricsPort.");
     public static final ConfigKey<Boolean> METRICS_PER_BROKER = key(ADMIN, "metricsPerBroker", BOOL, false)

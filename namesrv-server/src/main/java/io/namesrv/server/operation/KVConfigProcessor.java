@@ -14,6 +14,7 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.protocol.NameValidator;
+import io.namesrv.server.protocol.RequestHeaders;
 import io.namesrv.server.protocol.RequestHeaders.KVKey;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -173,6 +175,10 @@ public final class KVConfigProcessor {
 
     public RemotingCommand getKVListByNamespace(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
+        if (request.fields().bool(RequestHeaders.LIST_NAMESPACES)) {
+            return RemotingCommand.success(ResponseBodyEncoder.kvTable(
+                    kvConfig.all().keySet().stream().collect(Collectors.toMap(name -> name, name -> ""))));
+        }
         String namespace = request.fields().required("namespace");
         Map<String, String> table = kvConfig.getKVListByNamespace(namespace)
                 .orElseThrow(() -> new RemotingCommandException(

@@ -20,6 +20,9 @@ public final class RequestHeaders {
     private static final Logger log = LoggerFactory.getLogger(RequestHeaders.class);
     private static final LogRateLimiter LOG_LIMITER = new LogRateLimiter(5, Duration.ofMinutes(1));
 
+    /** The field with which GET_KVLIST_BY_NAMESPACE (219) requests the names of all namespaces as keys. */
+    public static final String LIST_NAMESPACES = "listNamespaces";
+
     private RequestHeaders() {}
 
     /** Returns the number in an optional field. Logs a warning if the field is not a number. */

@@ -104,6 +104,7 @@ class ConfigKeysTest {
                         "logLevel",
                         "needWaitForService",
                         "notifyMinBrokerIdChanged",
+                        "nsaddrList",
                         "orderConfCheck",
                         "orderMessageEnable",
                         "permWipeSticky",

@@ -103,7 +103,7 @@ final class ApachePeers {
 
     /** Starts a broker and waits until it is running. Its first registration can follow some seconds later. */
     ChildProcess startBroker(BrokerSetup setup) throws IOException, InterruptedException {
-        Path file = writeSettings(setup.with("namesrvAddr", namesrvAddresses));
+        Path file = writeSettings(namesrvAddresses.isEmpty() ? setup : setup.with("namesrvAddr", namesrvAddresses));
         return startServer(
                 setup.label(), "org.apache.rocketmq.broker.BrokerStartup", BROKER_SUCCESS, "-c", file.toString());
     }

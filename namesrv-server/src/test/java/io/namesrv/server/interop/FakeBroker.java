@@ -11,6 +11,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A broker without a process. It sends the same registration as a real 5.x broker and stays registered while its
@@ -20,6 +22,18 @@ import java.util.Map;
  */
 record FakeBroker(String name, String addr, Map<String, Integer> topics) {
     private static final int PERM = 6;
+
+    /** Creates a broker with the topics {@code topic(0)} to {@code topic(count - 1)}. */
+    static FakeBroker withTopics(String name, int count) {
+        return new FakeBroker(
+                name,
+                "127.0.0.1:1",
+                IntStream.range(0, count).boxed().collect(Collectors.toMap(FakeBroker::topic, number -> 4)));
+    }
+
+    static String topic(int number) {
+        return "numbered-topic-%05d".formatted(number);
+    }
 
     /** Registers over a new connection, which the caller must close. */
     Socket register(NamesrvAddress namesrv, long counter) throws IOException {

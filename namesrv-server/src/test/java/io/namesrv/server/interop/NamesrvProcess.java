@@ -52,8 +52,7 @@ final class NamesrvProcess implements AutoCloseable {
         return start(directory, 0, settings, jvmOptions, true);
     }
 
-    private static NamesrvProcess start(
-            Path directory, int port, Map<String, String> settings, String jvmOptions, boolean tls)
+    static NamesrvProcess start(Path directory, int port, Map<String, String> settings, String jvmOptions, boolean tls)
             throws IOException, InterruptedException {
         Path home = Files.createDirectories(directory.resolve("namesrv"));
         return startWithFile(

@@ -44,16 +44,24 @@ record RawQuery(String header) {
 
     /** Sends the request over an open connection. */
     Response send(Socket socket) throws IOException {
-        byte[] bytes = header.getBytes(StandardCharsets.UTF_8);
-        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-        out.writeInt(4 + bytes.length);
-        out.writeInt(bytes.length);
-        out.write(bytes);
-        out.flush();
-        return readResponse(new DataInputStream(socket.getInputStream()));
+        write(socket, "");
+        return readResponse(socket);
     }
 
-    private static Response readResponse(DataInputStream in) throws IOException {
+    /** Sends the request with a body, without waiting for the response. */
+    void write(Socket socket, String body) throws IOException {
+        byte[] content = body.getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = header.getBytes(StandardCharsets.UTF_8);
+        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+        out.writeInt(4 + bytes.length + content.length);
+        out.writeInt(bytes.length);
+        out.write(bytes);
+        out.write(content);
+        out.flush();
+    }
+
+    static Response readResponse(Socket socket) throws IOException {
+        DataInputStream in = new DataInputStream(socket.getInputStream());
         int length = in.readInt();
         int headerLength = in.readInt() & 0xFFFFFF;
         String header = new String(in.readNBytes(headerLength), StandardCharsets.UTF_8);

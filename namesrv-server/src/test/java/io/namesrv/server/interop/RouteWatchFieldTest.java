@@ -123,9 +123,15 @@ final class RouteWatchFieldTest {
 
     @Test
     void watches_of_pull_consumers_use_their_account_and_tls() throws Exception {
-        Path accounts = Files.writeString(directory.resolve("accounts.yml"), "accounts: [{accessKey: clients, secretKey: secret-of-clients}]");
-NamesrvProcess namesrv = processes.add(NamesrvProcess.startTls(directory.resolve("secured"), Map.of("aclEnable", "true", "aclFile", accounts.toString()), "-Dtls.server.mode=enforcing"));
-assertThat(namesrv.send(RawQuery.route(TOPIC)).code()).as("unsigned query").isEqualTo(16);
+        Path accounts = Files.writeString(
+                directory.resolve("accounts.yml"), "accounts: [{accessKey: clients, secretKey: secret-of-clients}]");
+        NamesrvProcess namesrv = processes.add(NamesrvProcess.startTls(
+                directory.resolve("secured"),
+                Map.of("aclEnable", "true", "aclFile", accounts.toString()),
+                "-Dtls.server.mode=enforcing"));
+        assertThat(namesrv.send(RawQuery.route(TOPIC)).code())
+                .as("unsigned query")
+                .isEqualTo(16);
         for (Map.Entry<String, ApachePeers> release : RELEASES.entrySet()) {
             String output = release.getValue()
                     .withJvmOptions("-Dtls.enable=true")

@@ -1,0 +1,209 @@
+package io.namesrv.server.daemon;
+
+import static io.namesrv.server.daemon.TestBroker.master;
+import static io.namesrv.server.daemon.TestBroker.numbered;
+import static io.namesrv.server.daemon.TestBroker.slave;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.BrokerState;
+import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.server.client.FakeNamesrv;
+import io.namesrv.server.daemon.TestBroker.Topic;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests the first start of a daemon beside other name servers. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class BootstrapDaemonTest {
+    private static final Request ROUTE = Request.of(105).with("topic", "t1");
+
+    @RegisterExtension
+    final TestDaemon peer = new TestDaemon()
+            .with("routeSnapshotEnable", true)
+            .with("supportActingMaster", true)
+            .with("permWipeSticky", true);
+
+    @RegisterExtension
+    final TestDaemon otherPeer = new TestDaemon().with("routeSnapshotEnable", true);
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with("routeSnapshotEnable", true).with("supportActingMaster", true);
+
+    private static String address(TestDaemon server) {
+        return "127.0.0.1:" + server.port();
+    }
+
+    private void bootstrapFrom(String... peers) throws Exception {
+        daemon.with("bootstrapPeers", String.join(";", peers)).restart();
+    }
+
+    private static void put(TestDaemon server, String namespace) throws IOException {
+        assertThat(server.request(Request.of(100)
+                        .with("namespace", namespace)
+                        .with("key", "k")
+                        .with("value", "v")))
+                .isEqualTo(Reply.SUCCESS);
+    }
+
+    @Test
+    void responses_equal_those_of_the_peer() throws Exception {
+        Topic[] topics = IntStream.range(0, 300)
+                .mapToObj(number -> new Topic("t" + number))
+                .toArray(Topic[]::new);
+        peer.register(
+                master().with("__ZONE_NAME", "z").filterServers("10.0.0.9:1"),
+                slave(),
+                numbered(5).topics(topics),
+                numbered(6).id(1).with("enableActingMaster", true).topics(topics));
+        put(peer, "custom");
+
+        bootstrapFrom(address(peer));
+
+        for (Request query : List.of(
+                ROUTE,
+                ROUTE.with("topic", "t299"),
+                Request.of(106),
+                Request.of(219).with("namespace", "custom"))) {
+            assertThat(daemon.request(query))
+                    .isEqualTo(peer.request(query))
+                    .extracting(Reply::code)
+                    .isEqualTo(0);
+        }
+        assertThat(daemon.routes().allTopicList()).hasSize(300);
+    }
+
+    @Test
+    void registered_addresses_are_loaded_instead_of_those_of_a_view() throws Exception {
+        Path views = Files.writeString(
+                peer.home().resolve("views.yml"),
+                "views: [{name: all, networks: 127.0.0.0/8, pattern: '{broker}-{id}.test:1'}]");
+        peer.with("addressViewsFile", views).restart();
+        peer.register(master());
+
+        bootstrapFrom(address(peer));
+
+        assertThat(daemon.routes().brokers())
+                .extracting(BrokerLiveInfo::brokerAddr)
+                .containsExactly(TestBroker.ADDR);
+    }
+
+    @Test
+    void broker_that_does_not_register_is_removed() throws Exception {
+        FakeMonotonicClock clock = new FakeMonotonicClock();
+        peer.register(master(), numbered(5));
+        daemon.with(clock).with("brokerExpiredTimeMillis", 3000);
+        bootstrapFrom(address(peer));
+        assertThat(daemon.routes().brokers())
+                .extracting(BrokerLiveInfo::state)
+                .containsExactly(BrokerState.PROVISIONAL, BrokerState.PROVISIONAL);
+
+        clock.advance(2000);
+        daemon.register(master());
+        clock.advance(2000);
+        daemon.routes().scanNotActiveBroker(1);
+
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+    }
+
+    @Test
+    void dead_broker_in_the_snapshot_of_one_peer_is_not_loaded() throws Exception {
+        otherPeer.register(master(), numbered(5));
+        otherPeer.restart();
+        otherPeer.register(master());
+        peer.register(master());
+        assertThat(otherPeer.brokerGroups()).hasSize(2);
+
+        bootstrapFrom(address(otherPeer), address(peer));
+
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+    }
+
+    @Test
+    void restarted_peer_is_preferred_to_an_empty_peer() throws Exception {
+        peer.register(master());
+        peer.restart();
+
+        bootstrapFrom(address(otherPeer), address(peer));
+
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+    }
+
+    @Test
+    void peer_that_fails_halfway_leaves_nothing_behind() throws Exception {
+        otherPeer.register(master(), numbered(5));
+        put(otherPeer, "custom");
+        otherPeer.request(Request.of(318).body("enableAllTopicList=false"));
+        peer.register(master());
+
+        bootstrapFrom(address(otherPeer), address(peer));
+
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+        assertThat(daemon.controller().kvConfig().all()).isEmpty();
+    }
+
+    @Test
+    void sticky_drain_lasts_after_the_broker_has_registered() throws Exception {
+        peer.register(master());
+        peer.request(Request.of(205).with("brokerName", "b1"));
+        daemon.with("comparePeers", address(peer)).restart();
+
+        daemon.register(master());
+
+        assertThat(daemon.request(ROUTE).body())
+                .isEqualTo(peer.request(ROUTE).body())
+                .contains("\"perm\":4");
+    }
+
+    @Test
+    void own_snapshot_and_key_values_are_not_replaced() throws Exception {
+        daemon.with("routeSnapshotDir", daemon.home().resolve("saved"));
+        put(daemon, "own");
+        put(peer, "custom");
+        peer.register(master());
+        bootstrapFrom(address(peer));
+        try (Stream<Path> files = Files.list(daemon.home().resolve("saved"))) {
+            assertThat(files.filter(file -> file.getFileName().toString().matches("full-\\d+\\.json")))
+                    .as("saved before a kill could lose the topics")
+                    .anySatisfy(file -> assertThat(file).content().contains("\"t2\""));
+        }
+        peer.register(numbered(5));
+
+        daemon.restart();
+
+        assertThat(daemon.routes().allTopicList()).containsExactlyInAnyOrder("t1", "t2");
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("own", Map.of("k", "v")));
+    }
+
+    @Test
+    void daemon_starts_empty_if_no_peer_is_usable() throws Exception {
+        try (FakeNamesrv silent = FakeNamesrv.unresponsive();
+                FakeNamesrv invalid = FakeNamesrv.responding(FakeNamesrv.body("["))) {
+            daemon.with("bootstrapTimeoutSeconds", 1);
+
+            bootstrapFrom(invalid.address(), silent.address());
+
+            assertThat(daemon.request(ROUTE).code()).isEqualTo(17);
+        }
+    }
+
+    @Test
+    void timeout_of_zero_disables_the_bootstrap() throws Exception {
+        peer.register(master());
+        daemon.with("bootstrapTimeoutSeconds", 0);
+
+        bootstrapFrom(address(peer));
+
+        assertThat(daemon.brokerGroups()).isEmpty();
+    }
+}

@@ -1,0 +1,36 @@
+package io.namesrv.server.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests changes of the list at /rocketmq/nsaddr while the daemon runs. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class NameServerListDaemonTest {
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon();
+
+    @Test
+    void list_follows_its_file_unless_the_setting_overrides_it() throws Exception {
+        Path file = Files.writeString(daemon.home().resolve("nsaddr"), "10.0.0.1:9876\n");
+        int port = Http.freePort();
+        daemon.with("nsaddrFile", file).with("metricsPort", port).restart();
+        Http http = new Http(port);
+        assertThat(http.get("/rocketmq/nsaddr").body().strip()).isEqualTo("10.0.0.1:9876");
+
+        Files.writeString(file, "10.0.0.2:9876\n10.0.0.3:9876\n");
+        daemon.request(Request.of(318).body("nsaddrList=10.0.0.9:9876"));
+        assertThat(http.get("/rocketmq/nsaddr").body().strip()).isEqualTo("10.0.0.9:9876");
+
+        daemon.request(Request.of(318).body("nsaddrList="));
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> http.get("/rocketmq/nsaddr").body().strip(), "10.0.0.2:9876;10.0.0.3:9876"::equals);
+    }
+}

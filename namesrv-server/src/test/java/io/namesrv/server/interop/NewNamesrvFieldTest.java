@@ -1,0 +1,164 @@
+package io.namesrv.server.interop;
+
+import static io.namesrv.server.interop.Clusters.TOPIC;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Tests name servers that join a running cluster: the start from a peer, and the replacement of all servers. */
+@Tag("field")
+@Isolated("measures start times")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class NewNamesrvFieldTest {
+    private static final int TOPICS = 10_000;
+
+    /** Clients read the list of name servers ten seconds after their start, and then every two minutes. */
+    private static final Duration LIST_LIMIT = Duration.ofSeconds(150);
+
+    private final Processes processes = new Processes();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
+    @AfterEach
+    void stopProcesses() {
+        processes.close();
+    }
+
+    private NamesrvProcess start(String name, Map<String, String> settings) throws Exception {
+        return processes.add(NamesrvProcess.start(directory.resolve(name), 0, settings));
+    }
+
+    private static String addresses(List<NamesrvProcess> servers) {
+        return servers.stream().map(NamesrvProcess::address).collect(Collectors.joining(";"));
+    }
+
+    @Test
+    void empty_daemon_serves_all_routes_of_our_or_apaches_peer() throws Exception {
+        NamesrvProcess ours = start("peer", Map.of());
+        NamesrvProcess apache =
+                processes.add(NamesrvProcess.startApache("5.3.3", directory, FreePorts.forServer(), Map.of()));
+        ApachePeers peers = ApachePeers.of("4.9.7", directory, addresses(List.of(ours, apache)));
+        BrokerSetup broker = Clusters.master("field-a");
+        processes.add(peers.startBroker(broker));
+        Clusters.awaitRegistered(ours, broker);
+        Clusters.awaitRegistered(apache, broker);
+        Clusters.updateTopic(broker, TOPIC, 4, 6);
+
+        checkBootstrap("ours", ours, peers);
+        checkBootstrap("apache", apache, peers);
+    }
+
+    private void checkBootstrap(String name, NamesrvProcess peer, ApachePeers clients) throws Exception {
+        try (Socket peerSocket = FakeBroker.withTopics("many", TOPICS).register(peer.endpoint(), 1)) {
+            peer.send(RawQuery.of(100, Map.of("namespace", "custom", "key", "k", "value", "v")));
+            List<Route> expected = routes(peerSocket);
+            long start = System.nanoTime();
+
+            NamesrvProcess daemon =
+                    start("beside-" + name, Map.of("bootstrapPeers", peer.address(), "bootstrapNamespaces", "custom"));
+
+            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+            System.out.printf(
+                    "bootstrap from %s: ready %d ms after the start of the process; %s%n",
+                    name,
+                    millis,
+                    daemon.output()
+                            .lines()
+                            .filter(line -> line.contains("bootstrap peer"))
+                            .toList());
+            try (Socket socket = daemon.endpoint().connect()) {
+                assertThat(routes(socket)).isEqualTo(expected).allMatch(Route::isWritable);
+            }
+            assertThat(daemon.send(RawQuery.keyValue("custom", "k")).header()).contains("\"value\":\"v\"");
+            // The broker does not know the new daemon, so the clients depend on the loaded routes.
+            try (Traffic traffic = Traffic.start(clients, name, daemon.address())) {
+                assertThat(traffic.finish().lost()).isZero();
+            }
+            daemon.stopCleanly();
+        }
+    }
+
+    private static List<Route> routes(Socket socket) throws IOException {
+        List<Route> routes = new ArrayList<>();
+        for (int number = 0; number < TOPICS; number++) {
+            routes.add(Route.of(RawQuery.route(FakeBroker.topic(number)).send(socket)));
+        }
+        return routes;
+    }
+
+    @Test
+    void three_name_servers_are_replaced_without_a_restart_of_brokers_or_clients() throws Exception {
+        List<NamesrvProcess> oldServers = startThree("old", Map.of());
+        Path list = Files.writeString(directory.resolve("nsaddr"), addresses(oldServers));
+        int listPort = FreePorts.forServer();
+        // Stands for the load balancer or DNS name under which the list is always available.
+        start("list", Map.of("nsaddrFile", list.toString(), "metricsPort", Integer.toString(listPort)));
+        ApachePeers peers = ApachePeers.of(Clusters.NEWEST, directory, "")
+                .withJvmOptions("-Drocketmq.namesrv.domain=127.0.0.1:" + listPort);
+        BrokerSetup broker = Clusters.master("field-a")
+                .with("fetchNamesrvAddrByAddressServer", "true")
+                .with("fetchNamesrvAddrInterval", "1000")
+                .with("registerNameServerPeriod", "10000");
+        processes.add(peers.startBroker(broker));
+        Clusters.updateTopic(broker, TOPIC, 4, 6);
+        awaitConfirmed(oldServers, broker);
+        List<NamesrvProcess> newServers = startThree("new", Map.of("bootstrapPeers", addresses(oldServers)));
+
+        try (Traffic traffic = Traffic.start(peers, "traffic")) {
+            Files.writeString(list, addresses(oldServers) + ";" + addresses(newServers));
+            awaitConfirmed(newServers, broker);
+            for (NamesrvProcess server : oldServers) {
+                server.stopCleanly();
+            }
+            Files.writeString(list, addresses(newServers));
+
+            // Only the new servers can inform the clients about these queues.
+            Clusters.updateTopic(broker, TOPIC, 8, 6);
+            RawQuery lastQueue = RawQuery.of(30, Map.of("topic", TOPIC, "queueId", "7"));
+            await().atMost(LIST_LIMIT)
+                    .until(() -> lastQueue
+                            .send(new NamesrvAddress(broker.port(), false))
+                            .header()
+                            .matches(".*\"offset\":\"[1-9].*"));
+            Traffic.Result result = traffic.finish();
+
+            System.out.println("three name servers replaced: " + result);
+            assertThat(List.of(result.acked(), result.received())).containsOnly(result.sent());
+            assertThat(result.late()).isFalse();
+        }
+    }
+
+    private List<NamesrvProcess> startThree(String name, Map<String, String> settings) throws Exception {
+        return List.of(start(name + 1, settings), start(name + 2, settings), start(name + 3, settings));
+    }
+
+    /** Waits for a registration. A member group does not contain brokers that were only loaded from a peer. */
+    private static void awaitConfirmed(List<NamesrvProcess> servers, BrokerSetup broker) throws InterruptedException {
+        RawQuery members = RawQuery.of(901, Map.of("clusterName", broker.cluster(), "brokerName", broker.name()));
+        for (NamesrvProcess server : servers) {
+            server.awaitCondition(
+                    "a registration",
+                    Clusters.REGISTRATION_LIMIT,
+                    () -> server.send(members).body().contains(broker.address()));
+        }
+    }
+}
