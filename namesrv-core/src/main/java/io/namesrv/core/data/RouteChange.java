@@ -60,6 +60,19 @@ public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer
     public record QueueEdit(String topic, Optional<TopicQueueEntry> before, Optional<TopicQueueEntry> after)
             implements Edit {}
 
+    /**
+     * All rows of {@code topicQueueTable} of a removed broker group. An edit for each row would cost several times as
+     * much as the removal itself.
+     *
+     * @param queues the removed queues, in the order of {@code topics}
+     */
+    public record GroupQueuesRemoval(List<String> topics, List<TopicQueueEntry> queues) implements Edit {
+        /** Returns the removal of one row. */
+        public QueueEdit row(int index) {
+            return new QueueEdit(topics.get(index), Optional.of(queues.get(index)), Optional.empty());
+        }
+    }
+
     /** A changed row of {@code topicQueueMappingInfoTable}. */
     public record MappingEdit(
             String topic, Optional<TopicQueueMappingInfo> before, Optional<TopicQueueMappingInfo> after)
@@ -92,6 +105,17 @@ public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer
         return edits.isEmpty();
     }
 
+    /** Returns the number of changed rows. */
+    public int rowCount() {
+        int count = 0;
+        for (Edit edit : edits) {
+            count += edit instanceof GroupQueuesRemoval removal
+                    ? removal.topics().size()
+                    : 1;
+        }
+        return count;
+    }
+
     /**
      * Reports each topic and each broker group whose change can affect a route. The same name can be reported several
      * times. The version of a topic increases only if this method reports the topic or one of its broker groups.
@@ -100,6 +124,8 @@ public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer
         for (Edit edit : edits) {
             if (edit instanceof QueueEdit queue) {
                 topics.accept(queue.topic());
+            } else if (edit instanceof GroupQueuesRemoval removal) {
+                removal.topics().forEach(topics);
             } else if (edit instanceof MappingEdit mapping) {
                 topics.accept(mapping.topic());
             } else if (edit instanceof OrderEdit order) {

@@ -16,7 +16,7 @@ final class RouteChangeLog {
     private boolean lost;
 
     /**
-     * @param edits the maximum number of edits that the log can hold; 0 disables the log
+     * @param edits the maximum number of changed rows that the log can hold; 0 disables the log
      */
     RouteChangeLog(int edits) {
         this.edits = edits;
@@ -26,7 +26,7 @@ final class RouteChangeLog {
         if (edits == 0 || lost) {
             return;
         }
-        size += change.edits().size();
+        size += change.rowCount();
         if (size > edits) {
             lost = true;
             changes = new ArrayList<>();
@@ -35,7 +35,7 @@ final class RouteChangeLog {
         }
     }
 
-    /** Returns the number of edits since the last {@link #drain}. */
+    /** Returns the number of changed rows since the last {@link #drain}. */
     int size() {
         return size;
     }

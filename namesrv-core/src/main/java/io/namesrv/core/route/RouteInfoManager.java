@@ -507,13 +507,13 @@ public final class RouteInfoManager {
     /**
      * Starts collecting changes for {@link #drainChanges()}.
      *
-     * @param edits the maximum number of edits to collect between two calls of {@link #drainChanges()}
+     * @param edits the maximum number of changed rows to collect between two calls of {@link #drainChanges()}
      */
     public void collectChanges(int edits) {
         write(t -> t.changeLog = new RouteChangeLog(edits));
     }
 
-    /** Returns the number of edits since the last {@link #drainChanges()}. Does not take the lock. */
+    /** Returns the number of changed rows since the last {@link #drainChanges()}. Does not take the lock. */
     public int pendingChanges() {
         return pendingChanges;
     }

@@ -202,7 +202,7 @@ final class RouteTransaction {
             return;
         }
         removeFromIndex(tables.clusterAddrTable, before.data().cluster(), brokerName);
-        tables.topicQueueTable.removeAll(brokerName, version, this::recordRemoval);
+        tables.topicQueueTable.removeAll(brokerName, version).ifPresent(edits::add);
         for (String topic : List.copyOf(tables.mappedTopicsOfBroker.getOrDefault(brokerName, Set.of()))) {
             setMapping(topic, brokerName, null);
         }
@@ -293,13 +293,9 @@ final class RouteTransaction {
         TopicQueueEntry removed = row == null ? null : row.find(brokerName);
         if (row != null && removed != null) {
             tables.topicQueueTable.remove(row, removed, version);
-            recordRemoval(row, removed);
+            record(brokerName, new QueueEdit(row.topic(), Optional.of(removed), Optional.empty()));
         }
         setMapping(topic, brokerName, null);
-    }
-
-    private void recordRemoval(TopicEntry row, TopicQueueEntry removed) {
-        record(removed.brokerName(), new QueueEdit(row.topic(), Optional.of(removed), Optional.empty()));
     }
 
     void putMapping(TopicQueueMappingInfo mapping) {

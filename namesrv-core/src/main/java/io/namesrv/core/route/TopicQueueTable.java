@@ -1,5 +1,6 @@
 package io.namesrv.core.route;
 
+import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
 import io.namesrv.core.data.TopicQueueEntry;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -7,7 +8,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,37 +134,42 @@ final class TopicQueueTable {
         if (topics.rows().isEmpty()) {
             byBroker.remove(removed.brokerName());
         }
-        removeQueue(row, removed, version);
+        removeQueue(row, removed, queueLists.transition(row.queues(), removed, null), version);
     }
 
-    /**
-     * Removes the queues of all topics on a broker group.
-     *
-     * @param onRemoved called with the topic and the removed queues after each removal
-     */
-    void removeAll(String brokerName, long version, BiConsumer<TopicEntry, TopicQueueEntry> onRemoved) {
+    /** Removes the queues of all topics on a broker group. Returns an empty result if the group has no topics. */
+    @SuppressWarnings("ReferenceEquality") // lists are shared, and immutable
+    Optional<GroupQueuesRemoval> removeAll(String brokerName, long version) {
         BrokerTopics topics = byBroker.remove(brokerName);
         if (topics == null) {
-            return;
+            return Optional.empty();
         }
+        List<String> names = new ArrayList<>(topics.rows().size());
+        List<TopicQueueEntry> queues = new ArrayList<>(topics.rows().size());
         bytes -= RouteTableSizeEstimator.DIFFERENT_QUEUE * topics.differentQueues();
-        BrokerTopics.Finder finder = new BrokerTopics.Finder(brokerName);
+        // Consecutive topics usually share their queue list, and then also its replacement.
+        List<TopicQueueEntry> previous = List.of();
+        List<TopicQueueEntry> remaining = List.of();
+        TopicQueueEntry removed = null;
         for (TopicEntry row : topics.rows()) {
-            TopicQueueEntry removed = finder.in(row);
-            if (removed == null) {
-                throw new IllegalStateException(
-                        "topic index of the broker has a topic without queues on it: " + row.topic());
+            if (removed == null || row.queues() != previous) {
+                previous = row.queues();
+                removed = Objects.requireNonNull(row.find(brokerName), "queues of a topic in the index of the broker");
+                remaining = queueLists.transition(previous, removed, null);
             }
-            removeQueue(row, removed, version);
-            onRemoved.accept(row, removed);
+            removeQueue(row, removed, remaining, version);
+            names.add(row.topic());
+            queues.add(removed);
         }
+        return Optional.of(
+                new GroupQueuesRemoval(Collections.unmodifiableList(names), Collections.unmodifiableList(queues)));
     }
 
-    private void removeQueue(TopicEntry row, TopicQueueEntry removed, long version) {
-        row.set(queueLists.transition(row.queues(), removed, null), version);
+    private void removeQueue(TopicEntry row, TopicQueueEntry removed, List<TopicQueueEntry> remaining, long version) {
+        row.set(remaining, version);
         restored -= removed.restored() ? 1 : 0;
         bytes -= RouteTableSizeEstimator.QUEUE;
-        if (row.queues().isEmpty()) {
+        if (remaining.isEmpty()) {
             rows.remove(row);
             bytes -= RouteTableSizeEstimator.ofTopic(row.topic());
         }

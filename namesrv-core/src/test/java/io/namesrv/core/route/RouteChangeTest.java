@@ -28,6 +28,7 @@ import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteChange.Edit;
 import io.namesrv.core.data.RouteChange.FilterServerEdit;
 import io.namesrv.core.data.RouteChange.GroupEdit;
+import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
 import io.namesrv.core.data.RouteChange.MappingEdit;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.OrderEdit;
@@ -64,6 +65,18 @@ class RouteChangeTest {
         assertThat(tables.routes.pendingChanges()).isEqualTo(5);
         tables.routes.drainChanges();
         assertThat(tables.routes.pendingChanges()).isZero();
+    }
+
+    @Test
+    void queues_of_a_removed_group_are_one_edit_but_count_as_several_rows() {
+        tables.register(master().topics(ORDERS, TBW102));
+        tables.routes.collectChanges(100);
+
+        RouteChange change = tables.routes.connectionClosed(CONNECTION).change();
+
+        assertThat(change.edits())
+                .hasExactlyElementsOfTypes(MemberEdit.class, GroupQueuesRemoval.class, GroupEdit.class);
+        assertThat(tables.routes.pendingChanges()).isEqualTo(4);
     }
 
     // ---- edits

@@ -17,6 +17,7 @@ import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteChange.Edit;
 import io.namesrv.core.data.RouteChange.FilterServerEdit;
 import io.namesrv.core.data.RouteChange.GroupEdit;
+import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
 import io.namesrv.core.data.RouteChange.MappingEdit;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.OrderEdit;
@@ -425,6 +426,9 @@ class RouteInfoManagerPropertyTest {
         private static boolean concerns(Edit edit, String topic, List<BrokerData> groups) {
             if (edit instanceof QueueEdit queue) {
                 return queue.topic().equals(topic);
+            }
+            if (edit instanceof GroupQueuesRemoval removal) {
+                return removal.topics().contains(topic);
             }
             if (edit instanceof MappingEdit mapping) {
                 return mapping.topic().equals(topic);

@@ -9,6 +9,7 @@ import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Edit;
 import io.namesrv.core.data.RouteChange.FilterServerEdit;
 import io.namesrv.core.data.RouteChange.GroupEdit;
+import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
 import io.namesrv.core.data.RouteChange.MappingEdit;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
@@ -72,6 +73,10 @@ final class RouteReplica {
                     name,
                     queue.before().map(RouteReplica::describe),
                     queue.after().map(RouteReplica::describe));
+        } else if (edit instanceof GroupQueuesRemoval removal) {
+            for (int i = 0; i < removal.topics().size(); i++) {
+                apply(removal.row(i));
+            }
         } else if (edit instanceof MappingEdit mapping) {
             String name = mapping.after()
                     .or(mapping::before)

@@ -3,6 +3,7 @@ package io.namesrv.core.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import java.util.ArrayList;
@@ -70,14 +71,10 @@ class TopicQueueTableTest {
         assertThat(table.bytes())
                 .isEqualTo(RouteTableSizeEstimator.ofTopic("orders")
                         + 2 * (RouteTableSizeEstimator.QUEUE + RouteTableSizeEstimator.DIFFERENT_QUEUE));
-        List<String> removed = new ArrayList<>();
-        table.removeAll(
-                "broker-1",
-                2,
-                (row, gone) -> removed.add(row.topic() + gone.declared().readQueueNums()));
-        table.removeAll("broker-2", 3, (row, gone) -> removed.add(row.topic() + gone.brokerName()));
-
-        assertThat(removed).containsExactly("orders4", "ordersbroker-2");
+        assertThat(table.removeAll("broker-1", 2))
+                .contains(new GroupQueuesRemoval(List.of("orders"), List.of(queue(1, 4))));
+        assertThat(table.removeAll("broker-2", 3))
+                .contains(new GroupQueuesRemoval(List.of("orders"), List.of(queue(2, 4))));
         assertThat(table.bytes()).isZero();
         assertThat(table.size()).isZero();
         assertThat(table.byBroker.keySet()).isEmpty();
@@ -96,10 +93,12 @@ class TopicQueueTableTest {
                 TopicQueueEntry current = row == null ? null : row.find("broker-" + broker);
                 assertThat(current).isEqualTo(expected.get(topic + " broker-" + broker));
                 if (random.nextInt(200) == 0) {
-                    table.removeAll(
-                            "broker-" + broker,
-                            step,
-                            (gone, queues) -> expected.remove(gone.topic() + " " + queues.brokerName()));
+                    table.removeAll("broker-" + broker, step).ifPresent(removal -> {
+                        for (int i = 0; i < removal.topics().size(); i++) {
+                            assertThat(removal.queues().get(i))
+                                    .isEqualTo(expected.remove(removal.topics().get(i) + " broker-" + broker));
+                        }
+                    });
                     assertThat(table.topicCount("broker-" + broker)).isZero();
                 } else if (row != null && current != null && random.nextInt(3) == 0) {
                     table.remove(row, current, step);

@@ -255,7 +255,7 @@ public final class RegistrationProcessor {
                     logFields(broker),
                     topics.topics(),
                     topics.skipped(),
-                    result.change().edits().size(),
+                    result.change().rowCount(),
                     connection);
         }
     }

@@ -10,6 +10,7 @@ import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Edit;
+import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.ScanResult;
@@ -178,6 +179,8 @@ public final class RouteChangePublisher {
         for (Edit edit : change.edits()) {
             if (edit instanceof MemberEdit member) {
                 logMember(member, change, peer);
+            } else if (edit instanceof GroupQueuesRemoval removal) {
+                removed += removal.topics().size();
             } else if (edit instanceof QueueEdit queue) {
                 if (queue.before().isEmpty()) {
                     added++;

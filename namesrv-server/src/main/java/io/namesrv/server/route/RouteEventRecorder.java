@@ -6,6 +6,7 @@ import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteChange.Edit;
 import io.namesrv.core.data.RouteChange.FilterServerEdit;
+import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
 import io.namesrv.core.data.RouteChange.MappingEdit;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
@@ -95,6 +96,8 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             for (Edit edit : change.edits()) {
                 if (edit instanceof QueueEdit queue) {
                     recordQueueEdit(queue);
+                } else if (edit instanceof GroupQueuesRemoval removal) {
+                    recordRemoval(removal);
                 } else if (edit instanceof MappingEdit mapping) {
                     recordTopic(EventType.TOPIC_CHANGED, mapping.topic(), "", () -> "static topic mapping changed");
                 }
@@ -112,6 +115,17 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 namedTopicsMax = TOPICS_OF_BROKER_MAX;
             }
             record(describeMemberEdit(edit, change.cause()).broker(broker));
+        }
+
+        private void recordRemoval(GroupQueuesRemoval removal) {
+            int count = removal.topics().size();
+            int index = 0;
+            while (index < count && namedTopics < namedTopicsMax) {
+                recordQueueEdit(removal.row(index++));
+            }
+            if (index < count) {
+                omittedTopics.merge(EventType.TOPIC_DELETED, count - index, Integer::sum);
+            }
         }
 
         private void recordQueueEdit(QueueEdit edit) {

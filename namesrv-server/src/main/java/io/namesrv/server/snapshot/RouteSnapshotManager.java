@@ -145,7 +145,7 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
      * immediately and not only after {@link #WRITE_INTERVAL}. Thread-safe.
      */
     public boolean isUrgent(RouteChange change) {
-        int edits = change.edits().size();
+        int edits = change.rowCount();
         int previous = newEdits.getAndAdd(edits);
         return isActive() && previous < settings.changeThreshold() && previous + edits >= settings.changeThreshold();
     }

@@ -132,9 +132,7 @@ final class SnapshotChangeLog {
             add(group);
         } else if (edit instanceof QueueEdit queue) {
             String brokerName = queue.before().orElseThrow().brokerName();
-            if (!removedGroups.contains(brokerName)) {
-                line("removeQueue", JSONObject.of("topic", queue.topic(), "brokerName", brokerName));
-            }
+            line("removeQueue", JSONObject.of("topic", queue.topic(), "brokerName", brokerName));
         } else if (edit instanceof MappingEdit mapping) {
             TopicQueueMappingInfo row = mapping.after().or(mapping::before).orElseThrow();
             if (mapping.after().isPresent()) {

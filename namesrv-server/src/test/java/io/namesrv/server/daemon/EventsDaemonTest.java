@@ -248,6 +248,23 @@ class EventsDaemonTest {
     }
 
     @Test
+    void topics_of_a_removed_broker_are_summarized_after_the_first_20() throws Exception {
+        TestBroker.Topic[] topics = IntStream.range(0, 500)
+                .mapToObj(i -> new TestBroker.Topic("many-" + i))
+                .toArray(TestBroker.Topic[]::new);
+        daemon.register(master().topics(topics));
+
+        clock.advance(121_000);
+        daemon.internals().scanNow();
+
+        List<JSONObject> deleted = events("&kind=topic_deleted");
+        assertThat(deleted).hasSize(21);
+        assertThat(deleted.get(19).getString("text"))
+                .isEqualTo("no longer served by b1, had 4 write and 4 read queues, permission 6");
+        assertThat(deleted.get(20).getString("text")).isEqualTo("480 more topics in the same transaction");
+    }
+
+    @Test
     void process_pause_is_recorded() throws Exception {
         daemon.register(master());
 
