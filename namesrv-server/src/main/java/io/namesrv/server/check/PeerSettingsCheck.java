@@ -47,7 +47,7 @@ final class PeerSettingsCheck extends PeerCheck {
                 .with("-k", setting)
                 .with("-v", usual);
         boolean updatable =
-                ConfigKeys.find(setting).filter(ConfigKey::updatable).isPresent();
+                ConfigKeys.find(setting).filter(ConfigKey::isUpdatable).isPresent();
         return new Finding(setting, difference.groupedValues(), others, updatable ? update.ifSafe() : List.of());
     }
 }

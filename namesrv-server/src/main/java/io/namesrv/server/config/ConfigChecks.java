@@ -58,7 +58,7 @@ final class ConfigChecks {
         for (ConfigKey<?> key : ConfigKeys.ALL) {
             RawSettings.RawValue variable = variables.raw(key);
             RawSettings.RawValue saved = files.raw(key);
-            boolean overridden = key.updatable() && variables.contains(key) && files.contains(key);
+            boolean overridden = key.isUpdatable() && variables.contains(key) && files.contains(key);
             if (overridden
                     && !variable.text().strip().equalsIgnoreCase(saved.text().strip())) {
                 problems.warning(key.name() + ": the value from "
@@ -71,7 +71,7 @@ final class ConfigChecks {
     static void checkSaved(Path file, List<PropertiesEditor.Entry> entries, ConfigProblems problems) {
         for (PropertiesEditor.Entry entry : entries) {
             ConfigKeys.find(entry.key())
-                    .filter(key -> !key.updatable() && UnknownKeys.isRestriction(key.name()))
+                    .filter(key -> !key.isUpdatable() && UnknownKeys.isRestriction(key.name()))
                     .filter(key -> !entry.value().equals(key.defaultText()))
                     .ifPresent(
                             key -> problems.warning(key.name() + ": has no effect in " + file + ":" + entry.lineNumber()

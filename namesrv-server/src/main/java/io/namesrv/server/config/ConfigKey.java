@@ -1,43 +1,112 @@
 package io.namesrv.server.config;
 
 import io.namesrv.remoting.protocol.UntrustedText;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The declaration of a setting. {@link NamesrvConfig#get} returns its value.
- *
- * @param index a small, unique number that increases in the order of declaration
- * @param name the unique name in files and requests
- * @param defaultText the default as written in a file; paths can contain {@code ${user.home}}
- * @param defaultProperty the system property of Apache's NameServer that overrides the default, if there is one
- * @param updatable whether the setting can change at run time (request code 318)
- * @param secret whether the value is shown as {@code ***}
- * @param unsupported the values that the type allows but the server does not support, with the reasons
- * @param doc the description for the documentation, in one or more sentences
+ * The declaration of a setting. {@link NamesrvConfig#get} returns its value. A key does not change after the class
+ * that declares it is initialized.
  */
-public record ConfigKey<T>(
-        int index,
-        ConfigSection section,
-        String name,
-        ValueType<T> type,
-        String defaultText,
-        Optional<String> defaultProperty,
-        boolean updatable,
-        boolean secret,
-        Map<String, String> unsupported,
-        String doc) {
-
+public final class ConfigKey<T> {
     /** The placeholder that is shown instead of a secret value. */
     static final String SECRET_PLACEHOLDER = "***";
+
+    private static final AtomicInteger NEXT_INDEX = new AtomicInteger();
 
     /** Resolves the variables in a path. */
     @FunctionalInterface
     interface PathResolver {
         /** Throws a {@link ConfigException} if the path cannot be used as written; the message is only the reason. */
         String resolve(String path) throws ConfigException;
+    }
+
+    private final int index = NEXT_INDEX.getAndIncrement();
+    private final ConfigSection section;
+    private final String name;
+    private final ValueType<T> type;
+    private final String defaultText;
+    private Optional<String> defaultProperty = Optional.empty();
+    private boolean updatable;
+    private boolean secret;
+    private Map<String, String> unsupported = Map.of();
+    private String doc = "";
+
+    /** Creates a key. The default is given as in a file; paths can contain {@code ${user.home}}. */
+    ConfigKey(ConfigSection section, String name, ValueType<T> type, Object defaultValue) {
+        this.section = section;
+        this.name = name;
+        this.type = type;
+        this.defaultText = defaultValue.toString();
+    }
+
+    /** Allows changes at run time. Components must read the setting from {@link DynamicConfig} for each use. */
+    ConfigKey<T> updatable() {
+        updatable = true;
+        return this;
+    }
+
+    /** Declares that the value is never shown. */
+    ConfigKey<T> secret() {
+        secret = true;
+        return this;
+    }
+
+    /** Sets the system property that overrides the default, as with Apache's NameServer. */
+    ConfigKey<T> defaultFrom(String systemProperty) {
+        defaultProperty = Optional.of(systemProperty);
+        return this;
+    }
+
+    /** Declares a value that the server does not support. The error message contains {@code reason}. */
+    ConfigKey<T> rejects(Object value, String reason) {
+        unsupported = Map.of(value.toString(), reason);
+        return this;
+    }
+
+    /** Sets the description for the documentation, in one or more sentences. */
+    ConfigKey<T> doc(String description) {
+        doc = description;
+        return this;
+    }
+
+    String doc() {
+        return doc;
+    }
+
+    /** Returns the unique name in files and requests. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns a small, unique number that increases in the order of declaration. */
+    int index() {
+        return index;
+    }
+
+    ConfigSection section() {
+        return section;
+    }
+
+    ValueType<T> type() {
+        return type;
+    }
+
+    String defaultText() {
+        return defaultText;
+    }
+
+    Optional<String> defaultProperty() {
+        return defaultProperty;
+    }
+
+    public boolean isUpdatable() {
+        return updatable;
+    }
+
+    boolean isSecret() {
+        return secret;
     }
 
     /**
@@ -106,67 +175,5 @@ public record ConfigKey<T>(
             upperSnake.append(Character.toUpperCase(c));
         }
         return upperSnake.toString();
-    }
-
-    /** Builds a key. {@link #doc} must be called last, because it completes the declaration. */
-    static final class Builder<T> {
-        private static final AtomicInteger NEXT_INDEX = new AtomicInteger();
-
-        private final List<ConfigKey<?>> declared;
-        private final ConfigSection section;
-        private final String name;
-        private final ValueType<T> type;
-        private final String defaultText;
-        private Optional<String> defaultProperty = Optional.empty();
-        private boolean updatable;
-        private boolean secret;
-        private Map<String, String> unsupported = Map.of();
-
-        /** Creates a builder that adds its key to {@code declared}. The default is given as in a file. */
-        Builder(
-                List<ConfigKey<?>> declared,
-                ConfigSection section,
-                String name,
-                ValueType<T> type,
-                Object defaultValue) {
-            this.declared = declared;
-            this.section = section;
-            this.name = name;
-            this.type = type;
-            this.defaultText = defaultValue.toString();
-        }
-
-        /** Allows changes at run time. Components must read the setting from {@link DynamicConfig} for each use. */
-        Builder<T> updatable() {
-            updatable = true;
-            return this;
-        }
-
-        /** Declares that the value is never shown. */
-        Builder<T> secret() {
-            secret = true;
-            return this;
-        }
-
-        /** Sets the system property that overrides the default, as with Apache's NameServer. */
-        Builder<T> defaultFrom(String systemProperty) {
-            defaultProperty = Optional.of(systemProperty);
-            return this;
-        }
-
-        /** Declares a value that the server does not support. The error message contains {@code reason}. */
-        Builder<T> rejects(Object value, String reason) {
-            unsupported = Map.of(value.toString(), reason);
-            return this;
-        }
-
-        /** Builds the key with this description. */
-        ConfigKey<T> doc(String doc) {
-            int index = NEXT_INDEX.getAndIncrement();
-            ConfigKey<T> key = new ConfigKey<>(
-                    index, section, name, type, defaultText, defaultProperty, updatable, secret, unsupported, doc);
-            declared.add(key);
-            return key;
-        }
     }
 }

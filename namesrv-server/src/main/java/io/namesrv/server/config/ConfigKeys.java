@@ -414,8 +414,9 @@ public final class ConfigKeys {
         return Optional.ofNullable(BY_NAME.get(name));
     }
 
-    private static <T> ConfigKey.Builder<T> key(
-            ConfigSection section, String name, ValueType<T> type, Object defaultValue) {
-        return new ConfigKey.Builder<>(DECLARED, section, name, type, defaultValue);
+    private static <T> ConfigKey<T> key(ConfigSection section, String name, ValueType<T> type, Object defaultValue) {
+        ConfigKey<T> key = new ConfigKey<>(section, name, type, defaultValue);
+        DECLARED.add(key);
+        return key;
     }
 }

@@ -156,7 +156,7 @@ public final class ConfigLoader {
         List<PropertiesEditor.Entry> entries =
                 PropertiesFile.readSaved(file, repairs, problems).entries();
         ConfigChecks.checkSaved(file, entries, problems);
-        files.putAll(entries, ConfigSource.saved(file), key -> key.updatable() && !blackList.contains(key.name()));
+        files.putAll(entries, ConfigSource.saved(file), key -> key.isUpdatable() && !blackList.contains(key.name()));
     }
 
     private static boolean isSame(Path first, Path second) {

@@ -69,13 +69,14 @@ public final class ConfigValues {
 
     private SettingInfo info(ConfigValue<?> setting) {
         ConfigKey<?> key = setting.key();
-        Object value = key.secret() ? ConfigKey.SECRET_PLACEHOLDER : key.type().toJsonValue(setting.text());
+        Object value =
+                key.isSecret() ? ConfigKey.SECRET_PLACEHOLDER : key.type().toJsonValue(setting.text());
         // The defaults of some limits depend on the memory.
         Object defaultValue = value instanceof Number && !config.isSet(key)
                 ? value
                 : key.type().toJsonValue(key.defaultText());
         return new SettingInfo(
-                key.name(), value, defaultValue, setting.source().toString(), key.updatable(), key.doc());
+                key.name(), value, defaultValue, setting.source().toString(), key.isUpdatable(), key.doc());
     }
 
     /**

@@ -127,7 +127,7 @@ public final class DynamicConfig implements AutoCloseable {
                 return Optional.of(
                         new ConfigUpdateResult.Forbidden(UntrustedText.sanitizeForLog(name) + ": no such setting"));
             }
-            if (!key.get().updatable()) {
+            if (!key.get().isUpdatable()) {
                 return Optional.of(new ConfigUpdateResult.Forbidden(
                         name + ": cannot change at run time; set it in the configuration and restart the name server"));
             }

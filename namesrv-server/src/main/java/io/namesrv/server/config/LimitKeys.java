@@ -136,7 +136,9 @@ public final class LimitKeys {
 
     private LimitKeys() {}
 
-    private static <T> ConfigKey.Builder<T> key(String name, ValueType<T> type, Object defaultValue) {
-        return new ConfigKey.Builder<>(DECLARED, ConfigSection.LIMITS, name, type, defaultValue);
+    private static <T> ConfigKey<T> key(String name, ValueType<T> type, Object defaultValue) {
+        ConfigKey<T> key = new ConfigKey<>(ConfigSection.LIMITS, name, type, defaultValue);
+        DECLARED.add(key);
+        return key;
     }
 }

@@ -97,8 +97,10 @@ final class TlsKeys {
 
     private TlsKeys() {}
 
-    private static <T> ConfigKey.Builder<T> key(String name, ValueType<T> type, Object defaultValue) {
-        return new ConfigKey.Builder<>(DECLARED, ConfigSection.TLS, name, type, defaultValue);
+    private static <T> ConfigKey<T> key(String name, ValueType<T> type, Object defaultValue) {
+        ConfigKey<T> key = new ConfigKey<>(ConfigSection.TLS, name, type, defaultValue);
+        DECLARED.add(key);
+        return key;
     }
 
     static Optional<ConfigKey<?>> find(String name) {

@@ -76,7 +76,7 @@ final class ConfigDocs {
 
     private static String constraints(ConfigKey<?> key) {
         String range = range(key);
-        String updatable = key.updatable() ? "can change at run time" : "";
+        String updatable = key.isUpdatable() ? "can change at run time" : "";
         String separator = range.isEmpty() || updatable.isEmpty() ? "" : "; ";
         String constraints = range + separator + updatable;
         return constraints.isEmpty() ? "" : " [" + constraints + "]";
@@ -138,7 +138,7 @@ final class ConfigDocs {
                 .orElse("");
         out.append("| `").append(key.name()).append("` | ").append(key.type().name());
         out.append(" | ").append(defaultValue).append(" | ").append(range(key));
-        out.append(" | ").append(key.updatable() ? "yes" : "no");
+        out.append(" | ").append(key.isUpdatable() ? "yes" : "no");
         out.append(" | ").append(key.doc().replace("|", "\\|"));
         out.append(defaultProperty).append(" |\n");
     }

@@ -89,7 +89,7 @@ class ConfigKeysTest {
     @Test
     void only_keys_that_take_effect_immediately_are_updatable() {
         List<String> updatable = ConfigKeys.ALL.stream()
-                .filter(ConfigKey::updatable)
+                .filter(ConfigKey::isUpdatable)
                 .map(ConfigKey::name)
                 .toList();
 
@@ -188,8 +188,7 @@ class ConfigKeysTest {
 
     @Test
     void error_message_hides_a_secret_value() {
-        ConfigKey<Integer> pin = new ConfigKey.Builder<>(
-                        new ArrayList<>(), ConfigSection.ACCESS, "pin", ValueType.NON_NEGATIVE, 0)
+        ConfigKey<Integer> pin = new ConfigKey<>(ConfigSection.ACCESS, "pin", ValueType.NON_NEGATIVE, 0)
                 .secret()
                 .doc("A secret.");
 

@@ -122,7 +122,7 @@ class DynamicConfigTest {
     @Test
     void key_that_is_only_read_at_startup_is_rejected() {
         for (ConfigKey<?> key : ConfigKeys.ALL) {
-            if (!key.updatable() && !DynamicConfig.blackList(Set.of()).contains(key.name())) {
+            if (!key.isUpdatable() && !DynamicConfig.blackList(Set.of()).contains(key.name())) {
                 assertRejected(
                         new Forbidden(
                                 key.name()
