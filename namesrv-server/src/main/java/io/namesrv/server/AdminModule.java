@@ -25,7 +25,6 @@ import io.namesrv.server.admin.Router;
 import io.namesrv.server.admin.SnapshotEndpoints;
 import io.namesrv.server.admin.StatusEndpoints;
 import io.namesrv.server.admin.TopicEndpoints;
-import io.namesrv.server.admin.VersionTimestamps;
 import io.namesrv.server.check.Inspector;
 import io.namesrv.server.check.StandingChecks;
 import io.namesrv.server.compare.PeerComparisonJob;
@@ -159,14 +158,12 @@ final class AdminModule {
         DynamicConfig config = context.dynamicConfig();
         EventLog eventLog = context.eventLog();
         RouteTableCache tables = new RouteTableCache(routes, System::nanoTime);
-        VersionTimestamps timestamps = new VersionTimestamps(Clock.systemUTC());
-        routeModule.changePublisher().addListener(timestamps);
         TopicEndpoints topics = new TopicEndpoints(
                 routes,
                 tables,
                 kvConfig,
                 queries,
-                timestamps,
+                routeModule.timestamps(),
                 routeModule.watchers().monitor());
 
         addCommonEndpoints(router);

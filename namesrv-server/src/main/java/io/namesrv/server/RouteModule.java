@@ -3,6 +3,7 @@ package io.namesrv.server;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.netty.RemotingClient;
+import io.namesrv.server.admin.VersionTimestamps;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.MemoryBudget;
 import io.namesrv.server.config.Strictness;
@@ -29,6 +30,7 @@ record RouteModule(
         RouteQueryService queryService,
         RouteResponseCache responseCache,
         RouteWatchers watchers,
+        VersionTimestamps timestamps,
         RouteChangePublisher changePublisher,
         OrderTopicConfPolicy orderTopics) {
 
@@ -46,9 +48,11 @@ record RouteModule(
                 new RouteQueryService(routes, kvConfig, serverContext.dynamicConfig(), epoch, views);
         RouteWatchers watchers = new RouteWatchers(
                 routes, queryService, serverContext.executors().routes(), serverContext.config());
+        VersionTimestamps timestamps = new VersionTimestamps(Clock.systemUTC());
         RouteChangePublisher changePublisher = new RouteChangePublisher(
                 new MinBrokerIdNotifier(sender, serverContext.dynamicConfig()),
                 List.of(
+                        timestamps, // first, because the response to an HTTP wait contains the time
                         (change, peer) -> watchers.monitor().onRouteChange(change),
                         new RouteChangeMetrics(serverContext.metrics()),
                         new RouteEventRecorder(serverContext.eventLog())));
@@ -65,6 +69,7 @@ record RouteModule(
                         views,
                         MemoryBudget.routeCacheMax(Runtime.getRuntime().maxMemory())),
                 watchers,
+                timestamps,
                 changePublisher,
                 orderTopics);
     }

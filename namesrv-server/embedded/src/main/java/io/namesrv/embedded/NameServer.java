@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -37,6 +38,9 @@ public final class NameServer implements AutoCloseable {
     private final int port;
     private volatile @Nullable NamesrvController running;
     private boolean closed;
+
+    /** Opens when the stopped server runs again. Replaced at each stop. */
+    private volatile CountDownLatch restarted = new CountDownLatch(0);
 
     private NameServer(EmbeddedServerLauncher launcher) throws IOException {
         this.launcher = launcher;
@@ -111,8 +115,9 @@ public final class NameServer implements AutoCloseable {
      */
     public synchronized void stop() {
         NamesrvController controller = running;
-        running = null;
         if (controller != null) {
+            restarted = new CountDownLatch(1);
+            running = null;
             controller.close();
         }
     }
@@ -131,7 +136,7 @@ public final class NameServer implements AutoCloseable {
         stop();
         try {
             running = launcher.start();
-            notifyAll();
+            restarted.countDown();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -220,7 +225,7 @@ public final class NameServer implements AutoCloseable {
             }
             try {
                 if (controller == null) {
-                    awaitRestart(remainingNanos);
+                    restarted.await(remainingNanos, TimeUnit.NANOSECONDS);
                 } else {
                     controller
                             .routeWatchers()
@@ -234,12 +239,6 @@ public final class NameServer implements AutoCloseable {
             } catch (ExecutionException e) {
                 throw new IllegalStateException("cannot read the routes", e);
             }
-        }
-    }
-
-    private synchronized void awaitRestart(long timeoutNanos) throws InterruptedException {
-        if (running == null) {
-            TimeUnit.NANOSECONDS.timedWait(this, timeoutNanos);
         }
     }
 

@@ -192,7 +192,11 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static AdminRequest parseRequest(ChannelHandlerContext ctx, FullHttpRequest request) throws AdminException {
         try {
             return AdminRequest.of(
-                    request.uri(), request.headers(), request.content().toString(StandardCharsets.UTF_8), peer(ctx));
+                    request.uri(),
+                    request.headers(),
+                    request.content().toString(StandardCharsets.UTF_8),
+                    peer(ctx),
+                    ctx.executor());
         } catch (IllegalArgumentException ignored) {
             throw AdminException.badRequest("the path or a parameter is not encoded correctly");
         }

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -15,15 +16,22 @@ import java.util.stream.Stream;
  * @param query the decoder of the query string
  * @param body the request body as text; empty if the request has no body
  * @param peer the address of the caller
+ * @param eventLoop runs tasks on the thread of the connection
  */
-record AdminRequest(List<String> path, QueryStringDecoder query, HttpHeaders headers, String body, String peer) {
+record AdminRequest(
+        List<String> path,
+        QueryStringDecoder query,
+        HttpHeaders headers,
+        String body,
+        String peer,
+        Executor eventLoop) {
     /**
      * Parses a request.
      *
      * @param uri the request target, which must be a path that starts with a slash
      * @throws IllegalArgumentException if the path or the parameters are malformed
      */
-    static AdminRequest of(String uri, HttpHeaders headers, String body, String peer) {
+    static AdminRequest of(String uri, HttpHeaders headers, String body, String peer, Executor eventLoop) {
         QueryStringDecoder decoder = new QueryStringDecoder(uri);
         if (!uri.startsWith("/") || uri.indexOf('#') >= 0) {
             throw new IllegalArgumentException("the request target is not a path");
@@ -35,7 +43,7 @@ record AdminRequest(List<String> path, QueryStringDecoder query, HttpHeaders hea
             throw new IllegalArgumentException("the path contains a control character");
         }
         decoder.parameters(); // decodes the query string now, to detect errors
-        return new AdminRequest(path, decoder, headers, body, peer);
+        return new AdminRequest(path, decoder, headers, body, peer, eventLoop);
     }
 
     /**

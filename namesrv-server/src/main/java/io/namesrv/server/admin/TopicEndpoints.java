@@ -185,9 +185,11 @@ public final class TopicEndpoints {
                         .filter(topic -> !Optional.of(topic.version()).equals(knownVersion))
                         .isPresent(),
                 Duration.ofSeconds(seconds));
-        CompletableFuture<AdminResponse> response = wait.thenApply(ended -> findRoute(name, view.get())
-                .map(AdminResponse::json)
-                .orElseGet(() -> AdminResponse.error(notFound(name))));
+        CompletableFuture<AdminResponse> response = wait.thenApplyAsync(
+                ended -> findRoute(name, view.get())
+                        .map(AdminResponse::json)
+                        .orElseGet(() -> AdminResponse.error(notFound(name))),
+                request.eventLoop());
         // The response is cancelled when the caller disconnects.
         var ignored = response.whenComplete((result, failure) -> wait.cancel(false));
         return response;

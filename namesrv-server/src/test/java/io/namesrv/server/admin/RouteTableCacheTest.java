@@ -104,7 +104,7 @@ class RouteTableCacheTest {
     }
 
     private static JSONArray items(Router router, String path) throws AdminException {
-        AdminRequest request = AdminRequest.of(path, EmptyHttpHeaders.INSTANCE, "", "test");
+        AdminRequest request = AdminRequest.of(path, EmptyHttpHeaders.INSTANCE, "", "test", Runnable::run);
         HttpEndpoint endpoint = router.find(request.path()).get(0).endpoint();
         return JSON.parseObject(endpoint.handle(request).join().body()).getJSONArray("items");
     }

@@ -29,9 +29,11 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -202,6 +204,42 @@ class RouteWatchersTest {
 
         assertThat(checked).containsExactly("t1", "t2");
         watchers.close();
+    }
+
+    @Test
+    void random_waits_are_checked_for_their_topics_and_leave_nothing_in_the_index() {
+        RouteChangeMonitor monitor = watchers.monitor();
+        Random random = new Random(1);
+        Map<List<String>, CompletableFuture<Void>> waits = new LinkedHashMap<>();
+        List<List<String>> checked = new ArrayList<>();
+        for (int step = 0; step < 2000; step++) {
+            List<String> topics = random.ints(1 + random.nextInt(3), 0, 12)
+                    .mapToObj(number -> "t" + number)
+                    .toList();
+            var ignored = waits.computeIfAbsent(
+                    topics, key -> monitor.await(topics, () -> !checked.add(topics), Duration.ofMinutes(1)));
+            waits.values()
+                    .removeIf(wait -> random.nextInt(8) == 0
+                            && (random.nextBoolean() ? wait.cancel(false) : wait.complete(null)));
+            String changed = "t" + random.nextInt(12);
+            checked.clear();
+
+            monitor.onRouteChange(new RouteChange(
+                    1, RouteChange.Cause.REGISTER, Optional.empty(), List.of(new RouteChange.OrderEdit(changed))));
+
+            assertThat(checked)
+                    .as("step " + step)
+                    .containsExactlyInAnyOrderElementsOf(waits.keySet().stream()
+                            .filter(key -> key.contains(changed))
+                            .toList());
+            assertThat(monitor.topicCount())
+                    .as("step " + step)
+                    .isEqualTo(waits.keySet().stream()
+                            .flatMap(List::stream)
+                            .distinct()
+                            .count());
+        }
+        monitor.close();
     }
 
     @Test
