@@ -65,20 +65,22 @@ public final class ReloadingFile<T> {
         return Optional.ofNullable(error);
     }
 
-    /** Checks the file and parses it if it has changed. Logs an error only once. Not thread-safe. */
+    /** Checks the file and parses it if it has changed. Logs an error once for each content. Not thread-safe. */
     public void reload() {
+        boolean changed = false;
         try {
             byte[] content = read();
             boolean stable = Arrays.equals(content, lastContent);
             lastContent = content;
             if (stable && !Arrays.equals(content, parsedContent)) {
                 parsedContent = content;
+                changed = true;
                 current = parser.parse(content);
                 error = null;
             }
         } catch (IOException e) {
             String message = String.valueOf(e.getMessage());
-            if (!message.equals(error)) {
+            if (changed || !message.equals(error)) {
                 log.error("cannot reload {}, the previous ones stay in effect: {}", subject, message);
             }
             error = message;

@@ -2,6 +2,8 @@ package io.namesrv.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.server.daemon.LogLines;
+import io.namesrv.server.file.ReloadingFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -60,5 +62,26 @@ class ReloadingAccountsTest {
         accounts.reload();
         assertThat(accounts.current().permissionsWithoutSignature(PEER, List.of()))
                 .containsExactly(AccessPermission.ADMIN);
+    }
+
+    @Test
+    void each_invalid_content_is_logged_once_even_if_the_error_is_the_same() throws IOException {
+        Path file = Files.writeString(directory.resolve("accounts.yml"), "trusted: [{address: 192.0.2.1}]");
+        ReloadingAccounts accounts = new ReloadingAccounts(file, true);
+
+        try (LogLines log = new LogLines(ReloadingFile.class)) {
+            for (String invalid : List.of("trust: [{address: 192.0.2.1}]", "trust: [{address: 192.0.2.2}]")) {
+                Files.writeString(file, invalid);
+                for (int check = 0; check < 4; check++) {
+                    accounts.reload();
+                }
+            }
+
+            List<String> lines = log.lines().stream()
+                    .filter(line -> line.contains(file.toString()))
+                    .toList();
+            assertThat(lines).hasSize(2).containsOnly(lines.get(0));
+            assertThat(lines.get(0)).startsWith("ERROR cannot reload accounts, the previous ones stay in effect: ");
+        }
     }
 }
