@@ -96,7 +96,7 @@ public final class NamesrvController implements AutoCloseable {
             state = PersistentState.open(context, lifecycle);
             RemotingClient sender =
                     new RemotingClient(MinBrokerIdNotifier.clientOptions(config, serializeType), tls::client);
-            lifecycle.add("notifications", sender);
+            lifecycle.add("notifications", () -> sender.close(remainingStopTime()));
             routeModule = RouteModule.create(state, context, sender);
             remoting = RemotingModule.create(state, routeModule, context, tls);
             remoting.server().onFatalError(onFatalError);

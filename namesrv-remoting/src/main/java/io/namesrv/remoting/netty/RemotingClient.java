@@ -130,10 +130,14 @@ public final class RemotingClient implements AutoCloseable {
     /** Fails pending requests, closes all connections and stops the thread. Idempotent and thread-safe. */
     @Override
     public void close() {
+        close(CLOSE_TIMEOUT.plusSeconds(1));
+    }
+
+    /** Like {@link #close()}, but waits at most this long for the thread to end. */
+    public void close(Duration limit) {
         closeConnections();
         if (!thread.inEventLoop()) {
-            threads.terminationFuture()
-                    .awaitUninterruptibly(CLOSE_TIMEOUT.plusSeconds(1).toMillis());
+            threads.terminationFuture().awaitUninterruptibly(limit.toMillis());
         }
     }
 
