@@ -12,7 +12,7 @@ import java.util.Properties;
 import java.util.Set;
 
 /**
- * Loads all settings at startup. Each loader can be used once.
+ * Loads all settings at startup.
  *
  * <p>A setting can have several sources. They have the following priority, highest first: system property {@code
  * namesrv.<key>}, environment variable {@code NAMESRV_CONF_<KEY>}, saved run-time changes, properties file, default.
@@ -77,13 +77,15 @@ public final class ConfigLoader {
     }
 
     private LoadedConfig load(Optional<Path> commandLineFile) throws ConfigException {
-        LoadedConfig loaded = read(commandLineFile, true);
-        problems.throwErrors();
+        // A new loader, so that the values and mistakes of one call do not affect the next.
+        ConfigLoader loader = new ConfigLoader(systemProperties, environment);
+        LoadedConfig loaded = loader.read(commandLineFile, true);
+        loader.problems.throwErrors();
         return loaded;
     }
 
     /**
-     * Loads the settings with defaults instead of invalid values, which {@link #problems} lists.
+     * Loads the settings with defaults instead of invalid values, which {@link #problems} lists. Call it only once.
      *
      * @param repairs whether a damaged file with saved changes is renamed, as at a start
      * @throws ConfigException if a file cannot be read

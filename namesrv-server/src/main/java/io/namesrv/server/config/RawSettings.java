@@ -70,12 +70,13 @@ final class RawSettings {
 
     /**
      * Resolves the variables in a path. Earlier versions used the text of the setting as it was, for example with a
-     * blank at the end, and can have stored data there. If only that file exists, it stays in use.
+     * blank at the end, and can have stored data there. If only that file exists, it stays in use. The server
+     * stores nothing in the files for TLS.
      */
     private String resolvePath(ConfigKey<?> key, RawValue rawValue, String path) throws ConfigException {
         String resolved = pathVariables.resolve(path);
         String unresolved = rawValue.text().replace("${user.home}", pathVariables.userHome());
-        if (unresolved.equals(resolved) || !exists(unresolved)) {
+        if (key.section() == ConfigSection.TLS || unresolved.equals(resolved) || !exists(unresolved)) {
             return resolved;
         }
         boolean both = exists(resolved);

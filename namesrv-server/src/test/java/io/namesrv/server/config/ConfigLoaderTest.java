@@ -308,4 +308,17 @@ class ConfigLoaderTest {
     void empty_pid_file_setting_disables_the_file() throws Exception {
         assertThat(loaded(home, "pidFile=").config().get(ConfigKeys.PID_FILE)).isEmpty();
     }
+
+    @Test
+    void second_load_does_not_see_the_file_of_the_first() throws Exception {
+        ConfigLoader loader = loader(home);
+        assertThat(loader.load(file(home, "first.properties", "listenPort=7", "colour=red"))
+                        .warnings())
+                .hasSize(1);
+
+        LoadedConfig second = loader.load();
+
+        assertThat(second.config().get(ConfigKeys.LISTEN_PORT)).isEqualTo(9876);
+        assertThat(second.warnings()).isEmpty();
+    }
 }

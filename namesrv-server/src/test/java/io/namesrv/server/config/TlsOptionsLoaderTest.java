@@ -183,4 +183,17 @@ class TlsOptionsLoaderTest {
 
         assertThat(warnings).containsExactly(warning);
     }
+
+    @Test
+    void file_with_the_unresolved_name_is_not_used(@TempDir Path folder) throws Exception {
+        Path unresolved = Files.createFile(folder.resolve("$NAME.pem"));
+        Path resolved = folder.resolve("ca.pem");
+
+        TlsOptions options = TlsOptionsLoader.load(
+                Map.of("tls.server.trustCertPath", unresolved.toString()), Map.of("NAME", "ca"), warning -> {});
+
+        assertThat(options.server())
+                .isEqualTo(
+                        new TlsOptions.Identity(Optional.empty(), "", Optional.empty(), false, Optional.of(resolved)));
+    }
 }
