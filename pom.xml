@@ -76,6 +76,8 @@
     <jazzer.version>0.30.0</jazzer.version>
     <selenium.version>4.52.0</selenium.version>
     <auto-service.version>1.1.1</auto-service.version>
+    <kubernetes-client.version>24.0.0</kubernetes-client.version>
+    <gson.version>2.13.2</gson.version>
 
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -198,6 +200,16 @@
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
         <version>${selenium.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kubernetes</groupId>
+        <artifactId>client-java-api</artifactId>
+        <version>${kubernetes-client.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>${gson.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -22,6 +22,16 @@
       <outputDirectory>share</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
+    <!-- A Helm chart can read only its own files. -->
+    <fileSet>
+      <directory>${project.basedir}/src/main/share</directory>
+      <outputDirectory>share/helm/namesrv/files</outputDirectory>
+      <includes>
+        <include>grafana/namesrv.json</include>
+        <include>prometheus/alerts.yml</include>
+      </includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
     <fileSet>
       <directory>${project.basedir}/../docs</directory>
       <outputDirectory>docs</outputDirectory>

@@ -35,7 +35,7 @@ public final class CliInvocation {
         return this;
     }
 
-    CliInvocation property(String name, String value) {
+    public CliInvocation property(String name, String value) {
         properties.put(name, value);
         return this;
     }

@@ -64,6 +64,8 @@ final class DistributionIT {
                         "conf/logback.xml",
                         "share/grafana/namesrv.json",
                         "share/prometheus/alerts.yml",
+                        "share/helm/namesrv/files/grafana/namesrv.json",
+                        "share/helm/namesrv/files/prometheus/alerts.yml",
                         "docs/operate.md",
                         "README.md",
                         "LICENSE",

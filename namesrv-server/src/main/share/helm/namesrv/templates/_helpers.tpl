@@ -1,0 +1,77 @@
+{{/* The name of the objects. Kubernetes appends 11 characters to the name of a StatefulSet in a label of at most 63. */}}
+{{- define "namesrv.name" -}}
+{{ ternary .Release.Name (printf "%s-namesrv" .Release.Name) (contains "namesrv" .Release.Name) | trunc 52 | trimSuffix "-" }}
+{{- end }}
+
+{{- define "namesrv.selector" -}}
+app.kubernetes.io/name: namesrv
+app.kubernetes.io/instance: {{ quote .Release.Name }}
+{{- end }}
+
+{{/* The metadata of an object. Arguments: the root context, a suffix for the name, and additional labels. */}}
+{{- define "namesrv.metadata" -}}
+{{- $root := index . 0 -}}
+name: {{ include "namesrv.name" $root }}{{ index . 1 }}
+namespace: {{ quote $root.Release.Namespace }}
+labels:
+  {{- include "namesrv.selector" $root | nindent 2 }}
+  app.kubernetes.io/managed-by: {{ $root.Release.Service }}
+  {{- with index . 2 }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
+{{- end }}
+
+{{/* The addresses of all pods, as the value of namesrvAddr. */}}
+{{- define "namesrv.addresses" -}}
+{{- $name := include "namesrv.name" . }}
+{{- range $i := until (int .Values.replicas) }}
+{{- if $i }};{{ end }}{{ $name }}-{{ $i }}.{{ $name }}.{{ $.Release.Namespace }}.svc.{{ $.Values.clusterDomain }}:9876
+{{- end }}
+{{- end }}
+
+{{/* The ports of the address views, as a YAML list. */}}
+{{- define "namesrv.viewPorts" -}}
+{{- range .Values.addressViews.views }}
+{{- with .port }}
+- {{ . }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The properties file. Settings that are changed at run time go to the volume, because a ConfigMap is read-only. */}}
+{{- define "namesrv.properties" -}}
+{{- $fixed := dict "listenPort" 9876 "metricsPort" 9557 "metricsBindAddress" "0.0.0.0"
+      "configStorePath" "/data/namesrv/namesrv.properties" "addressViewsFile" "/etc/namesrv/config/views.yml"
+      "aclEnable" (not (empty .Values.acl.secretName)) "aclFile" (and .Values.acl.secretName "/etc/namesrv/acl/namesrv_acl.yml") }}
+{{- range $key, $value := $fixed }}
+{{ $key }}={{ $value }}
+{{- end }}
+{{- range $key, $value := .Values.settings }}
+{{- if hasKey $fixed $key }}
+{{- fail (printf "settings.%s: the chart manages this setting" $key) }}
+{{- end }}
+{{- /* JSON has the escapes of a properties file, and writes large numbers without an exponent. */}}
+{{ $key }}={{ toRawJson $value | trimPrefix "\"" | trimSuffix "\"" }}
+{{- end }}
+{{- end }}
+
+{{- define "namesrv.javaOptions" -}}
+-Duser.home=/data
+-Dtls.server.mode={{ .Values.tls.mode }}
+{{- if .Values.tls.secretName }}
+-Dtls.test.mode.enable=false
+-Dtls.server.certPath=/etc/namesrv/tls/tls.crt
+-Dtls.server.keyPath=/etc/namesrv/tls/tls.key
+{{- end }}
+{{- if ne .Values.tls.clientAuth "none" }}
+{{- $_ := required "tls.clientAuth requires tls.secretName" .Values.tls.secretName }}
+-Dtls.server.need.client.auth={{ .Values.tls.clientAuth }}
+-Dtls.server.authClient=true
+-Dtls.server.trustCertPath=/etc/namesrv/tls/ca.crt
+{{- end }}
+{{- end }}
+
+{{/* A file that the build copies from share/ into the chart. Arguments: the root context and the path. */}}
+{{- define "namesrv.sharedFile" -}}
+{{ (first .).Files.Get (last .) | required (printf "%s is missing: use the chart in the distribution" (last .)) }}
+{{- end }}

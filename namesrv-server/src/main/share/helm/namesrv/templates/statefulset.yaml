@@ -1,0 +1,128 @@
+{{- $secrets := dict "acl" .Values.acl.secretName "tls" .Values.tls.secretName -}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  {{- include "namesrv.metadata" (list $ "" dict) | nindent 2 }}
+spec:
+  serviceName: {{ include "namesrv.name" . }}
+  replicas: {{ .Values.replicas }}
+  # Name servers do not depend on each other. Updates still replace one pod at a time.
+  podManagementPolicy: Parallel
+  # Brokers cache the address of a pod for 30 seconds, and register every 30 seconds.
+  minReadySeconds: 60
+  selector:
+    matchLabels:
+      {{- include "namesrv.selector" . | nindent 6 }}
+  template:
+    metadata:
+      labels:
+        {{- include "namesrv.selector" . | nindent 8 }}
+      annotations:
+        checksum/settings: {{ include "namesrv.properties" . | sha256sum | quote }}
+        {{- with .Values.podAnnotations }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+    spec:
+      automountServiceAccountToken: false
+      # The variables of a service with a name such as namesrv-conf would be read as settings.
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+      imagePullSecrets: {{ toJson .Values.image.pullSecrets }}
+      securityContext: {{ toJson .Values.podSecurityContext }}
+      nodeSelector: {{ toJson .Values.nodeSelector }}
+      tolerations: {{ toJson .Values.tolerations }}
+      affinity:
+        {{- if .Values.affinity }}
+        {{- toYaml .Values.affinity | nindent 8 }}
+        {{- else }}
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    {{- include "namesrv.selector" . | nindent 20 }}
+        {{- end }}
+      containers:
+        - name: namesrv
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          args: [nameserver, -c, /etc/namesrv/config/namesrv.properties]
+          env:
+            - name: JAVA_OPT
+              value: {{ include "namesrv.javaOptions" . | replace "\n" " " | quote }}
+            - name: JAVA_OPT_EXT
+              value: {{ quote .Values.javaOptions }}
+            - name: NAMESRV_LOG_FORMAT
+              value: {{ .Values.logFormat }}
+            - name: NAMESRV_LOG_DIR
+              value: /home/rocketmq/logs
+            {{- with .Values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          ports:
+            - {name: main, containerPort: 9876}
+            - {name: metrics, containerPort: 9557}
+          startupProbe:
+            httpGet: {path: /livez, port: metrics}
+            periodSeconds: 2
+            failureThreshold: 60
+          livenessProbe:
+            httpGet: {path: /livez, port: metrics}
+            periodSeconds: 10
+            failureThreshold: 3
+          readinessProbe:
+            httpGet: {path: /readyz, port: metrics}
+            periodSeconds: 5
+          lifecycle:
+            preStop:
+              exec:
+                command: [sleep, "5"]
+          resources: {{ toJson .Values.resources }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: logs, mountPath: /home/rocketmq/logs}
+            - {name: tmp, mountPath: /tmp}
+            - {name: config, mountPath: /etc/namesrv/config}
+            {{- range $name, $secret := $secrets }}
+            {{- if $secret }}
+            - name: {{ $name }}
+              mountPath: /etc/namesrv/{{ $name }}
+            {{- end }}
+            {{- end }}
+      volumes:
+        {{- if not .Values.persistence.enabled }}
+        - {name: data, emptyDir: {}}
+        {{- end }}
+        - {name: logs, emptyDir: {}}
+        - {name: tmp, emptyDir: {}}
+        - name: config
+          configMap:
+            name: {{ include "namesrv.name" . }}
+        {{- range $name, $secret := $secrets }}
+        {{- if $secret }}
+        - name: {{ $name }}
+          secret:
+            secretName: {{ quote $secret }}
+            defaultMode: 288 # octal 0440
+        {{- end }}
+        {{- end }}
+  {{- if .Values.persistence.enabled }}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.persistence.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests:
+            storage: {{ quote .Values.persistence.size }}
+  {{- end }}
