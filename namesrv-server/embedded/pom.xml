@@ -96,6 +96,7 @@
                 <filter>
                   <artifact>io.namesrv:namesrv-server</artifact>
                   <excludes>
+                    <exclude>io/namesrv/server/bench/**</exclude>
                     <exclude>io/namesrv/server/cli/**</exclude>
                     <exclude>io/namesrv/server/logging/CountingAsyncAppender.class</exclude>
                     <exclude>io/namesrv/server/NamesrvStartup*.class</exclude>
