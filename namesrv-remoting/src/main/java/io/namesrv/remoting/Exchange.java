@@ -80,10 +80,15 @@ final class Exchange {
 
     /** Completes the exchange with the result of the processor. */
     void complete(@Nullable RemotingCommand response, @Nullable Throwable failure) {
-        if (response != null) {
-            respond(response, response.code());
-        } else {
-            fail(failure != null ? failure : new NullPointerException("processor returned null"));
+        try {
+            if (response != null) {
+                respond(response, response.code());
+            } else {
+                fail(failure != null ? failure : new NullPointerException("processor returned null"));
+            }
+        } catch (RuntimeException | Error e) {
+            dispatcher.failureLog.error(log, "cannot respond, closing connection from={}", connection(), e);
+            connection().close(CloseReason.ERROR);
         }
     }
 

@@ -89,8 +89,8 @@ public final class RemotingClient implements AutoCloseable {
      * one-way requests to all addresses together.
      *
      * @param address {@code host:port}
-     * @param writeTimeout maximum time to write the request after the connection is established; a connection that
-     *     needs longer is considered stuck and is closed
+     * @param writeTimeout maximum time to write the request after connecting and the TLS handshake; a connection
+     *     that needs longer is considered stuck and is closed
      * @return a future that completes when the request is written, or fails with a {@link NoResponseException}
      */
     public synchronized CompletableFuture<?> sendOneway(
@@ -113,9 +113,11 @@ public final class RemotingClient implements AutoCloseable {
     }
 
     private void sendOneway(InetSocketAddress server, PendingRequest pendingRequest) {
-        onewayConnections.values().removeIf(ClientConnection::isClosed);
+        if (onewayConnections.size() >= onewayConnectionsMax) {
+            onewayConnections.values().removeIf(ClientConnection::isClosed);
+        }
         ClientConnection connection = onewayConnections.get(server);
-        if (connection != null) {
+        if (connection != null && !connection.isClosed()) {
             connection.send(pendingRequest);
         } else if (onewayConnections.size() >= onewayConnectionsMax) {
             pendingRequest.fail(Reason.NOT_CONNECTED, "already connected to " + onewayConnectionsMax + " addresses");

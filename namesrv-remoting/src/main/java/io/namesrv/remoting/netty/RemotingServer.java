@@ -162,7 +162,7 @@ public final class RemotingServer {
         return outboundQuota.heldBytes();
     }
 
-    /** Returns the approximate number of response bytes sent since the start. */
+    /** Returns the approximate number of response bytes since the start, including those that are still queued. */
     public long totalBytesSent() {
         return outboundQuota.totalBytes();
     }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class FastHeaderParser implements RequestHeader {
     private static final int HEADER_BYTES_MAX = 2048;
 
-    /** The maximum number of supported fields. Regular requests have fewer fields. */
-    private static final int FIELDS_MAX = 32;
+    /** The maximum number of supported fields. A set of fields fits into the bits of an {@code int}. */
+    private static final int FIELDS_MAX = Integer.SIZE;
 
     /** The maximum number of digits of a supported number. Every number of this length fits a {@code long}. */
     private static final int DIGITS_MAX = 10;
@@ -192,12 +192,17 @@ public final class FastHeaderParser implements RequestHeader {
 
     /** Returns the index of the last field with this name, or -1 if there is none. */
     int indexOf(String name) {
-        byte[] asciiName = ascii(name);
-        int field = fieldCount - 1;
-        while (field >= 0 && !isName(field, asciiName)) {
-            field--;
+        for (int field = fieldCount - 1; field >= 0; field--) {
+            int start = spans[4 * field];
+            boolean equal = spans[4 * field + 1] - start == name.length();
+            for (int i = 0; equal && i < name.length(); i++) {
+                equal = bytes[start + i] == name.charAt(i);
+            }
+            if (equal) {
+                return field;
+            }
         }
-        return field;
+        return -1;
     }
 
     /** Creates the command for this header, without a body. */

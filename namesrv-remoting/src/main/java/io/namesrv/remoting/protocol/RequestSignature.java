@@ -62,8 +62,8 @@ public final class RequestSignature {
 
     /** Returns whether a request is signed with this key. */
     public static boolean verify(RequestHeader header, SecretKey key) {
-        if (header instanceof FastHeaderParser parsed && verifyInPlace(parsed, key)) {
-            return true;
+        if (header instanceof FastHeaderParser parsed) {
+            return verifyInPlace(parsed, key);
         }
         RemotingCommand request = header.toCommand();
         SortedMap<String, String> fields = new TreeMap<>(request.extFields());
@@ -89,22 +89,38 @@ public final class RequestSignature {
         return encode(mac);
     }
 
-    /** Verifies a signature over all fields without decoding the header. */
+    /** Verifies a signature without decoding the header. */
     private static boolean verifyInPlace(FastHeaderParser request, SecretKey key) {
-        int claimedSignature = request.indexOf(SIGNATURE);
-        if (claimedSignature < 0) {
+        int signatureField = request.indexOf(SIGNATURE);
+        if (signatureField < 0) {
             return false;
         }
+        byte[] claimed = Arrays.copyOfRange(
+                request.bytes(), request.valueStart(signatureField), request.valueEnd(signatureField));
+        int signed = ~(1 << signatureField);
+        if (MessageDigest.isEqual(claimed, signatureInPlace(request, signed, key))) {
+            return true;
+        }
+        int optional = 0;
+        for (String name : OPTIONALLY_SIGNED) {
+            int field = request.indexOf(name);
+            optional |= field < 0 ? 0 : 1 << field;
+        }
+        return optional != 0 && MessageDigest.isEqual(claimed, signatureInPlace(request, signed & ~optional, key));
+    }
+
+    /** Signs the fields whose bits are set. Of several fields with the same name, only the last one counts. */
+    private static byte[] signatureInPlace(FastHeaderParser request, int fieldBits, SecretKey key) {
         Mac mac = initMac(key);
-        for (int field : sortedByName(request)) {
-            if (field != claimedSignature) {
-                int start = request.valueStart(field);
-                mac.update(request.bytes(), start, request.valueEnd(field) - start);
+        int[] fields = sortedByName(request);
+        for (int i = 0; i < fields.length; i++) {
+            boolean replaced = i + 1 < fields.length && request.compareNames(fields[i], fields[i + 1]) == 0;
+            if (!replaced && (fieldBits & (1 << fields[i])) != 0) {
+                int start = request.valueStart(fields[i]);
+                mac.update(request.bytes(), start, request.valueEnd(fields[i]) - start);
             }
         }
-        byte[] claimedBytes = Arrays.copyOfRange(
-                request.bytes(), request.valueStart(claimedSignature), request.valueEnd(claimedSignature));
-        return MessageDigest.isEqual(claimedBytes, encode(mac));
+        return encode(mac);
     }
 
     /**

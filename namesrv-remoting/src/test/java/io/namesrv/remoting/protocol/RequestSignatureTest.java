@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import javax.crypto.SecretKey;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -76,5 +77,35 @@ class RequestSignatureTest {
         assertThat(RequestSignature.verify(signed, OTHER)).isFalse();
         assertThat(parsed(type, QUERY).extField(RequestSignature.ACCESS_KEY)).isNull();
         assertThat(RequestSignature.verify(parsed(type, QUERY), KEY)).isFalse();
+    }
+
+    @Test
+    void zone_fields_may_be_unsigned_on_the_fast_path_but_no_others() {
+        RemotingCommand zoned = RequestSignature.sign(QUERY, ACCOUNT, KEY)
+                .withExtField("__ZONE_NAME", "a")
+                .withExtField("__ZONE_MODE", "true");
+
+        assertThat(RequestSignature.verify(parsed(SerializeType.JSON, zoned), KEY))
+                .isTrue();
+        assertThat(RequestSignature.verify(parsed(SerializeType.JSON, zoned), OTHER))
+                .isFalse();
+        assertThat(RequestSignature.verify(parsed(SerializeType.JSON, zoned.withExtField("x", "1")), KEY))
+                .isFalse();
+    }
+
+    @Test
+    void last_of_repeated_fields_is_signed_on_the_fast_path() {
+        FastHeaderParser parser = new FastHeaderParser(HeaderLimits.DEFAULT);
+        for (String topic : List.of("A", "B", "AB")) {
+            String signature = RequestSignature.sign(RemotingCommand.request(105, Map.of("topic", topic)), ACCOUNT, KEY)
+                    .extField("Signature");
+            byte[] header =
+                    "{\"extFields\":{\"topic\":\"A\",\"topic\":\"B\",\"AccessKey\":\"%s\",\"Signature\":\"%s\"}}"
+                            .formatted(ACCOUNT, signature)
+                            .getBytes(StandardCharsets.US_ASCII);
+
+            assertThat(parser.parse(SerializeType.JSON, header, header.length)).isTrue();
+            assertThat(RequestSignature.verify(parser, KEY)).as(topic).isEqualTo(topic.equals("B"));
+        }
     }
 }
