@@ -62,6 +62,7 @@ final class AdminModule {
     private final StatusReport status;
     private final HealthChecks health;
     private final PeerComparisonJob peerComparison;
+    private final ServerPhase phase;
     private final Inspector inspector;
     private final NameServerList nameServers;
     private final AdminService adminService;
@@ -87,7 +88,7 @@ final class AdminModule {
         RemotingServer server = remoting.server();
         RequestStats requests = context.requestStats();
         RouteTableStatsCache tableStats = new RouteTableStatsCache(state.routes());
-        ServerPhase phase = new ServerPhase(context.readinessState(), state.snapshots(), remoting.startupGate());
+        phase = new ServerPhase(context.readinessState(), state.snapshots(), remoting.startupGate());
         connections = new ConnectionStatsCache(server::connectionStats, System::nanoTime);
         sampler = ThroughputSampler.of(requests, server, remoting.inboundQuota(), context.eventLog());
         status = new StatusReport(config, server, requests, tableStats, sampler, monitors.memoryMonitor(), phase);
@@ -103,11 +104,7 @@ final class AdminModule {
         StandingChecks checks = new StandingChecks(
                 state.routes(), state.kvConfig(), peerComparison, tls, connections, routeModule.watchers());
         inspector = new Inspector(
-                checks,
-                context.dynamicConfig(),
-                context.readinessState(),
-                context.schedulers().checks(),
-                Clock.systemUTC());
+                checks, context.dynamicConfig(), phase, context.schedulers().checks(), Clock.systemUTC());
         nameServers = new NameServerList(context.dynamicConfig(), InetAddress::getAllByName);
         adminService = new AdminService(config, context.eventLog(), context.metrics());
         registerMetrics(tableStats, monitors);
@@ -179,7 +176,7 @@ final class AdminModule {
         new ConfigEndpoints(config, kvConfig).addTo(router);
         new ComparisonEndpoint(peerComparison, Clock.systemUTC()).addTo(router);
         new InspectionEndpoints(inspector, routes, config).addTo(router);
-        new DiscoveryEndpoints(routes, kvConfig, context.readinessState()).addTo(router);
+        new DiscoveryEndpoints(routes, kvConfig, phase).addTo(router);
         new StatusEndpoints(status).addTo(router);
         new ConsoleFiles().addTo(router);
     }

@@ -5,7 +5,7 @@ import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.netty.HostPort;
-import io.namesrv.server.status.ReadinessState;
+import io.namesrv.server.status.ServerPhase;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.NetUtil;
 import java.util.ArrayList;
@@ -35,12 +35,12 @@ public final class DiscoveryEndpoints {
 
     private final RouteInfoManager routes;
     private final KVConfigManager kvConfig;
-    private final ReadinessState state;
+    private final ServerPhase phase;
 
-    public DiscoveryEndpoints(RouteInfoManager routes, KVConfigManager kvConfig, ReadinessState state) {
+    public DiscoveryEndpoints(RouteInfoManager routes, KVConfigManager kvConfig, ServerPhase phase) {
         this.routes = routes;
         this.kvConfig = kvConfig;
-        this.state = state;
+        this.phase = phase;
     }
 
     public void addTo(Router router) {
@@ -48,7 +48,7 @@ public final class DiscoveryEndpoints {
     }
 
     private AdminResponse brokers(AdminRequest request) throws AdminException {
-        if (!state.isReady()) {
+        if (!phase.servesRoutes()) {
             // Prometheus retains its targets after an error, but would drop them for an empty list.
             throw new AdminException(
                     HttpResponseStatus.SERVICE_UNAVAILABLE,

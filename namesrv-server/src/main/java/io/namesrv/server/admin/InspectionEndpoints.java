@@ -65,6 +65,12 @@ public final class InspectionEndpoints {
     }
 
     private CompletableFuture<AdminResponse> impact(AdminRequest request) throws AdminException {
+        // An unencoded semicolon starts a new parameter, so broker=a;b would silently omit b.
+        if (!Set.of("broker", "zone", "limit")
+                .containsAll(request.query().parameters().keySet())) {
+            throw AdminException.badRequest(
+                    "unknown parameter (expected: broker, zone or limit; separate names by commas)");
+        }
         int limit = request.number("limit", Impact.DEFAULT_LIMIT, 1, NAMES_MAX);
         List<BrokerLiveInfo> brokers = routes.brokers();
         Set<BrokerLiveInfo> selected = new HashSet<>();
@@ -88,7 +94,7 @@ public final class InspectionEndpoints {
     }
 
     /**
-     * Returns the brokers that a repeatable parameter selects. A value that is not a name is a list separated by commas.
+     * Returns the brokers that a repeatable parameter selects. A value that is not a name is a list of names.
      *
      * @throws AdminException if a name matches no broker, because a typing error must not hide a loss
      */
@@ -106,7 +112,9 @@ public final class InspectionEndpoints {
         }
         List<BrokerLiveInfo> selected = new ArrayList<>();
         for (String value : request.query().parameters().getOrDefault(parameter, List.of())) {
-            for (String name : byName.containsKey(value) ? List.of(value) : List.of(value.split(",", -1))) {
+            for (String name : byName.containsKey(value)
+                    ? List.of(value)
+                    : List.of(value.strip().split("\\s*[,;]\\s*"))) {
                 List<BrokerLiveInfo> matches = byName.get(name);
                 if (matches == null || name.isEmpty()) {
                     throw AdminException.notFound(
@@ -134,7 +142,7 @@ public final class InspectionEndpoints {
                 selected.stream().mapToLong(BrokerLiveInfo::timeoutMillis).max().orElseThrow();
         long scanInterval =
                 config.get(ConfigKeys.SCAN_NOT_ACTIVE_BROKER_INTERVAL).toMillis();
-        // With several misses, the last scan but one already hides a broker from routes.
+        // With several misses, a broker is hidden from routes one scan before it is removed.
         long delay = Math.max(1, config.get(ConfigKeys.EVICTION_MISSES) - 1) * scanInterval;
         if (config.get(ConfigKeys.EVICTION_BRAKE) && selected.size() > allBrokers / 2) {
             delay += PauseAwareClock.GRACE_MILLIS;

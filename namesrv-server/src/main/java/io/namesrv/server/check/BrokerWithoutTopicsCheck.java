@@ -1,10 +1,13 @@
 package io.namesrv.server.check;
 
+import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.server.check.Cluster.Share;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.layout.Placement;
 import io.namesrv.server.layout.Sample;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,9 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds broker groups that lack the topics of their cluster. A topic is <em>common</em> if it is on several groups, and
- * on more than half of the groups that have topics. If at least two groups have all common topics, every group should
- * have them. Otherwise the operator probably distributes topics on purpose, and only empty groups are reported.
+ * Finds broker groups that lack the topics of their cluster. If two groups have the same topics, a group with only a
+ * part of these topics is reported. If the operator gives each group different topics, only empty groups are reported.
  */
 final class BrokerWithoutTopicsCheck extends StandingCheck {
 
@@ -27,40 +29,50 @@ final class BrokerWithoutTopicsCheck extends StandingCheck {
 
     @Override
     void inspect(Inspection inspection, Findings findings) {
+        inspection.requireBrokers(findings);
         Set<String> populated = new HashSet<>();
         for (Placement placement : inspection.layout().placements()) {
             placement.queues().forEach(queue -> populated.add(queue.brokerName()));
         }
         for (Cluster cluster : inspection.clusters()) {
-            long populatedGroups = cluster.groups().keySet().stream()
-                    .filter(populated::contains)
-                    .count();
             List<Share> all = cluster.shares().stream()
                     .filter(share -> !share.placement().topics().stream().allMatch(findings::isSilenced))
                     .toList();
-            List<Share> common = all.stream()
-                    .filter(share -> share.queues().size() > Math.max(1, populatedGroups / 2))
+            Map<String, BitSet> sharesByGroup = sharesByGroup(all);
+            Set<BitSet> seen = new HashSet<>();
+            List<BitSet> models = sharesByGroup.values().stream()
+                    .filter(shares -> !seen.add(shares))
+                    .distinct()
+                    .sorted(Comparator.comparing(BitSet::cardinality).reversed())
                     .toList();
-            Set<String> complete = groupsWithAll(common);
-            boolean uniform = complete.size() >= 2;
-            List<Share> expected = uniform ? common : all;
-            Set<String> satisfied = uniform ? complete : populated;
-            if (!expected.isEmpty()) {
-                List<String> lacking = cluster.groups().keySet().stream()
-                        .filter(group -> !satisfied.contains(group))
-                        .toList();
-                findings.addAll(lacking, group -> describe(group, cluster, expected, inspection.mqadmin(), findings));
+            for (String group : cluster.groups().keySet()) {
+                BitSet own = sharesByGroup.getOrDefault(group, new BitSet());
+                List<Share> expected = models.stream()
+                        .filter(model -> !model.equals(own) && own.stream().allMatch(model::get))
+                        .findFirst()
+                        .map(model -> model.stream().mapToObj(all::get).toList())
+                        .orElse(populated.contains(group) ? List.of() : all);
+                if (!expected.isEmpty()) {
+                    findings.addAll(
+                            List.of(group), name -> describe(name, cluster, expected, inspection.mqadmin(), findings));
+                }
             }
         }
     }
 
-    private static Set<String> groupsWithAll(List<Share> shares) {
-        Map<String, Integer> counts = new HashMap<>();
-        for (Share share : shares) {
-            share.queues().forEach(queue -> counts.merge(queue.brokerName(), 1, Integer::sum));
+    /** Returns the indexes of the shares that each group has. Ignores topics on one group, which have their own check. */
+    private static Map<String, BitSet> sharesByGroup(List<Share> shares) {
+        Map<String, BitSet> byGroup = new HashMap<>();
+        for (int i = 0; i < shares.size(); i++) {
+            List<TopicQueueEntry> queues = shares.get(i).queues();
+            if (queues.size() > 1) {
+                for (TopicQueueEntry queue : queues) {
+                    byGroup.computeIfAbsent(queue.brokerName(), first -> new BitSet())
+                            .set(i);
+                }
+            }
         }
-        counts.values().removeIf(count -> count < shares.size());
-        return counts.keySet();
+        return byGroup;
     }
 
     private static Finding describe(

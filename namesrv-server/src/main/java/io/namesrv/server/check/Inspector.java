@@ -4,7 +4,7 @@ import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.layout.ClusterLayout;
 import io.namesrv.server.monitor.JobScheduler;
-import io.namesrv.server.status.ReadinessState;
+import io.namesrv.server.status.ServerPhase;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +28,7 @@ public final class Inspector implements AutoCloseable {
     /** Brokers register every 30 seconds, so the first run after a start finds complete tables. */
     private static final Duration INTERVAL = Duration.ofSeconds(30);
 
-    /** A report is reused for this multiple of its running time, so frequent requests use a tenth of a core. */
+    /** While layout and settings are unchanged, a report is reused for this multiple of its running time. */
     private static final int REUSE_FACTOR = 9;
 
     private static final Duration MAX_REUSE = Duration.ofSeconds(5);
@@ -36,7 +36,7 @@ public final class Inspector implements AutoCloseable {
 
     private final StandingChecks checks;
     private final DynamicConfig config;
-    private final ReadinessState state;
+    private final ServerPhase phase;
     private final JobScheduler scheduler;
     private final Clock clock;
     private final Semaphore permits = new Semaphore(MAX_PENDING);
@@ -45,11 +45,13 @@ public final class Inspector implements AutoCloseable {
     /** The {@link System#nanoTime} until which the latest report is reused. Confined to the scheduler's thread. */
     private long reuseUntil;
 
+    private List<Object> latestInput = List.of();
+
     public Inspector(
-            StandingChecks checks, DynamicConfig config, ReadinessState state, JobScheduler scheduler, Clock clock) {
+            StandingChecks checks, DynamicConfig config, ServerPhase phase, JobScheduler scheduler, Clock clock) {
         this.checks = checks;
         this.config = config;
-        this.state = state;
+        this.phase = phase;
         this.scheduler = scheduler;
         this.clock = clock;
     }
@@ -87,7 +89,7 @@ public final class Inspector implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> submit(Supplier<T> task) {
-        if (!state.isReady()) {
+        if (!phase.servesRoutes()) {
             throw new RejectedExecutionException("the name server is starting or stopping");
         }
         if (!permits.tryAcquire()) {
@@ -107,11 +109,14 @@ public final class Inspector implements AutoCloseable {
 
     private CheckReport currentReport() {
         long start = System.nanoTime();
-        if (latest.isEmpty() || start - reuseUntil > 0) {
+        List<Object> input = List.of(checks.layout(), config.current());
+        if (!input.equals(latestInput) || start - reuseUntil > 0) {
             Instant now = clock.instant();
-            List<CheckResult> results = checks.run(config.current(), state.port(), now);
+            List<CheckResult> results =
+                    checks.run(config.current(), phase.state().port(), now);
             long total = results.stream().mapToLong(CheckResult::total).sum();
             long end = System.nanoTime();
+            latestInput = input;
             reuseUntil = end + Math.min(REUSE_FACTOR * (end - start), MAX_REUSE.toNanos());
             latest = Optional.of(new CheckReport(now, TimeUnit.NANOSECONDS.toMillis(end - start), total, results));
         }

@@ -1,5 +1,6 @@
 package io.namesrv.server.check;
 
+import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.CheckName;
@@ -9,11 +10,12 @@ import io.namesrv.server.layout.Placement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Finds order configurations that cannot be parsed, or that name a group that is not in the route of their topic. */
+/** Finds order configurations that cannot be parsed, or that name queues that are not in the route of their topic. */
 final class OrderConfCheck extends StandingCheck {
 
     OrderConfCheck() {
@@ -32,42 +34,63 @@ final class OrderConfCheck extends StandingCheck {
                 .collect(Collectors.toMap(placement -> placement.topics().get(0), Placement::queues));
         for (String topic : layout.orderTopics()) {
             OrderConf conf = layout.orderConf(topic);
-            Map<String, Integer> route = new TreeMap<>();
-            for (TopicQueueEntry queue : queuesByTopic.getOrDefault(topic, List.of())) {
-                route.put(queue.brokerName(), queue.declared().writeQueueNums());
-            }
+            Map<String, QueueData> route = new TreeMap<>();
+            queuesByTopic
+                    .getOrDefault(topic, List.of())
+                    .forEach(queue -> route.put(queue.brokerName(), queue.declared()));
             // An operator can store the configuration before creating the topic.
-            Set<String> available = route.isEmpty() ? layout.groups().keySet() : route.keySet();
+            Predicate<String> exists = route.isEmpty()
+                    ? layout.groups()::containsKey
+                    : group -> conf.queues().getOrDefault(group, 0) <= queueCount(route.get(group));
             List<String> missing = conf.queues().keySet().stream()
-                    .filter(group -> !available.contains(group))
+                    .filter(exists.negate())
                     .map(UntrustedText::sanitizeForLog)
                     .toList();
             if (!conf.valid() || !missing.isEmpty()) {
-                String cause = conf.valid()
-                        ? "the order configuration names a broker that is not registered or lacks the topic"
-                        : "the order configuration does not have the form name:number;name:number";
-                findings.addAll(
-                        List.of(topic),
-                        name -> new Finding(name, cause, missing, fix(name, conf, route, inspection.mqadmin())));
+                findings.addAll(List.of(topic), name -> describe(name, conf, route, missing, inspection.mqadmin()));
             }
         }
     }
 
-    /** Returns a command that retains the usable entries in their order. If there are none, it uses the route. */
-    private static List<String> fix(String topic, OrderConf conf, Map<String, Integer> route, Mqadmin mqadmin) {
-        Mqadmin.Command update = mqadmin.command("updateOrderConf").with("-t", topic);
+    /** Returns the number of queues for which a broker accepts messages, or -1 if the broker lacks the topic. */
+    private static int queueCount(@Nullable QueueData queues) {
+        return queues == null ? -1 : Math.max(queues.readQueueNums(), queues.writeQueueNums());
+    }
+
+    private static Finding describe(
+            String topic, OrderConf conf, Map<String, QueueData> route, List<String> missing, Mqadmin mqadmin) {
+        String cause = conf.valid()
+                ? "the order configuration names a broker or queues that are not in the route"
+                : "the order configuration does not have the form name:number;name:number";
         if (route.isEmpty()) {
-            return update.with("-m", "delete").ifSafe();
+            // There is no command, because the only broker of the topic may just be restarting.
+            return new Finding(
+                    topic, cause + "; if the topic was deleted, use updateOrderConf -m delete", missing, List.of());
         }
-        Map<String, Integer> usable = new LinkedHashMap<>(conf.queues());
-        usable.keySet().retainAll(route.keySet());
-        if (!conf.valid()) {
-            usable.replaceAll((group, queues) -> queues > 0 ? queues : route.getOrDefault(group, 0));
+        Mqadmin.Command update =
+                mqadmin.command("updateOrderConf").with("-t", topic).with("-m", "put");
+        return new Finding(
+                topic, cause, missing, update.with("-v", correct(conf, route)).ifSafe());
+    }
+
+    /**
+     * Returns a value with the usable entries in their order. Adds the other groups of the route if no entry is usable,
+     * or if a part of the value is not recognized and can therefore mean any group.
+     */
+    private static String correct(OrderConf conf, Map<String, QueueData> route) {
+        Map<String, Integer> entries = new LinkedHashMap<>();
+        conf.queues().forEach((group, number) -> {
+            QueueData queues = route.get(group);
+            if (queues != null) {
+                boolean usable = number <= queueCount(queues) && (number > 0 || conf.valid());
+                entries.put(group, usable ? number : queues.writeQueueNums());
+            }
+        });
+        if (entries.isEmpty() || (!conf.valid() && conf.queues().containsValue(0))) {
+            route.forEach((group, queues) -> entries.putIfAbsent(group, queues.writeQueueNums()));
         }
-        Map<String, Integer> entries = usable.isEmpty() ? route : usable;
-        String value = entries.entrySet().stream()
+        return entries.entrySet().stream()
                 .map(entry -> entry.getKey() + ":" + entry.getValue())
                 .collect(Collectors.joining(";"));
-        return update.with("-m", "put").with("-v", value).ifSafe();
     }
 }

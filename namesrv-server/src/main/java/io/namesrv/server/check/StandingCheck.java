@@ -1,10 +1,17 @@
 package io.namesrv.server.check;
 
+import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds one kind of risk. All checks run on the same thread. */
 abstract class StandingCheck {
+    private static final Logger log = LoggerFactory.getLogger(StandingCheck.class);
+
+    private final LogRateLimiter failures = new LogRateLimiter(1, Duration.ofMinutes(10));
     private final CheckName name;
     private final String advice;
 
@@ -19,7 +26,12 @@ abstract class StandingCheck {
 
     final CheckResult run(Inspection inspection) {
         Findings findings = new Findings(name, inspection.config().get(ConfigKeys.CHECKS_SILENCED));
-        inspect(inspection, findings);
+        try {
+            inspect(inspection, findings);
+        } catch (RuntimeException e) {
+            failures.error(log, "check failed name={} reason={}", name.label(), e.toString());
+            findings.skip("the check failed, see namesrv.log");
+        }
         return findings.toResult(advice);
     }
 }

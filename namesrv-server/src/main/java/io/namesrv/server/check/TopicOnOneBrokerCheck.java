@@ -17,6 +17,7 @@ final class TopicOnOneBrokerCheck extends StandingCheck {
 
     @Override
     void inspect(Inspection inspection, Findings findings) {
+        inspection.requireBrokers(findings);
         for (Cluster cluster : inspection.clusters()) {
             for (Cluster.Share share : cluster.shares()) {
                 QueueData queues = share.queues().get(0).declared();

@@ -21,6 +21,7 @@ final class UnevenQueuesCheck extends StandingCheck {
 
     @Override
     void inspect(Inspection inspection, Findings findings) {
+        inspection.requireBrokers(findings);
         Set<String> reported = new HashSet<>(); // a topic can be uneven in several clusters
         for (Cluster cluster : inspection.clusters()) {
             for (Cluster.Share share : cluster.shares()) {

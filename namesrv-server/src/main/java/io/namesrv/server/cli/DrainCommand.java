@@ -110,6 +110,9 @@ final class DrainCommand implements Callable<Integer> {
             }
             JSONObject json = JSON.parseObject(JSON.toJSONString(impact.get().toJson()));
             ImpactPrinter.lines(json).forEach(line -> terminal.error(line.text()));
+            if (impact.get().affectsOrderTopics()) {
+                terminal.error("warning: producers of order topics ignore the drain and continue to send to " + broker);
+            }
             long unwritable = impact.get().unwritable().total();
             if (unwritable > 0) {
                 warnAndConfirm(

@@ -15,16 +15,28 @@ import java.util.stream.Stream;
  * @param reduced the other topics that lose more than half of their writable or readable queues
  * @param orderConfs the topics whose order configuration names a group that loses its master or its last broker
  * @param masterless the groups that lose their master and still have a slave
+ * @param orderConfsApply whether clients get order configurations; otherwise {@code orderConfs} is no loss
  */
 public record Impact(
-        List<String> brokers, Names unwritable, Names unreadable, Names reduced, Names orderConfs, Names masterless) {
+        List<String> brokers,
+        Names unwritable,
+        Names unreadable,
+        Names reduced,
+        Names orderConfs,
+        Names masterless,
+        boolean orderConfsApply) {
     /** The default for the maximum number of names in each list. */
     public static final int DEFAULT_LIMIT = 100;
 
     /** Returns whether clients lose anything. */
     public boolean hasLoss() {
-        return Stream.of(unwritable, unreadable, reduced, orderConfs, masterless)
-                .anyMatch(names -> names.total() > 0);
+        return affectsOrderTopics()
+                || Stream.of(unwritable, unreadable, reduced, masterless).anyMatch(names -> names.total() > 0);
+    }
+
+    /** Returns whether producers use an order configuration that names one of the brokers. */
+    public boolean affectsOrderTopics() {
+        return orderConfsApply && orderConfs.total() > 0;
     }
 
     /** Returns the fields of the JSON form in a new, modifiable map. */

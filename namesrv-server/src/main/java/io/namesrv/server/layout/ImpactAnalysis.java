@@ -84,7 +84,9 @@ public final class ImpactAnalysis {
             }
         }
         NameSample orderConfs = new NameSample(limit);
-        layout.orderTopics().stream()
+        layout.placements().stream()
+                .filter(Placement::pinned)
+                .map(placement -> placement.topics().get(0))
                 .filter(topic ->
                         layout.orderConf(topic).queues().keySet().stream().anyMatch(this::isAffected))
                 .forEach(orderConfs::add);
@@ -98,7 +100,8 @@ public final class ImpactAnalysis {
                 unreadable.names(),
                 reduced.names(),
                 orderConfs.names(),
-                masterless.names());
+                masterless.names(),
+                orderConfsApply);
     }
 
     private boolean isAffected(String group) {

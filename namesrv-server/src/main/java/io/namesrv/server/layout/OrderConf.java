@@ -15,7 +15,8 @@ public record OrderConf(Map<String, Integer> queues, boolean valid) {
     /** Parses a value. If the value is invalid, the result contains the parts that can be recognized. */
     static OrderConf parse(String value) {
         Map<String, Integer> queues = new LinkedHashMap<>();
-        for (String entry : value.split(";", -1)) {
+        boolean valid = isValid(value);
+        for (String entry : value.split(valid ? ";" : "[;,]", -1)) {
             String[] parts = entry.split(":", 2);
             String group = parts[0].strip();
             String number = parts.length == 2 ? parts[1].strip() : "";
@@ -23,7 +24,7 @@ public record OrderConf(Map<String, Integer> queues, boolean valid) {
                 queues.put(group, isValid(group + ":" + number) ? Integer.parseInt(number) : 0);
             }
         }
-        return new OrderConf(Collections.unmodifiableMap(queues), isValid(value));
+        return new OrderConf(Collections.unmodifiableMap(queues), valid);
     }
 
     private static boolean isValid(String value) {

@@ -47,10 +47,12 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
 
     /** Guarded by the lock of the enclosing instance. */
     private static final class Quota {
+        final long limit;
         long available;
 
         Quota(long limit) {
-            available = limit;
+            this.limit = limit;
+            this.available = limit;
         }
     }
 
@@ -208,6 +210,16 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
     public void onViewsChanged() {
         queryService.onViewsChanged();
         monitor.checkAll();
+    }
+
+    /** Returns the used part of {@code routeWaitersMax}. */
+    public synchronized long waitingQueries() {
+        return queryCount.limit - queryCount.available;
+    }
+
+    /** Returns the used part of {@code routeWatchMemoryMax}, in bytes. */
+    public synchronized long watchMemory() {
+        return watchBytes.limit - watchBytes.available;
     }
 
     public synchronized int watcherCount() {

@@ -6,6 +6,11 @@ import io.namesrv.server.snapshot.RouteSnapshotManager;
 /** Describes the phase of the server between startup and shutdown. */
 public record ServerPhase(ReadinessState state, RouteSnapshotManager snapshots, StartupGate startupGate) {
 
+    /** Returns whether the server is ready and accepts route queries. Before that, its tables can be incomplete. */
+    public boolean servesRoutes() {
+        return state.isReady() && startupGate.remainingMillis() == 0;
+    }
+
     /** Returns {@code starting}, {@code loading}, {@code ready} or {@code stopping}. */
     String label() {
         if (state.isReady()) {

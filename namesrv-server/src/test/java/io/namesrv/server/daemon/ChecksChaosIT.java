@@ -70,9 +70,10 @@ final class ChecksChaosIT {
                         .isTrue();
                 impactMillis.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
                 deleteTopic(brokers, 2 * round + 1);
+                start = System.nanoTime();
                 JSONObject report = http.json("/api/v1/checks");
                 assertThat(report.getLongValue("total")).isGreaterThan(TOPICS / BROKERS);
-                checksMillis.add(report.getLongValue("tookMs"));
+                checksMillis.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
                 busy.addAll(queries.get());
             }
 

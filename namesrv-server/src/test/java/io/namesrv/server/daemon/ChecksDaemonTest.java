@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -176,14 +177,61 @@ class ChecksDaemonTest {
         put(ORDER, "t3", "gone:4");
         put(ORDER, "planned", "b1:4");
 
-        String missing = ": the order configuration names a broker that is not registered or lacks the topic [gone]";
+        String missing = ": the order configuration names a broker or queues that are not in the route [gone]";
         awaitFindings(
                 "order_conf_broken t1" + missing,
                 "mqadmin updateOrderConf -t t1 -m put -v 'b2:2;b1:3'",
                 "order_conf_broken t2: the order configuration does not have the form name:number;name:number []",
                 "mqadmin updateOrderConf -t t2 -m put -v 'b1:2;b2:4'",
-                "order_conf_broken t3" + missing,
-                "mqadmin updateOrderConf -t t3 -m delete");
+                "order_conf_broken t3"
+                        + missing.replace(" [", "; if the topic was deleted, use updateOrderConf -m delete ["));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"b2:2,b1:3 | b2:2;b1:3", "b1:4 b2:4 | b1:4;b2:4;b3:4", "b1:8;b2:2 | b1:4;b2:2"})
+    void corrected_order_configuration_loses_no_broker(String value, String corrected) throws Exception {
+        daemon.register(broker(1, "t1"), broker(2, "t1"), broker(3, "t1"));
+        put(ORDER, "t1", value);
+
+        assertThat(findings()).hasSize(2).endsWith("mqadmin updateOrderConf -t t1 -m put -v '" + corrected + "'");
+    }
+
+    @Test
+    void new_brokers_are_reported_until_they_have_all_topics() throws Exception {
+        String[] topics = IntStream.range(0, 150).mapToObj(i -> "t" + i).toArray(String[]::new);
+        daemon.register(broker(1, topics), broker(2, topics), broker(3, "t0"), broker(4, "t0"));
+        assertThat(findings()).hasSize(202).first().asString().startsWith("broker_without_topics b3: lacks 149 ");
+
+        String[] most = Arrays.copyOf(topics, 149);
+        daemon.register(broker(3, most).counter(2), broker(4, most).counter(2));
+        assertThat(findings())
+                .hasSize(4)
+                .startsWith("broker_without_topics b3: lacks 1 of the topics of cluster c1 [t149]");
+    }
+
+    @Test
+    void order_configuration_is_a_loss_only_if_producers_use_it() throws Exception {
+        daemon.register(broker(1, "t1"), broker(2, "t1"), broker(3, "t1"));
+        put(ORDER, "t1", "b1:4;b2:4");
+        put(ORDER, "deleted", "b3:4");
+        assertThat(run("impact", "b1").exitCode()).isZero();
+
+        daemon.request(Request.of(318).body("orderMessageEnable=true"));
+        assertThat(run("impact", "b1").exitCode()).isEqualTo(1);
+        assertThat(run("impact", "b3").exitCode()).isZero();
+        assertThat(run("drain", "b1", "--on", "127.0.0.1:" + daemon.port()).err())
+                .endsWith("warning: producers of order topics ignore the drain and continue to send to b1\n");
+    }
+
+    @Test
+    void incomplete_tables_do_not_count_as_healthy() throws Exception {
+        assertThat(run("doctor").out()).contains("topic_on_one_broker    skipped: no broker is registered\n");
+
+        daemon.request(Request.of(318).body("needWaitForService=true\nwaitSecondsForService=600"));
+        assertThat(run("doctor").err()).isEqualTo("the name server is starting or stopping (retry later)\n");
+        assertThat(new Http(port).get("/api/v1/discovery/brokers").statusCode()).isEqualTo(503);
     }
 
     @Test
@@ -313,11 +361,13 @@ class ChecksDaemonTest {
                 broker(3).with("__ZONE_NAME", "z1"));
 
         assertThat(run("impact", "10.0.0.1").out()).startsWith("Without b1/0, b2/0:\n");
-        assertThat(run("impact", "b1,b3").out()).startsWith("Without b1/0, b3/0:\n");
+        assertThat(run("impact", "b1, b3,").out()).startsWith("Without b1/0, b3/0:\n");
         assertThat(run("impact", "10.0.0.1:2", "--zone", "z1").out()).startsWith("Without b2/0, b3/0:\n");
         assertThat(run("impact", "b1", "b9"))
                 .isEqualTo(new CliInvocation.Result(
                         1, "", "broker \"b9\" matches no registered broker (see /api/v1/brokers for all brokers)\n"));
+        assertThat(new Http(port).get("/api/v1/impact?broker=b1;b2").statusCode())
+                .isEqualTo(400);
         assertThat(new Http(port).get("/api/v1/impact").statusCode()).isEqualTo(400);
     }
 }

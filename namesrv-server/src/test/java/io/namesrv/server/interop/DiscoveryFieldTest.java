@@ -22,10 +22,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests that Prometheus finds and scrapes the exporters of real brokers. */
 @Tag("field")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Execution(ExecutionMode.CONCURRENT)
 final class DiscoveryFieldTest {
     private static final Path PROMETHEUS = Path.of("/usr/bin/prometheus");
 
@@ -51,6 +54,7 @@ final class DiscoveryFieldTest {
                       - url: http://127.0.0.1:%d/api/v1/discovery/brokers?portOffset=-1
                         refresh_interval: 1s
                         authorization:
+                          type: Bearer
                           credentials: secret
                 """.formatted(adminPort));
         try (Processes processes = new Processes()) {

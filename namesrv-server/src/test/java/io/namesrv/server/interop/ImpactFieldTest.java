@@ -25,10 +25,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Compares the predictions of {@code impact} with the routes that remain after real brokers are killed. */
 @Tag("field")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Execution(ExecutionMode.CONCURRENT)
 final class ImpactFieldTest {
     private static final int LAYOUTS = 10;
     private static final int NEW_TOPICS = 8;

@@ -16,6 +16,6 @@ export function checks(page) {
     h('p', {class: 'muted'}, 'Checked at ', time(report.at), '. To accept a finding, add it to the setting checksSilenced.'),
     report.checks.filter(check => check.total).map(({name, advice, total, findings}) => h('section', {'data-key': name},
       h('h2', null, name), h('p', null, advice), h('ul', null, findings.map(finding)),
-      total > findings.length && h('p', null, `and ${number(total - findings.length)} more`)))), () => true);
-  page.every(10, load);
+      total > findings.length && h('p', null, `and ${number(total - findings.length)} more`)))));
+  page.every(5, load);
 }
