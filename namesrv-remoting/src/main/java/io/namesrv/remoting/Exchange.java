@@ -141,7 +141,16 @@ final class Exchange {
         long totalNanos = deferredAge < 0 ? ageNanos() : deferredAge;
         long queuedNanos = startedAge < 0 ? totalNanos : startedAge;
         dispatcher.observe(new RequestOutcome(
-                connection(), request.code(), lane, queuedNanos, totalNanos - queuedNanos, result, oneway, 1, false));
+                connection(),
+                request.code(),
+                lane,
+                queuedNanos,
+                totalNanos - queuedNanos,
+                result,
+                oneway,
+                1,
+                false,
+                0));
     }
 
     private void closeConnection(int result) {

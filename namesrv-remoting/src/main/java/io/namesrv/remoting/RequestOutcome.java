@@ -13,6 +13,7 @@ package io.namesrv.remoting;
  * @param oneway whether the request was one-way and got no response
  * @param count number of requests; {@code runNanos} is their total
  * @param isFastPath whether a {@link FastPathHandler} provided the responses
+ * @param cacheHits number of fast path responses whose body did not have to be encoded
  */
 public record RequestOutcome(
         Connection connection,
@@ -23,4 +24,5 @@ public record RequestOutcome(
         int result,
         boolean oneway,
         int count,
-        boolean isFastPath) {}
+        boolean isFastPath,
+        int cacheHits) {}

@@ -252,7 +252,7 @@ class RequestDispatcherTest {
         RemotingCommand response = caller.deferredResponses.get(0);
         assertThat(List.of(response.opaque(), response.serializeType())).containsExactly(7, SerializeType.ROCKETMQ);
         assertThat(outcomes)
-                .containsExactly(new RequestOutcome(connection, CODE, "inline", 600, 20, 0, false, 1, false));
+                .containsExactly(new RequestOutcome(connection, CODE, "inline", 600, 20, 0, false, 1, false, 0));
         RemotingCommand kept = request.withoutContent();
         assertThat(kept.extFields()).isEmpty();
         assertThat(kept.bodyBytes()).isEmpty();
@@ -461,7 +461,7 @@ class RequestDispatcherTest {
 
         assertResponse(dispatch(dispatcher, parse(CODE, 0, 477)), 16, "no");
         assertThat(outcomes)
-                .containsExactly(new RequestOutcome(connection, CODE, "inline", 600, 0, 16, false, 1, false));
+                .containsExactly(new RequestOutcome(connection, CODE, "inline", 600, 0, 16, false, 1, false, 0));
     }
 
     @Test
@@ -542,7 +542,7 @@ class RequestDispatcherTest {
 
         assertResponse(caller, 0, null);
         assertThat(outcomes)
-                .containsExactly(new RequestOutcome(connection, CODE, "inline", 2_600, 50, 0, false, 1, false));
+                .containsExactly(new RequestOutcome(connection, CODE, "inline", 2_600, 50, 0, false, 1, false, 0));
     }
 
     @Test
@@ -601,8 +601,8 @@ class RequestDispatcherTest {
 
         assertThat(outcomes)
                 .containsExactly(
-                        new RequestOutcome(connection, CODE, "inline", 600, 50, 22, false, 1, false),
-                        new RequestOutcome(connection, 9999, "", 650, 0, 3, true, 1, false));
+                        new RequestOutcome(connection, CODE, "inline", 600, 50, 22, false, 1, false, 0),
+                        new RequestOutcome(connection, 9999, "", 650, 0, 3, true, 1, false, 0));
     }
 
     @Test

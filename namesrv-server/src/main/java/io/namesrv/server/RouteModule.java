@@ -66,7 +66,7 @@ record RouteModule(
                 new RouteResponseCache(
                         routes,
                         epoch,
-                        views,
+                        queryService,
                         MemoryBudget.routeCacheMax(Runtime.getRuntime().maxMemory())),
                 watchers,
                 timestamps,

@@ -344,6 +344,11 @@ public final class RouteInfoManager {
         return tables.read(t -> TopicRouteQuery.find(t, topic, version(t, topic), supportActingMaster));
     }
 
+    /** Like {@link #versionedRoute}, but returns an empty result if a write operation holds the lock. Does not block. */
+    public Optional<VersionedRoute> tryVersionedRoute(String topic, boolean supportActingMaster) {
+        return tables.tryRead(t -> TopicRouteQuery.find(t, topic, version(t, topic), supportActingMaster));
+    }
+
     /** Returns the version of a topic, or an empty result if a write operation holds the lock. Does not block. */
     public Optional<TopicVersion> tryTopicVersion(String topic) {
         return tables.tryRead(t -> version(t, topic));

@@ -24,6 +24,7 @@ final class FastPathResponseBatch {
     private int code;
     private int result;
     private int count;
+    private int cacheHits;
     private long startNanos = Long.MIN_VALUE;
 
     FastPathResponseBatch(NettyConnection connection, RequestDispatcher dispatcher, PreparedResponseEncoder encoder) {
@@ -45,6 +46,7 @@ final class FastPathResponseBatch {
         code = request.code();
         result = response.code();
         count++;
+        cacheHits += response.isCacheMiss() ? 0 : 1;
         return true;
     }
 
@@ -87,8 +89,10 @@ final class FastPathResponseBatch {
 
     private void observe() {
         long now = System.nanoTime();
-        dispatcher.observe(new RequestOutcome(connection, code, "", 0, now - startNanos, result, false, count, true));
+        dispatcher.observe(
+                new RequestOutcome(connection, code, "", 0, now - startNanos, result, false, count, true, cacheHits));
         startNanos = now;
         count = 0;
+        cacheHits = 0;
     }
 }

@@ -6,6 +6,7 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerMemberGroup;
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.SystemTopics;
 import io.namesrv.core.data.TopicRouteData;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
 
 /**
  * Encodes response bodies as UTF-8 JSON. The members of JSON objects are in alphabetical order, and absent members are
- * omitted.
+ * omitted. Broker groups and queues are written directly, because each cache miss of a route query encodes them.
  *
  * <p>Maps with numeric keys can be written in two forms, see {@link Dialect}. Java clients can read both forms. A
  * client in another language may support only one of the two forms.
@@ -43,6 +44,9 @@ public final class ResponseBodyEncoder {
         }
     }
 
+    /** The typical length of a broker group with its queues in a route. */
+    private static final int GROUP_CHARS = 256;
+
     private ResponseBodyEncoder() {}
 
     /**
@@ -53,32 +57,39 @@ public final class ResponseBodyEncoder {
      *     response contains this member.
      */
     public static byte[] topicRoute(TopicRouteData route, String orderTopicConf, Dialect dialect) {
-        Map<String, Object> body = new TreeMap<>();
-        body.put(
-                "queueDatas", route.queueDatas().stream().map(TopicJson::toJson).toList());
-        body.put(
-                "brokerDatas",
-                route.brokerDatas().stream().map(ResponseBodyEncoder::group).toList());
-        body.put("filterServerTable", route.filterServerTable());
-        if (!orderTopicConf.isEmpty()) {
-            body.put("orderTopicConf", orderTopicConf);
+        StringBuilder json =
+                new StringBuilder(GROUP_CHARS * (route.brokerDatas().size() + 1));
+        json.append("{\"brokerDatas\":[");
+        for (BrokerData group : route.brokerDatas()) {
+            appendGroup(separate(json), group, dialect);
         }
+        json.append("],\"filterServerTable\":")
+                .append(route.filterServerTable().isEmpty() ? "{}" : toText(route.filterServerTable(), dialect));
+        if (!orderTopicConf.isEmpty()) {
+            appendString(json.append(",\"orderTopicConf\":"), orderTopicConf, dialect);
+        }
+        json.append(",\"queueDatas\":[");
+        for (QueueData queue : route.queueDatas()) {
+            appendQueue(separate(json), queue, dialect);
+        }
+        json.append(']');
         if (!route.topicQueueMappingByBroker().isEmpty()) {
             Map<String, Object> mappings = new TreeMap<>();
             route.topicQueueMappingByBroker().forEach((name, mapping) -> mappings.put(name, TopicJson.toJson(mapping)));
-            body.put("topicQueueMappingByBroker", mappings);
+            json.append(",\"topicQueueMappingByBroker\":").append(toText(mappings, dialect));
         }
-        return encode(body, dialect);
+        return json.append('}').toString().getBytes(StandardCharsets.UTF_8);
     }
 
     /** Encodes the response to a cluster query (106). */
     public static byte[] clusterInfo(ClusterInfo info, Dialect dialect) {
-        Map<String, Object> groups = new TreeMap<>();
-        info.brokerAddrTable().forEach((name, group) -> groups.put(name, group(group)));
-        Map<String, Object> body = new TreeMap<>();
-        body.put("brokerAddrTable", groups);
-        body.put("clusterAddrTable", info.clusterAddrTable());
-        return encode(body, dialect);
+        StringBuilder json = new StringBuilder("{\"brokerAddrTable\":{");
+        info.brokerAddrTable().forEach((name, group) -> {
+            appendString(separate(json), name, dialect);
+            appendGroup(json.append(':'), group, dialect);
+        });
+        json.append("},\"clusterAddrTable\":").append(toText(info.clusterAddrTable(), dialect));
+        return json.append('}').toString().getBytes(StandardCharsets.UTF_8);
     }
 
     /** Encodes the response to a member group query (901). */
@@ -87,12 +98,12 @@ public final class ResponseBodyEncoder {
         members.put("cluster", group.cluster());
         members.put("brokerName", group.brokerName());
         members.put("brokerAddrs", group.brokerAddrs());
-        return encode(Map.of("brokerMemberGroup", members), Dialect.BARE_KEYS);
+        return JSON.toJSONBytes(Map.of("brokerMemberGroup", members));
     }
 
     /** Encodes the response to the topic list queries 206, 224 and 311 to 313. */
     public static byte[] topicList(List<String> topics) {
-        return encode(Map.of("topicList", topics), Dialect.BARE_KEYS);
+        return JSON.toJSONBytes(Map.of("topicList", topics));
     }
 
     /** Encodes the response to the system topic query (304). */
@@ -100,7 +111,7 @@ public final class ResponseBodyEncoder {
         Map<String, Object> body = new TreeMap<>();
         topics.brokerAddr().ifPresent(addr -> body.put("brokerAddr", addr));
         body.put("topicList", topics.names());
-        return encode(body, Dialect.BARE_KEYS);
+        return JSON.toJSONBytes(body);
     }
 
     /**
@@ -108,35 +119,64 @@ public final class ResponseBodyEncoder {
      * contains the order configuration.
      */
     public static byte[] kvTable(Map<String, String> table) {
-        return encode(Map.of("table", table), Dialect.BARE_KEYS);
+        return JSON.toJSONBytes(Map.of("table", table));
     }
 
     /** Encodes the response to a data version query (322). */
     public static byte[] dataVersion(DataVersion version) {
-        return encode(TopicJson.toJson(version), Dialect.BARE_KEYS);
+        return JSON.toJSONBytes(TopicJson.toJson(version));
     }
 
-    private static Map<String, Object> group(BrokerData group) {
-        Map<String, Object> members = new TreeMap<>();
-        members.put("brokerAddrs", group.brokerAddrs());
-        members.put("brokerName", group.brokerName());
-        members.put("cluster", group.cluster());
-        members.put("enableActingMaster", group.enableActingMaster());
+    private static void appendGroup(StringBuilder json, BrokerData group, Dialect dialect) {
+        String quote = dialect == Dialect.STANDARD ? "\"" : "";
+        json.append("{\"brokerAddrs\":{");
+        group.brokerAddrs().forEach((id, address) -> {
+            separate(json).append(quote).append(id.longValue()).append(quote);
+            appendString(json.append(':'), address, dialect);
+        });
+        appendString(json.append("},\"brokerName\":"), group.brokerName(), dialect);
+        appendString(json.append(",\"cluster\":"), group.cluster(), dialect);
+        json.append(",\"enableActingMaster\":").append(group.enableActingMaster());
         if (!group.zoneName().isEmpty()) {
-            members.put("zoneName", group.zoneName());
+            appendString(json.append(",\"zoneName\":"), group.zoneName(), dialect);
         }
-        return members;
+        json.append('}');
+    }
+
+    private static void appendQueue(StringBuilder json, QueueData queue, Dialect dialect) {
+        appendString(json.append("{\"brokerName\":"), queue.brokerName(), dialect);
+        json.append(",\"perm\":").append(queue.perm());
+        json.append(",\"readQueueNums\":").append(queue.readQueueNums());
+        json.append(",\"topicSysFlag\":").append(queue.topicSysFlag());
+        json.append(",\"writeQueueNums\":").append(queue.writeQueueNums()).append('}');
+    }
+
+    /** Appends a comma, except at the start of an object or array. */
+    private static StringBuilder separate(StringBuilder json) {
+        char last = json.charAt(json.length() - 1);
+        return last == '{' || last == '[' ? json : json.append(',');
+    }
+
+    /** Appends a string in quotes. Leaves all escaping to the library. */
+    private static void appendString(StringBuilder json, String text, Dialect dialect) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c < ' ' || c > '~' || c == '"' || c == '\\') {
+                json.append(toText(text, dialect));
+                return;
+            }
+        }
+        json.append('"').append(text).append('"');
     }
 
     /**
-     * Encodes a body as JSON in the given dialect. Standard JSON is first written to a string, because fastjson2 2.0.64
-     * leaves U+0080 to U+07FF unescaped if it writes bytes.
+     * Encodes a value in the given dialect. Standard JSON is not written as bytes, because fastjson2 2.0.64 then leaves
+     * U+0080 to U+07FF unescaped.
      */
-    private static byte[] encode(Map<String, ?> body, Dialect dialect) {
+    private static String toText(Object value, Dialect dialect) {
         return dialect == Dialect.BARE_KEYS
-                ? JSON.toJSONBytes(body)
+                ? new String(JSON.toJSONBytes(value), StandardCharsets.UTF_8)
                 : JSON.toJSONString(
-                                body, JSONWriter.Feature.WriteNonStringKeyAsString, JSONWriter.Feature.EscapeNoneAscii)
-                        .getBytes(StandardCharsets.US_ASCII);
+                        value, JSONWriter.Feature.WriteNonStringKeyAsString, JSONWriter.Feature.EscapeNoneAscii);
     }
 }

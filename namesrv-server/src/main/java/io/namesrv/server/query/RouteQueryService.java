@@ -90,6 +90,19 @@ public final class RouteQueryService {
         String currentEpoch = epoch.current();
         NamesrvConfig settings = config.current();
         VersionedRoute route = routes.versionedRoute(topic, settings.get(ConfigKeys.SUPPORT_ACTING_MASTER));
+        return toClientRoute(topic, view, currentEpoch, settings, route);
+    }
+
+    /** Like {@link #current}, but returns an empty result instead of waiting for the route lock. */
+    Optional<ClientRoute> tryCurrent(String topic, AddressView view) {
+        String currentEpoch = epoch.current();
+        NamesrvConfig settings = config.current();
+        return routes.tryVersionedRoute(topic, settings.get(ConfigKeys.SUPPORT_ACTING_MASTER))
+                .map(route -> toClientRoute(topic, view, currentEpoch, settings, route));
+    }
+
+    private ClientRoute toClientRoute(
+            String topic, AddressView view, String currentEpoch, NamesrvConfig settings, VersionedRoute route) {
         return new ClientRoute(
                 topic,
                 topic.startsWith(TopicRouteData.SYNC_BROKER_MEMBER_PREFIX) ? AddressView.NONE : view,

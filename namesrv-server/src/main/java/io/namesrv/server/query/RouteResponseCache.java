@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,10 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Bounds.</b> The size is limited in bytes, and entries are evicted with the second-chance algorithm. Only
  * existing topics are cached, so clients cannot fill the cache with invented names. Responses for a single zone are not
  * cached.
+ *
+ * <p><b>Full cache.</b> Replacing an entry costs more than encoding a small route. Once the cache is full, the I/O thread
+ * therefore encodes most missing routes without storing them. A random sample of the misses is still stored, so that
+ * frequently queried topics get an entry.
  */
 public final class RouteResponseCache implements FastPathHandler {
     private static final byte[] TOPIC = ascii("topic");
@@ -51,6 +56,9 @@ public final class RouteResponseCache implements FastPathHandler {
 
     /** A response body is cached only if its size is at most 1/8 of the maximum size of the cache. */
     private static final int ENTRY_SHARE_MAX = 8;
+
+    /** If the cache is full, one in this number of misses is stored. */
+    private static final int MISSES_PER_ADMISSION = 64;
 
     private static final class Entry {
         final ResponseKey key;
@@ -85,6 +93,7 @@ public final class RouteResponseCache implements FastPathHandler {
 
     private final RouteInfoManager routes;
     private final RouteEpoch epoch;
+    private final RouteQueryService queryService;
     private final AddressViews views;
     private final long bytesMax;
     private final ConcurrentMap<ResponseKey, Entry> entries = new ConcurrentHashMap<>();
@@ -94,15 +103,20 @@ public final class RouteResponseCache implements FastPathHandler {
 
     private long bytes;
 
+    /** Whether the size has reached the limit, and has not fallen to half of the limit since. */
+    private volatile boolean full;
+
     /**
      * Creates an empty cache.
      *
      * @param bytesMax the approximate maximum size in bytes
      */
-    public RouteResponseCache(RouteInfoManager routes, RouteEpoch epoch, AddressViews views, long bytesMax) {
+    public RouteResponseCache(
+            RouteInfoManager routes, RouteEpoch epoch, RouteQueryService queryService, long bytesMax) {
         this.routes = routes;
         this.epoch = epoch;
-        this.views = views;
+        this.queryService = queryService;
+        this.views = queryService.addressViews();
         this.bytesMax = bytesMax;
     }
 
@@ -113,7 +127,7 @@ public final class RouteResponseCache implements FastPathHandler {
     // ---- lookup
 
     /**
-     * Returns the cached response, or an error response if the topic does not exist. Returns null if {@link
+     * Returns the route, or an error response if the topic does not exist. Returns null if {@link
      * RouteProcessor#getRouteInfoByTopic} must handle the query.
      */
     @Override
@@ -165,7 +179,10 @@ public final class RouteResponseCache implements FastPathHandler {
         Entry entry = entries.get(ResponseKey.ofRoute(
                 request.bytes(), request.valueStart(topicField), request.valueEnd(topicField), view, dialect));
         if (entry == null) {
-            return unknownTopicResponse(request.value(topicField));
+            String topic = request.value(topicField);
+            return full && ThreadLocalRandom.current().nextInt(MISSES_PER_ADMISSION) > 0
+                    ? uncachedResponse(topic, view, dialect)
+                    : unknownTopicResponse(topic);
         }
         return isCurrent(entry, tablesVersion) ? entry.use() : null;
     }
@@ -188,8 +205,25 @@ public final class RouteResponseCache implements FastPathHandler {
     private @Nullable PreparedResponse unknownTopicResponse(String topic) {
         return routes.tryTopicVersion(topic)
                 .filter(latest -> latest.topic() < 0)
-                .map(latest -> PreparedResponse.error(ResponseCode.TOPIC_NOT_EXIST, ClientRoute.notFoundRemark(topic)))
+                .map(latest -> notFound(topic))
                 .orElse(null);
+    }
+
+    private @Nullable PreparedResponse uncachedResponse(String topic, AddressView view, Dialect dialect) {
+        ClientRoute route = queryService.tryCurrent(topic, view).orElse(null);
+        if (route == null) {
+            return null;
+        }
+        if (!route.exists()) {
+            return notFound(topic);
+        }
+        return route.isSmall()
+                ? PreparedResponse.uncached(route.body(new BodyVariant(dialect, Optional.empty())))
+                : null;
+    }
+
+    private static PreparedResponse notFound(String topic) {
+        return PreparedResponse.error(ResponseCode.TOPIC_NOT_EXIST, ClientRoute.notFoundRemark(topic));
     }
 
     // ---- update
@@ -237,6 +271,7 @@ public final class RouteResponseCache implements FastPathHandler {
         }
         evictionQueue.add(entry);
         bytes += entry.bytes();
+        full = bytes > (full ? bytesMax / 2 : bytesMax);
         evict();
     }
 

@@ -95,7 +95,8 @@ public final class RequestStats implements RequestObserver {
             countUnsupported(outcome);
             code = UNSUPPORTED_CODE;
         } else if (code == RequestCode.GET_ROUTEINFO_BY_TOPIC) {
-            (outcome.isFastPath() ? cacheHits : cacheMisses).add(outcome.count());
+            cacheHits.add(outcome.cacheHits());
+            cacheMisses.add(outcome.count() - outcome.cacheHits());
         }
         record(code, outcome.result(), outcome.oneway(), outcome.count(), nanos);
         Lane lane = lanes.get(outcome.lane());

@@ -62,7 +62,8 @@ class RequestMetricsTest {
                 result,
                 oneway,
                 1,
-                false));
+                false,
+                0));
     }
 
     private static String bucket(String type, String bound) {
@@ -72,9 +73,27 @@ class RequestMetricsTest {
     @Test
     void fast_path_batch_counts_each_request_with_an_equal_share_of_the_time() {
         requests.onCompleted(new RequestOutcome(
-                Mockito.mock(Connection.class), 105, "", 0, TimeUnit.MICROSECONDS.toNanos(8_000), 0, false, 4, true));
+                Mockito.mock(Connection.class),
+                105,
+                "",
+                0,
+                TimeUnit.MICROSECONDS.toNanos(8_000),
+                0,
+                false,
+                4,
+                true,
+                3));
         requests.onCompleted(new RequestOutcome(
-                Mockito.mock(Connection.class), 105, "", 0, TimeUnit.MICROSECONDS.toNanos(3_000), 17, false, 1, true));
+                Mockito.mock(Connection.class),
+                105,
+                "",
+                0,
+                TimeUnit.MICROSECONDS.toNanos(3_000),
+                17,
+                false,
+                1,
+                true,
+                1));
 
         assertThat(samples("rocketmq_namesrv_request_seconds"))
                 .containsEntry(bucket("GET", "0.001"), 0.0)
@@ -89,8 +108,8 @@ class RequestMetricsTest {
                 .containsEntry("rocketmq_namesrv_requests_total{code=105, result=0, type=GET}", 4.0)
                 .containsEntry("rocketmq_namesrv_requests_total{code=105, result=17, type=GET}", 1.0);
         assertThat(samples("rocketmq_namesrv_answer_cache_total"))
-                .containsEntry("rocketmq_namesrv_answer_cache_total{result=hit}", 5.0)
-                .containsEntry("rocketmq_namesrv_answer_cache_total{result=miss}", 0.0);
+                .containsEntry("rocketmq_namesrv_answer_cache_total{result=hit}", 4.0)
+                .containsEntry("rocketmq_namesrv_answer_cache_total{result=miss}", 1.0);
     }
 
     @Test

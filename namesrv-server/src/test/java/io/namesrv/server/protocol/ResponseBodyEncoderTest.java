@@ -2,6 +2,8 @@ package io.namesrv.server.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONWriter.Feature;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerMemberGroup;
 import io.namesrv.core.data.ClusterInfo;
@@ -12,15 +14,20 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ResponseBodyEncoderTest {
@@ -98,5 +105,103 @@ class ResponseBodyEncoderTest {
                 .isEqualTo("{\"table\":{\"k\":\"a\\\"b\\n\"}}");
         assertThat(text(ResponseBodyEncoder.dataVersion(new DataVersion(1, 2, 3))))
                 .isEqualTo("{\"counter\":3,\"stateVersion\":1,\"timestamp\":2}");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void random_routes_and_clusters_have_the_same_bytes_as_with_the_library(Dialect dialect) {
+        Random random = new Random(105);
+        for (int round = 0; round < 2_000; round++) {
+            TopicRouteData route = randomRoute(random);
+            String orderTopicConf = randomText(random);
+            ClusterInfo info = new ClusterInfo(
+                    new TreeMap<>(route.brokerDatas().stream()
+                            .collect(Collectors.toMap(
+                                    BrokerData::brokerName, group -> group, (first, second) -> first))),
+                    new TreeMap<>(Map.of(randomText(random), new TreeSet<>(List.of(randomText(random))))));
+
+            assertThat(ResponseBodyEncoder.topicRoute(route, orderTopicConf, dialect))
+                    .as("%s", route)
+                    .isEqualTo(encodeWithLibrary(members(route, orderTopicConf), dialect));
+            assertThat(ResponseBodyEncoder.clusterInfo(info, dialect))
+                    .as("%s", info)
+                    .isEqualTo(encodeWithLibrary(members(info), dialect));
+        }
+    }
+
+    private static TopicRouteData randomRoute(Random random) {
+        TopicRouteData route =
+                new TopicRouteData(new ArrayList<>(), new ArrayList<>(), new TreeMap<>(), new TreeMap<>());
+        for (int groups = random.nextInt(4); groups > 0; groups--) {
+            String name = randomText(random);
+            SortedMap<Long, String> addrs = new TreeMap<>();
+            for (int members = random.nextInt(1, 4); members > 0; members--) {
+                addrs.put(random.nextLong() >>> random.nextInt(1, 64), randomText(random));
+            }
+            route.brokerDatas()
+                    .add(new BrokerData(randomText(random), name, addrs, random.nextBoolean(), randomText(random)));
+            route.queueDatas()
+                    .add(new QueueData(
+                            name, random.nextInt(99), random.nextInt(99), random.nextInt(8), random.nextInt()));
+            if (random.nextInt(4) == 0) {
+                route.filterServerTable().put(randomText(random), List.of(randomText(random)));
+                route.topicQueueMappingByBroker()
+                        .put(
+                                name,
+                                new TopicQueueMappingInfo("T1", "s", 1, name, 5, false, new TreeMap<>(Map.of(0, 1))));
+            }
+        }
+        return route;
+    }
+
+    /** Returns a text that can contain control characters, quotes and unpaired surrogates. */
+    private static String randomText(Random random) {
+        int[] bounds = {0x80, 0x80, 0x80, 0x100, 0x800, 0x20000};
+        int[] codePoints = random.ints(random.nextInt(12), 0, bounds[random.nextInt(bounds.length)])
+                .toArray();
+        return new String(codePoints, 0, codePoints.length);
+    }
+
+    private static Map<String, Object> members(TopicRouteData route, String orderTopicConf) {
+        Map<String, Object> mappings = new TreeMap<>();
+        route.topicQueueMappingByBroker().forEach((name, mapping) -> mappings.put(name, TopicJson.toJson(mapping)));
+        Map<String, Object> members = new TreeMap<>();
+        members.put(
+                "brokerDatas",
+                route.brokerDatas().stream()
+                        .map(ResponseBodyEncoderTest::members)
+                        .toList());
+        members.put("filterServerTable", route.filterServerTable());
+        members.put("orderTopicConf", orderTopicConf);
+        members.put(
+                "queueDatas", route.queueDatas().stream().map(TopicJson::toJson).toList());
+        members.put("topicQueueMappingByBroker", mappings);
+        members.remove("orderTopicConf", "");
+        members.remove("topicQueueMappingByBroker", Map.of());
+        return members;
+    }
+
+    private static Map<String, Object> members(ClusterInfo info) {
+        Map<String, Object> groups = new TreeMap<>();
+        info.brokerAddrTable().forEach((name, group) -> groups.put(name, members(group)));
+        return new TreeMap<>(Map.of("brokerAddrTable", groups, "clusterAddrTable", info.clusterAddrTable()));
+    }
+
+    private static Map<String, Object> members(BrokerData group) {
+        Map<String, Object> members = new TreeMap<>();
+        members.put("brokerAddrs", group.brokerAddrs());
+        members.put("brokerName", group.brokerName());
+        members.put("cluster", group.cluster());
+        members.put("enableActingMaster", group.enableActingMaster());
+        members.put("zoneName", group.zoneName());
+        members.remove("zoneName", "");
+        return members;
+    }
+
+    private static byte[] encodeWithLibrary(Map<String, Object> body, Dialect dialect) {
+        return dialect == Dialect.BARE_KEYS
+                ? JSON.toJSONBytes(body)
+                : JSON.toJSONString(body, Feature.WriteNonStringKeyAsString, Feature.EscapeNoneAscii)
+                        .getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -43,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -69,7 +70,7 @@ class RouteResponseCacheTest {
         KVConfigManager kvConfig =
                 new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE);
         queryService = new RouteQueryService(routes, kvConfig, config, epoch, new AddressViews());
-        cache = new RouteResponseCache(routes, epoch, new AddressViews(), BYTES_MAX);
+        cache = new RouteResponseCache(routes, epoch, queryService, BYTES_MAX);
     }
 
     /** Returns the header of a query as the I/O thread parses it. */
@@ -256,9 +257,49 @@ class RouteResponseCacheTest {
         }
 
         assertThat(cache.bytes()).isGreaterThan(BYTES_MAX / 2);
-        assertThat(find("topic-0")).isNotNull();
-        assertThat(find("topic-1")).isNull();
-        assertThat(find("topic-3999")).isNotNull();
+        assertThat(isCached("topic-0")).isTrue();
+        assertThat(isCached("topic-1")).isFalse();
+        assertThat(isCached("topic-3999")).isTrue();
+    }
+
+    private boolean isCached(String topic) {
+        PreparedResponse response = find(topic);
+        return response != null && !response.isCacheMiss();
+    }
+
+    private void fillCache() {
+        List<String> topics =
+                IntStream.range(0, 4_000).mapToObj(i -> "topic-" + i).toList();
+        register(100, 4, topics);
+        topics.forEach(this::encode);
+    }
+
+    @Test
+    void full_cache_encodes_most_misses_without_storing_them() {
+        fillCache();
+        register(1, 4, List.of("t1"));
+        byte[] expected = queryService.current("t1", AddressView.NONE).body(STANDARD);
+        int encoded = 0;
+
+        for (int i = 0; i < 4_000; i++) {
+            PreparedResponse response = find("t1");
+            if (response != null) {
+                assertThat(response.body()).isEqualTo(expected);
+                assertThat(response.isCacheMiss()).isTrue();
+                encoded++;
+            }
+        }
+
+        assertThat(encoded).isBetween(3_600, 3_999);
+        assertThat(find("unknown")).extracting(PreparedResponse::code).isEqualTo(17);
+    }
+
+    @Test
+    void full_cache_leaves_large_routes_to_the_processor() {
+        fillCache();
+        IntStream.range(0, 65).forEach(broker -> register(broker, 4, List.of("t1")));
+
+        assertThat(find("t1")).isNull();
     }
 
     @Test

@@ -107,7 +107,7 @@ class RouteVersionPropertyTest {
                     .load());
             RouteEpoch epoch = new RouteEpoch(Clock.fixed(Instant.ofEpochMilli(1), ZoneOffset.UTC));
             queryService = new RouteQueryService(routes, kvConfig, config, epoch, new AddressViews());
-            cache = new RouteResponseCache(routes, epoch, new AddressViews(), 10_000);
+            cache = new RouteResponseCache(routes, epoch, queryService, 10_000);
             watchers = new RouteWatchers(routes, queryService, RequestExecutor.inline("inline"), config.current());
             publisher = new RouteChangePublisher(
                     Mockito.mock(MinBrokerIdNotifier.class),
