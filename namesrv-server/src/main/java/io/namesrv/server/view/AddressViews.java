@@ -97,7 +97,7 @@ public final class AddressViews {
         return selection.view();
     }
 
-    /** Returns the view of a client with this address on this port; port 0 belongs to no view.  */
+    /** Returns the view of a client with this address on this port; port 0 belongs to no view. */
     public AddressView select(InetAddress source, int localPort) {
         return firstMatch(all(), source, localPort);
     }
