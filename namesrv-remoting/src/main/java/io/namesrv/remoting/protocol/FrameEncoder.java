@@ -1,6 +1,5 @@
 package io.namesrv.remoting.protocol;
 
-import com.alibaba.fastjson2.JSON;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;

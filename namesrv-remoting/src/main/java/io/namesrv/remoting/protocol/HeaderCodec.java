@@ -1,6 +1,5 @@
 package io.namesrv.remoting.protocol;
 
-import com.alibaba.fastjson2.JSON;
 import io.netty.buffer.ByteBuf;
 
 /** Decodes and encodes headers in one of the two formats. Immutable and thread-safe. */
