@@ -154,4 +154,26 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The jar with the test helpers does not exist if the build skips the compilation of tests. -->
+    <profile>
+      <id>test-helpers</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.namesrv</groupId>
+          <artifactId>namesrv-core</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -1,16 +1,16 @@
 package io.namesrv.core.route;
 
-import static io.namesrv.core.route.Fixtures.BROKER;
-import static io.namesrv.core.route.Fixtures.CLUSTER;
-import static io.namesrv.core.route.Fixtures.CONNECTION;
-import static io.namesrv.core.route.Fixtures.MASTER_ADDR;
-import static io.namesrv.core.route.Fixtures.ORDERS;
-import static io.namesrv.core.route.Fixtures.OTHER_BROKER;
-import static io.namesrv.core.route.Fixtures.SLAVE_ADDR;
-import static io.namesrv.core.route.Fixtures.master;
-import static io.namesrv.core.route.Fixtures.otherMaster;
-import static io.namesrv.core.route.Fixtures.slave;
-import static io.namesrv.core.route.Fixtures.topic;
+import static io.namesrv.core.route.SampleBrokers.BROKER;
+import static io.namesrv.core.route.SampleBrokers.CLUSTER;
+import static io.namesrv.core.route.SampleBrokers.CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
+import static io.namesrv.core.route.SampleBrokers.ORDERS;
+import static io.namesrv.core.route.SampleBrokers.OTHER_BROKER;
+import static io.namesrv.core.route.SampleBrokers.SLAVE_ADDR;
+import static io.namesrv.core.route.SampleBrokers.master;
+import static io.namesrv.core.route.SampleBrokers.otherMaster;
+import static io.namesrv.core.route.SampleBrokers.slave;
+import static io.namesrv.core.route.SampleBrokers.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerData;
@@ -22,8 +22,8 @@ import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.ScanResult;
-import io.namesrv.core.route.Fixtures.RegistrationBuilder;
-import io.namesrv.core.route.Fixtures.TestTables;
+import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
+import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package io.namesrv.core.route;
 
-import static io.namesrv.core.route.Fixtures.BROKER;
-import static io.namesrv.core.route.Fixtures.CLUSTER;
-import static io.namesrv.core.route.Fixtures.CONNECTION;
-import static io.namesrv.core.route.Fixtures.MASTER_ADDR;
-import static io.namesrv.core.route.Fixtures.OPERATOR;
-import static io.namesrv.core.route.Fixtures.OTHER_CONNECTION;
-import static io.namesrv.core.route.Fixtures.SLAVE_ADDR;
-import static io.namesrv.core.route.Fixtures.VERSION;
-import static io.namesrv.core.route.Fixtures.addrs;
-import static io.namesrv.core.route.Fixtures.master;
-import static io.namesrv.core.route.Fixtures.slave;
-import static io.namesrv.core.route.Fixtures.topic;
+import static io.namesrv.core.route.SampleBrokers.BROKER;
+import static io.namesrv.core.route.SampleBrokers.CLUSTER;
+import static io.namesrv.core.route.SampleBrokers.CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
+import static io.namesrv.core.route.SampleBrokers.OPERATOR;
+import static io.namesrv.core.route.SampleBrokers.OTHER_CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.SLAVE_ADDR;
+import static io.namesrv.core.route.SampleBrokers.VERSION;
+import static io.namesrv.core.route.SampleBrokers.addrs;
+import static io.namesrv.core.route.SampleBrokers.master;
+import static io.namesrv.core.route.SampleBrokers.slave;
+import static io.namesrv.core.route.SampleBrokers.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.PauseAwareClock;

@@ -1,20 +1,20 @@
 package io.namesrv.core.route;
 
-import static io.namesrv.core.route.Fixtures.BROKER;
-import static io.namesrv.core.route.Fixtures.CLUSTER;
-import static io.namesrv.core.route.Fixtures.CONNECTION;
-import static io.namesrv.core.route.Fixtures.MASTER_ADDR;
-import static io.namesrv.core.route.Fixtures.NEXT_VERSION;
-import static io.namesrv.core.route.Fixtures.OPERATOR;
-import static io.namesrv.core.route.Fixtures.OTHER_BROKER;
-import static io.namesrv.core.route.Fixtures.OTHER_CLUSTER;
-import static io.namesrv.core.route.Fixtures.OTHER_CONNECTION;
-import static io.namesrv.core.route.Fixtures.SLAVE_ADDR;
-import static io.namesrv.core.route.Fixtures.THIRD_ADDR;
-import static io.namesrv.core.route.Fixtures.mapping;
-import static io.namesrv.core.route.Fixtures.master;
-import static io.namesrv.core.route.Fixtures.otherMaster;
-import static io.namesrv.core.route.Fixtures.slave;
+import static io.namesrv.core.route.SampleBrokers.BROKER;
+import static io.namesrv.core.route.SampleBrokers.CLUSTER;
+import static io.namesrv.core.route.SampleBrokers.CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
+import static io.namesrv.core.route.SampleBrokers.NEXT_VERSION;
+import static io.namesrv.core.route.SampleBrokers.OPERATOR;
+import static io.namesrv.core.route.SampleBrokers.OTHER_BROKER;
+import static io.namesrv.core.route.SampleBrokers.OTHER_CLUSTER;
+import static io.namesrv.core.route.SampleBrokers.OTHER_CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.SLAVE_ADDR;
+import static io.namesrv.core.route.SampleBrokers.THIRD_ADDR;
+import static io.namesrv.core.route.SampleBrokers.mapping;
+import static io.namesrv.core.route.SampleBrokers.master;
+import static io.namesrv.core.route.SampleBrokers.otherMaster;
+import static io.namesrv.core.route.SampleBrokers.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -30,7 +30,7 @@ import io.namesrv.core.data.RegistrationRenewal;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableLimits;
-import io.namesrv.core.route.Fixtures.RegistrationBuilder;
+import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -149,7 +149,7 @@ class RegistrationRenewalTest {
     @Test
     void only_the_last_accepted_registration_can_be_renewed() {
         register(master());
-        register(master().topics(Fixtures.ORDERS, Fixtures.TBW102, Fixtures.topic("more")));
+        register(master().topics(SampleBrokers.ORDERS, SampleBrokers.TBW102, SampleBrokers.topic("more")));
 
         assertThat(renew(master())).isEmpty();
         assertThat(register(master())).isInstanceOf(Registered.class);
@@ -173,9 +173,9 @@ class RegistrationRenewalTest {
 
     @Test
     void rejected_registration_is_not_renewed() {
-        register(master().topics(Fixtures.ORDERS));
+        register(master().topics(SampleBrokers.ORDERS));
 
-        assertThat(renew(master().topics(Fixtures.ORDERS))).isEmpty();
+        assertThat(renew(master().topics(SampleBrokers.ORDERS))).isEmpty();
     }
 
     @Test

@@ -1,13 +1,13 @@
 package io.namesrv.core.route;
 
-import static io.namesrv.core.route.Fixtures.BROKER;
-import static io.namesrv.core.route.Fixtures.CLUSTER;
-import static io.namesrv.core.route.Fixtures.MASTER_ADDR;
-import static io.namesrv.core.route.Fixtures.OPERATOR;
-import static io.namesrv.core.route.Fixtures.OTHER_CLUSTER;
-import static io.namesrv.core.route.Fixtures.addrs;
-import static io.namesrv.core.route.Fixtures.master;
-import static io.namesrv.core.route.Fixtures.slave;
+import static io.namesrv.core.route.SampleBrokers.BROKER;
+import static io.namesrv.core.route.SampleBrokers.CLUSTER;
+import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
+import static io.namesrv.core.route.SampleBrokers.OPERATOR;
+import static io.namesrv.core.route.SampleBrokers.OTHER_CLUSTER;
+import static io.namesrv.core.route.SampleBrokers.addrs;
+import static io.namesrv.core.route.SampleBrokers.master;
+import static io.namesrv.core.route.SampleBrokers.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerAddrInfo;
@@ -16,8 +16,8 @@ import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.TopicRouteData;
-import io.namesrv.core.route.Fixtures.RegistrationBuilder;
-import io.namesrv.core.route.Fixtures.TestTables;
+import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
+import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,21 +1,21 @@
 package io.namesrv.core.route;
 
-import static io.namesrv.core.route.Fixtures.BROKER;
-import static io.namesrv.core.route.Fixtures.CONNECTION;
-import static io.namesrv.core.route.Fixtures.MASTER_ADDR;
-import static io.namesrv.core.route.Fixtures.NEXT_VERSION;
-import static io.namesrv.core.route.Fixtures.OPERATOR;
-import static io.namesrv.core.route.Fixtures.OTHER_BROKER;
-import static io.namesrv.core.route.Fixtures.OTHER_CLUSTER;
-import static io.namesrv.core.route.Fixtures.OTHER_CONNECTION;
-import static io.namesrv.core.route.Fixtures.SLAVE_ADDR;
-import static io.namesrv.core.route.Fixtures.mapping;
-import static io.namesrv.core.route.Fixtures.master;
-import static io.namesrv.core.route.Fixtures.otherMaster;
-import static io.namesrv.core.route.Fixtures.slave;
-import static io.namesrv.core.route.Fixtures.topic;
-import static io.namesrv.core.route.Fixtures.topicWithPerm;
-import static io.namesrv.core.route.Fixtures.topicWithSysFlag;
+import static io.namesrv.core.route.SampleBrokers.BROKER;
+import static io.namesrv.core.route.SampleBrokers.CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
+import static io.namesrv.core.route.SampleBrokers.NEXT_VERSION;
+import static io.namesrv.core.route.SampleBrokers.OPERATOR;
+import static io.namesrv.core.route.SampleBrokers.OTHER_BROKER;
+import static io.namesrv.core.route.SampleBrokers.OTHER_CLUSTER;
+import static io.namesrv.core.route.SampleBrokers.OTHER_CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.SLAVE_ADDR;
+import static io.namesrv.core.route.SampleBrokers.mapping;
+import static io.namesrv.core.route.SampleBrokers.master;
+import static io.namesrv.core.route.SampleBrokers.otherMaster;
+import static io.namesrv.core.route.SampleBrokers.slave;
+import static io.namesrv.core.route.SampleBrokers.topic;
+import static io.namesrv.core.route.SampleBrokers.topicWithPerm;
+import static io.namesrv.core.route.SampleBrokers.topicWithSysFlag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.ConnectionId;
@@ -26,9 +26,9 @@ import io.namesrv.core.data.RegisterTopicResult;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.TopicConfig;
-import io.namesrv.core.route.Fixtures.QueryResults;
-import io.namesrv.core.route.Fixtures.RegistrationBuilder;
-import io.namesrv.core.route.Fixtures.TestTables;
+import io.namesrv.core.route.SampleBrokers.QueryResults;
+import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
+import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -254,7 +254,7 @@ class RouteTableLimitsTest {
 
         tables.register(master().version(NEXT_VERSION));
         tables.register(master().addr("10.0.0.9:10911").version(NEXT_VERSION));
-        tables.routes.unregisterBroker(Fixtures.CLUSTER, OTHER_BROKER, Fixtures.THIRD_ADDR, CONNECTION);
+        tables.routes.unregisterBroker(SampleBrokers.CLUSTER, OTHER_BROKER, SampleBrokers.THIRD_ADDR, CONNECTION);
         tables.register(slave());
     }
 
@@ -309,7 +309,7 @@ class RouteTableLimitsTest {
         tables.register(otherMaster());
 
         assertRejected(tables, master().cluster(OTHER_CLUSTER), "clustersMax", 1);
-        tables.routes.unregisterBroker(Fixtures.CLUSTER, OTHER_BROKER, Fixtures.THIRD_ADDR, CONNECTION);
+        tables.routes.unregisterBroker(SampleBrokers.CLUSTER, OTHER_BROKER, SampleBrokers.THIRD_ADDR, CONNECTION);
         tables.register(master().cluster(OTHER_CLUSTER));
         assertThat(tables.routes.clusterInfo().clusterAddrTable()).containsOnlyKeys(OTHER_CLUSTER);
         assertThat(tables.members(BROKER)).doesNotContainValue(SLAVE_ADDR);
@@ -323,7 +323,7 @@ class RouteTableLimitsTest {
 
         tables.register(slave().cluster(OTHER_CLUSTER));
 
-        assertThat(tables.members(BROKER)).isEqualTo(Fixtures.addrs(0, MASTER_ADDR, 1, SLAVE_ADDR));
+        assertThat(tables.members(BROKER)).isEqualTo(SampleBrokers.addrs(0, MASTER_ADDR, 1, SLAVE_ADDR));
         assertThat(tables.routes.sizes()).isEqualTo(new RouteTableSizes(1, 1, 2, 2));
     }
 }

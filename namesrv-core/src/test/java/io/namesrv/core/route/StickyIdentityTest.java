@@ -1,14 +1,14 @@
 package io.namesrv.core.route;
 
-import static io.namesrv.core.route.Fixtures.CONNECTION;
-import static io.namesrv.core.route.Fixtures.NEXT_VERSION;
-import static io.namesrv.core.route.Fixtures.OTHER_BROKER;
-import static io.namesrv.core.route.Fixtures.OTHER_CLUSTER;
-import static io.namesrv.core.route.Fixtures.OTHER_CONNECTION;
-import static io.namesrv.core.route.Fixtures.THIRD_ADDR;
-import static io.namesrv.core.route.Fixtures.master;
-import static io.namesrv.core.route.Fixtures.slave;
-import static io.namesrv.core.route.Fixtures.stateVersion;
+import static io.namesrv.core.route.SampleBrokers.CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.NEXT_VERSION;
+import static io.namesrv.core.route.SampleBrokers.OTHER_BROKER;
+import static io.namesrv.core.route.SampleBrokers.OTHER_CLUSTER;
+import static io.namesrv.core.route.SampleBrokers.OTHER_CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.THIRD_ADDR;
+import static io.namesrv.core.route.SampleBrokers.master;
+import static io.namesrv.core.route.SampleBrokers.slave;
+import static io.namesrv.core.route.SampleBrokers.stateVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.PauseAwareClock;
@@ -18,7 +18,7 @@ import io.namesrv.core.data.RegisterBrokerResult.IdentityConflict;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableLimits;
-import io.namesrv.core.route.Fixtures.RegistrationBuilder;
+import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

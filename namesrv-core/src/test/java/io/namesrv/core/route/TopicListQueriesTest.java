@@ -1,24 +1,24 @@
 package io.namesrv.core.route;
 
-import static io.namesrv.core.route.Fixtures.BROKER;
-import static io.namesrv.core.route.Fixtures.CLUSTER;
-import static io.namesrv.core.route.Fixtures.MASTER_ADDR;
-import static io.namesrv.core.route.Fixtures.OTHER_BROKER;
-import static io.namesrv.core.route.Fixtures.OTHER_CLUSTER;
-import static io.namesrv.core.route.Fixtures.SLAVE_ADDR;
-import static io.namesrv.core.route.Fixtures.addrs;
-import static io.namesrv.core.route.Fixtures.master;
-import static io.namesrv.core.route.Fixtures.otherMaster;
-import static io.namesrv.core.route.Fixtures.slave;
-import static io.namesrv.core.route.Fixtures.topic;
-import static io.namesrv.core.route.Fixtures.topicWithSysFlag;
+import static io.namesrv.core.route.SampleBrokers.BROKER;
+import static io.namesrv.core.route.SampleBrokers.CLUSTER;
+import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
+import static io.namesrv.core.route.SampleBrokers.OTHER_BROKER;
+import static io.namesrv.core.route.SampleBrokers.OTHER_CLUSTER;
+import static io.namesrv.core.route.SampleBrokers.SLAVE_ADDR;
+import static io.namesrv.core.route.SampleBrokers.addrs;
+import static io.namesrv.core.route.SampleBrokers.master;
+import static io.namesrv.core.route.SampleBrokers.otherMaster;
+import static io.namesrv.core.route.SampleBrokers.slave;
+import static io.namesrv.core.route.SampleBrokers.topic;
+import static io.namesrv.core.route.SampleBrokers.topicWithSysFlag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.namesrv.core.data.BrokerMemberGroup;
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.SystemTopics;
-import io.namesrv.core.route.Fixtures.TestTables;
+import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

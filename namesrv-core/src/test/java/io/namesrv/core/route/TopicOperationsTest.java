@@ -1,20 +1,20 @@
 package io.namesrv.core.route;
 
-import static io.namesrv.core.route.Fixtures.BROKER;
-import static io.namesrv.core.route.Fixtures.CLUSTER;
-import static io.namesrv.core.route.Fixtures.MASTER_ADDR;
-import static io.namesrv.core.route.Fixtures.OPERATOR;
-import static io.namesrv.core.route.Fixtures.ORDERS;
-import static io.namesrv.core.route.Fixtures.OTHER_BROKER;
-import static io.namesrv.core.route.Fixtures.OTHER_CLUSTER;
-import static io.namesrv.core.route.Fixtures.addrs;
-import static io.namesrv.core.route.Fixtures.group;
-import static io.namesrv.core.route.Fixtures.mapping;
-import static io.namesrv.core.route.Fixtures.master;
-import static io.namesrv.core.route.Fixtures.otherMaster;
-import static io.namesrv.core.route.Fixtures.route;
-import static io.namesrv.core.route.Fixtures.slave;
-import static io.namesrv.core.route.Fixtures.topicWithPerm;
+import static io.namesrv.core.route.SampleBrokers.BROKER;
+import static io.namesrv.core.route.SampleBrokers.CLUSTER;
+import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
+import static io.namesrv.core.route.SampleBrokers.OPERATOR;
+import static io.namesrv.core.route.SampleBrokers.ORDERS;
+import static io.namesrv.core.route.SampleBrokers.OTHER_BROKER;
+import static io.namesrv.core.route.SampleBrokers.OTHER_CLUSTER;
+import static io.namesrv.core.route.SampleBrokers.addrs;
+import static io.namesrv.core.route.SampleBrokers.group;
+import static io.namesrv.core.route.SampleBrokers.mapping;
+import static io.namesrv.core.route.SampleBrokers.master;
+import static io.namesrv.core.route.SampleBrokers.otherMaster;
+import static io.namesrv.core.route.SampleBrokers.route;
+import static io.namesrv.core.route.SampleBrokers.slave;
+import static io.namesrv.core.route.SampleBrokers.topicWithPerm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.QueueData;
@@ -24,8 +24,8 @@ import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.data.WritePermResult;
-import io.namesrv.core.route.Fixtures.QueryResults;
-import io.namesrv.core.route.Fixtures.TestTables;
+import io.namesrv.core.route.SampleBrokers.QueryResults;
+import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -273,7 +273,7 @@ class TopicOperationsTest {
         tables.register(slave());
         tables.registerTopic("new", List.of(TWO_QUEUES));
 
-        tables.register(master().version(Fixtures.NEXT_VERSION));
+        tables.register(master().version(SampleBrokers.NEXT_VERSION));
 
         assertThat(tables.route("new").queueDatas()).containsExactly(TWO_QUEUES);
     }

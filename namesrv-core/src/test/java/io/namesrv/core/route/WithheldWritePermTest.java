@@ -1,16 +1,16 @@
 package io.namesrv.core.route;
 
-import static io.namesrv.core.route.Fixtures.BROKER;
-import static io.namesrv.core.route.Fixtures.CONNECTION;
-import static io.namesrv.core.route.Fixtures.MASTER_ADDR;
-import static io.namesrv.core.route.Fixtures.NEXT_VERSION;
-import static io.namesrv.core.route.Fixtures.OPERATOR;
-import static io.namesrv.core.route.Fixtures.OTHER_BROKER;
-import static io.namesrv.core.route.Fixtures.addrs;
-import static io.namesrv.core.route.Fixtures.group;
-import static io.namesrv.core.route.Fixtures.master;
-import static io.namesrv.core.route.Fixtures.otherMaster;
-import static io.namesrv.core.route.Fixtures.topicWithPerm;
+import static io.namesrv.core.route.SampleBrokers.BROKER;
+import static io.namesrv.core.route.SampleBrokers.CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
+import static io.namesrv.core.route.SampleBrokers.NEXT_VERSION;
+import static io.namesrv.core.route.SampleBrokers.OPERATOR;
+import static io.namesrv.core.route.SampleBrokers.OTHER_BROKER;
+import static io.namesrv.core.route.SampleBrokers.addrs;
+import static io.namesrv.core.route.SampleBrokers.group;
+import static io.namesrv.core.route.SampleBrokers.master;
+import static io.namesrv.core.route.SampleBrokers.otherMaster;
+import static io.namesrv.core.route.SampleBrokers.topicWithPerm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.PauseAwareClock;
@@ -22,8 +22,8 @@ import io.namesrv.core.data.RouteChange.WritePermEdit;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
-import io.namesrv.core.route.Fixtures.TestTables;
 import io.namesrv.core.route.RandomRouteOperations.Operation;
+import io.namesrv.core.route.SampleBrokers.TestTables;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.util.List;
 import java.util.Optional;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.LeakDetectionExtension;
 import io.namesrv.remoting.netty.NoResponseException.Reason;
@@ -17,8 +18,6 @@ import io.namesrv.remoting.tls.TlsMode;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -150,10 +149,7 @@ class ManagedConnectionTest {
 
     @Test
     void closed_port_fails_the_request() throws IOException {
-        String closedAddress;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            closedAddress = "127.0.0.1:" + socket.getLocalPort();
-        }
+        String closedAddress = "127.0.0.1:" + FreePorts.forServer();
 
         CompletableFuture<TimedResponse> future =
                 connection(closedAddress).send(request(1).withBody(new byte[100_000]), PATIENCE);

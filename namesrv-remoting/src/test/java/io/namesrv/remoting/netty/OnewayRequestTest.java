@@ -3,6 +3,7 @@ package io.namesrv.remoting.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
@@ -155,10 +156,7 @@ class OnewayRequestTest {
 
     @Test
     void requests_to_unreachable_or_invalid_addresses_are_dropped() throws IOException {
-        int closedPort;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            closedPort = socket.getLocalPort();
-        }
+        int closedPort = FreePorts.forServer();
         Sender sender = new Sender(256, 10, Duration.ofSeconds(5), Duration.ofMinutes(1), SerializeType.JSON);
 
         for (String target :

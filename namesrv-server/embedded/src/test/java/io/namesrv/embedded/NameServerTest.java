@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.client.NamesrvClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -108,7 +108,7 @@ class NameServerTest {
 
     @Test
     void setting_can_be_changed_at_run_time_and_survives_a_restart() throws Exception {
-        int adminPort = freePort();
+        int adminPort = FreePorts.forServer();
         try (NameServer namesrv = NameServer.builder()
                 .with("evictionMisses", 2)
                 .with("adminPort", adminPort)
@@ -188,7 +188,7 @@ class NameServerTest {
     void runs_without_logback() throws Exception {
         assertThatExceptionOfType(ClassNotFoundException.class)
                 .isThrownBy(() -> Class.forName("ch.qos.logback.classic.LoggerContext"));
-        int adminPort = freePort();
+        int adminPort = FreePorts.forServer();
         try (NameServer namesrv = NameServer.builder()
                 .with("logLevel", "DEBUG")
                 .with("adminPort", adminPort)
@@ -200,12 +200,6 @@ class NameServerTest {
                     .body();
 
             assertThat(facts).contains(namesrv.address(), "\"logs\":null");
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket any = new ServerSocket(0)) {
-            return any.getLocalPort();
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation.Result;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -113,10 +114,7 @@ final class CheckConfigCommandTest {
     @Test
     void missing_token_file_is_an_error() throws Exception {
         Path file = home.resolve("token");
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        int port = FreePorts.forServer();
 
         Result end = invocation()
                 .with("adminPort", port)
@@ -175,10 +173,7 @@ final class CheckConfigCommandTest {
 
     @Test
     void same_port_for_two_settings_is_an_error() throws Exception {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        int port = FreePorts.forServer();
 
         Result end =
                 invocation().with("listenPort", port).with("adminPort", port).run("check-config");

@@ -11,13 +11,12 @@ import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.netty.NoResponseException;
 import io.namesrv.remoting.netty.NoResponseException.Reason;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.client.RoutePicture.Member;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,10 +60,8 @@ final class NamesrvClientTest {
         return open(new NamesrvClient(String.join(";", servers), options, Optional::empty, millis::get));
     }
 
-    private static String unreachableAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "127.0.0.1:" + socket.getLocalPort();
-        }
+    private static String unreachableAddress() {
+        return "127.0.0.1:" + FreePorts.forServer();
     }
 
     private static Throwable failure(CompletableFuture<?> future) {

@@ -1,8 +1,8 @@
 package io.namesrv.server.config;
 
-import static io.namesrv.server.config.Fixtures.file;
-import static io.namesrv.server.config.Fixtures.properties;
-import static io.namesrv.server.config.Fixtures.with;
+import static io.namesrv.server.config.ConfigFixtures.file;
+import static io.namesrv.server.config.ConfigFixtures.properties;
+import static io.namesrv.server.config.ConfigFixtures.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.server.config.ConfigValidator.Finding;

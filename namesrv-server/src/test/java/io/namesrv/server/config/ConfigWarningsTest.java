@@ -1,7 +1,7 @@
 package io.namesrv.server.config;
 
-import static io.namesrv.server.config.Fixtures.loaded;
-import static io.namesrv.server.config.Fixtures.properties;
+import static io.namesrv.server.config.ConfigFixtures.loaded;
+import static io.namesrv.server.config.ConfigFixtures.properties;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.RouteTableLimits;

@@ -1,9 +1,9 @@
 package io.namesrv.server.config;
 
-import static io.namesrv.server.config.Fixtures.file;
-import static io.namesrv.server.config.Fixtures.loader;
-import static io.namesrv.server.config.Fixtures.properties;
-import static io.namesrv.server.config.Fixtures.with;
+import static io.namesrv.server.config.ConfigFixtures.file;
+import static io.namesrv.server.config.ConfigFixtures.loader;
+import static io.namesrv.server.config.ConfigFixtures.properties;
+import static io.namesrv.server.config.ConfigFixtures.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.server.config.ConfigUpdateResult.Applied;

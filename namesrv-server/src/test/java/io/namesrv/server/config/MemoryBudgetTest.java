@@ -1,6 +1,6 @@
 package io.namesrv.server.config;
 
-import static io.namesrv.server.config.Fixtures.loaded;
+import static io.namesrv.server.config.ConfigFixtures.loaded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 

@@ -5,7 +5,7 @@ import static io.namesrv.server.daemon.TestBroker.numbered;
 import static io.namesrv.server.daemon.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.server.daemon.Http;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.Request;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import io.namesrv.server.daemon.TestDaemon;
@@ -28,7 +28,7 @@ import org.openqa.selenium.Keys;
 @Tag("browser")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class AccessibilityBrowserTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
     private static final int TAB_PRESSES_MAX = 40;
 
     /** Collects the elements that can have the focus, in document order. */

@@ -2,7 +2,7 @@ package io.namesrv.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.server.daemon.Http;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.TestBroker;
 import io.namesrv.server.daemon.TestDaemon;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import org.openqa.selenium.Keys;
 @Tag("browser")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class AddressViewBrowserTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
     private static final String VIEWS = "views: [{name: far, networks: 192.0.2.0/24, brokers: {b1: 'far:1'}}]";
 
     @RegisterExtension

@@ -5,7 +5,7 @@ import static io.namesrv.server.daemon.TestBroker.numbered;
 import static io.namesrv.server.daemon.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.server.daemon.Http;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import io.namesrv.server.daemon.TestDaemon;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("browser")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ChecksBrowserTest {
-    private final int port = Http.freePort();
+    private final int port = FreePorts.forServer();
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon().with("adminPort", port);

@@ -4,7 +4,7 @@ import static io.namesrv.server.daemon.TestBroker.master;
 import static io.namesrv.server.daemon.TestBroker.numbered;
 import static org.awaitility.Awaitility.await;
 
-import io.namesrv.server.daemon.Http;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.TestDaemon;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -17,8 +17,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("browser")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class CompareBrowserTest {
-    private static final int PORT = Http.freePort();
-    private static final int PEER_PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
+    private static final int PEER_PORT = FreePorts.forServer();
 
     @RegisterExtension
     final TestDaemon peer = new TestDaemon().with("listenPort", PEER_PORT);

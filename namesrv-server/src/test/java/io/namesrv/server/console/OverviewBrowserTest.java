@@ -6,7 +6,7 @@ import static io.namesrv.server.daemon.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
-import io.namesrv.server.daemon.Http;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.TestDaemon;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("browser")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class OverviewBrowserTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
 
     private final FakeMonotonicClock clock = new FakeMonotonicClock();
 

@@ -3,7 +3,7 @@ package io.namesrv.server.console;
 import static io.namesrv.server.daemon.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.server.daemon.Http;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.TestDaemon;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -16,7 +16,7 @@ import org.openqa.selenium.Keys;
 @Tag("browser")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class TokenBrowserTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon().with("adminPort", PORT).with("adminToken", "s e crét");

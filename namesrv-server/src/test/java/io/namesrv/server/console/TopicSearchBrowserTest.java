@@ -3,7 +3,7 @@ package io.namesrv.server.console;
 import static io.namesrv.server.daemon.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.server.daemon.Http;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import io.namesrv.server.daemon.TestDaemon;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import org.openqa.selenium.Keys;
 @Tag("browser")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class TopicSearchBrowserTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
     private static final int BROKERS = 5;
     private static final int TOPICS_PER_BROKER = 20_000;
 

@@ -2,9 +2,9 @@ package io.namesrv.server.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.daemon.TestBroker.Topic;
-import io.namesrv.server.interop.FreePorts;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

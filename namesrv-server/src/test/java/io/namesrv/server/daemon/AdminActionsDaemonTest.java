@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +23,8 @@ import org.slf4j.LoggerFactory;
 /** Tests the changes that the admin server allows, and the requests for changes that it rejects. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class AdminActionsDaemonTest {
-    private static final int PORT = Http.freePort();
-    private static final int OTHER_PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
+    private static final int OTHER_PORT = FreePorts.forServer();
     private static final String TOKEN = "secret";
 
     @RegisterExtension

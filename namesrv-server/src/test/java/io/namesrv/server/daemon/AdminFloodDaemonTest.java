@@ -4,6 +4,7 @@ import static io.namesrv.server.daemon.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests that many connections and requests to the admin server do not affect brokers and clients. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class AdminFloodDaemonTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
     private static final int MAX_CONNECTIONS = 5;
 
     @RegisterExtension

@@ -3,6 +3,7 @@ package io.namesrv.server.daemon;
 import static io.namesrv.server.daemon.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.FreePorts;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class AdminHostileDaemonTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
     private static final String HOST = "Host: localhost\r\n";
     private static final String LAST = HOST + "Connection: close\r\n\r\n";
 

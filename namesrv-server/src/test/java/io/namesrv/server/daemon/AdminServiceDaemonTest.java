@@ -3,6 +3,7 @@ package io.namesrv.server.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.NamesrvController;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the token, the addresses and the connection limit of the admin server. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class AdminServiceDaemonTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon()

@@ -3,6 +3,7 @@ package io.namesrv.server.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class AuditDaemonTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
     private static final String ACCOUNT = "ops-anna";
     private static final String SECRET = "made-up-secret";
 

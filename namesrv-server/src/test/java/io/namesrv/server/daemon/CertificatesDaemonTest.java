@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.TestAuthority;
 import io.namesrv.server.config.TlsOptionsLoader;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests access control by client certificates. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class CertificatesDaemonTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
     private static final Request QUERY = Request.of(106);
     private static final Request REGISTER = TestBroker.master().register();
     private static final Request PUT =

@@ -2,6 +2,7 @@ package io.namesrv.server.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 final class CheckConfigDaemonTest {
     @RegisterExtension
-    final TestDaemon running = new TestDaemon().with("adminPort", Http.freePort());
+    final TestDaemon running = new TestDaemon().with("adminPort", FreePorts.forServer());
 
     @Test
     void ports_used_by_a_name_server_without_pid_file_are_warnings(@TempDir Path home) {

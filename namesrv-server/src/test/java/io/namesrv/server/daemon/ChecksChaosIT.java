@@ -4,6 +4,7 @@ import static io.namesrv.server.daemon.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ final class ChecksChaosIT {
     @TempDir
     private Path home;
 
-    private final int adminPort = Http.freePort();
+    private final int adminPort = FreePorts.forServer();
     private final Http http = new Http(adminPort);
 
     /** With 4 random brokers per topic, almost no two topics have the same placement. */

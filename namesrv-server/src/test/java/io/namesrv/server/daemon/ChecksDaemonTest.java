@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.tls.TlsMode;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.remoting.tls.TlsOptions.Identity;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ChecksDaemonTest {
     private static final String ORDER = "ORDER_TOPIC_CONFIG";
 
-    private final int port = Http.freePort();
+    private final int port = FreePorts.forServer();
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon().with("adminPort", port);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.SerializeType;
 import java.io.IOException;
 import java.time.Instant;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests the list of connections of the admin server. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ClientsDaemonTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
     private static final Request ROUTE = Request.of(105).with("topic", "t1");
     private static final Request NO_ROUTE = Request.of(105).with("topic", "nobody");
 

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import java.io.IOException;
@@ -172,7 +173,7 @@ class CompareDaemonTest {
     @Test
     void unreachable_server_is_a_difference_but_no_reachable_server_is_an_error() throws Exception {
         registerAtAll(master());
-        String down = "127.0.0.1:" + Http.freePort();
+        String down = "127.0.0.1:" + FreePorts.forServer();
 
         CommandResult oneDown = CommandResult.run("compare", address(first), address(second), "--with", down);
         CommandResult allDown = CommandResult.run("compare", down, "127.0.0.1:1");

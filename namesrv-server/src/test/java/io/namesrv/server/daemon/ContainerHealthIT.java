@@ -3,6 +3,7 @@ package io.namesrv.server.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.DaemonProcess.ExitResult;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -57,7 +58,7 @@ final class ContainerHealthIT {
     @Test
     void server_is_healthy_if_the_file_disables_the_admin_server() throws Exception {
         Path file = Files.writeString(home.resolve("namesrv.p"), "adminPort=0\n");
-        scripts.with("NAMESRV_CONF_METRICS_PORT", Integer.toString(Http.freePort()));
+        scripts.with("NAMESRV_CONF_METRICS_PORT", Integer.toString(FreePorts.forServer()));
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv", "-c", file.toString())) {
             daemon.awaitStarted();
 
@@ -68,7 +69,7 @@ final class ContainerHealthIT {
 
     @Test
     void admin_server_is_queried_if_the_metrics_port_does_not_report_the_health() throws Exception {
-        scripts.with("NAMESRV_CONF_ADMIN_PORT", Integer.toString(Http.freePort()));
+        scripts.with("NAMESRV_CONF_ADMIN_PORT", Integer.toString(FreePorts.forServer()));
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv")) {
             daemon.awaitStarted();
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
+import io.namesrv.core.testing.FreePorts;
 import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests the service discovery for Prometheus. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class DiscoveryDaemonTest {
-    private final int port = Http.freePort();
+    private final int port = FreePorts.forServer();
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon().with("adminPort", port);

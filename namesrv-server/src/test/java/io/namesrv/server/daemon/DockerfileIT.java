@@ -2,6 +2,7 @@ package io.namesrv.server.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.DaemonProcess.ExitResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ final class DockerfileIT {
 
     @Test
     void image_starts_is_healthy_and_stops() throws Exception {
-        int metricsPort = Http.freePort();
+        int metricsPort = FreePorts.forServer();
         Path steps = Files.writeString(
                 home.resolve("steps"),
                 SEPARATE_MOUNTS

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import java.util.List;
@@ -128,7 +129,7 @@ class DrainDaemonTest {
     @Test
     void drain_is_partial_if_a_server_is_unreachable() throws Exception {
         first.register(master());
-        String down = "127.0.0.1:" + Http.freePort();
+        String down = "127.0.0.1:" + FreePorts.forServer();
 
         CommandResult drainResult = CommandResult.run("drain", "b1", "--on", address(first) + ";" + down);
 

@@ -2,6 +2,7 @@ package io.namesrv.server.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.DaemonProcess.ExitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class EntryPointIT {
                 "./docker-entrypoint.sh sh mqnamesrv -c FILE"
             })
     void name_server_starts_with_the_given_file(String command) throws Exception {
-        int port = Http.freePort();
+        int port = FreePorts.forServer();
         Path file = Files.writeString(home.resolve("namesrv.p"), "listenPort=" + port + "\nbindAddress=127.0.0.1\n");
 
         try (DaemonProcess daemon = scripts.withoutConfigVariables()

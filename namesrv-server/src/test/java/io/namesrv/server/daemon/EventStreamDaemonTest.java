@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests the event stream of the admin server. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class EventStreamDaemonTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon()

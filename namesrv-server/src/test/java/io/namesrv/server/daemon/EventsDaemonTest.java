@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the events that the admin server returns for changes of brokers, topics and settings. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class EventsDaemonTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
 
     private final FakeMonotonicClock clock = new FakeMonotonicClock();
 

@@ -6,6 +6,7 @@ import static io.namesrv.server.daemon.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import io.namesrv.server.metrics.AlertRules;
 import io.namesrv.server.metrics.GrafanaBoard;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests the names, types and labels of all metric families in both formats, and metrics that are rarely above 0. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class MetricFamiliesDaemonTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
     private static final String PREFIX = "rocketmq_namesrv_";
 
     /** The name, type and labels of each metric. Dashboards and alert rules depend on them. */

@@ -4,6 +4,7 @@ import static io.namesrv.server.daemon.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.metrics.SampleLine;
 import io.namesrv.server.metrics.ScrapedPage;
 import java.net.http.HttpResponse;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests the metrics page with a parser that is as strict as a scraper. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class MetricsDaemonTest {
-    private static final int ADMIN_PORT = Http.freePort();
-    private static final int METRICS_PORT = Http.freePort();
+    private static final int ADMIN_PORT = FreePorts.forServer();
+    private static final int METRICS_PORT = FreePorts.forServer();
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon().with("adminPort", ADMIN_PORT).with("metricsPort", METRICS_PORT);

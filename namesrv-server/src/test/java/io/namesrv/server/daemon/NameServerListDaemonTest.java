@@ -3,6 +3,7 @@ package io.namesrv.server.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +21,7 @@ final class NameServerListDaemonTest {
     @Test
     void list_follows_its_file_unless_the_setting_overrides_it() throws Exception {
         Path file = Files.writeString(daemon.home().resolve("nsaddr"), "10.0.0.1:9876\n");
-        int port = Http.freePort();
+        int port = FreePorts.forServer();
         daemon.with("nsaddrFile", file).with("metricsPort", port).restart();
         Http http = new Http(port);
         assertThat(http.get("/rocketmq/nsaddr").body().strip()).isEqualTo("10.0.0.1:9876");

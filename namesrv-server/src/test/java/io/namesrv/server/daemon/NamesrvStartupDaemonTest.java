@@ -3,6 +3,7 @@ package io.namesrv.server.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.DaemonProcess.ExitResult;
 import java.io.IOException;
 import java.io.StringReader;
@@ -187,7 +188,7 @@ final class NamesrvStartupDaemonTest {
     @ValueSource(strings = {"TERM", "INT"})
     void server_reports_its_start_once_and_exits_with_0_after_a_signal(String signal) throws Exception {
         assumeFalse(signal.equals("INT") && DaemonProcess.isSigintIgnored(), "child processes of this JVM ignore INT");
-        int port = freePort();
+        int port = FreePorts.forServer();
         Path file = file("bindAddress=127.0.0.1\nlistenPort=" + port);
         try (DaemonProcess daemon = launch("-n", "localhost:1", "-configFile", file.toString())) {
             daemon.awaitStarted();
@@ -214,7 +215,7 @@ final class NamesrvStartupDaemonTest {
 
     @Test
     void warnings_and_the_address_of_the_console_are_printed() throws Exception {
-        int port = freePort();
+        int port = FreePorts.forServer();
         Path file = file("bindAddress=127.0.0.1\nlistenPort=0\nlistnPort=1");
         Map<String, String> environment =
                 Map.of("ROCKETMQ_HOME", home.toString(), "NAMESRV_CONF_ADMIN_PORT", Integer.toString(port));
@@ -230,7 +231,7 @@ final class NamesrvStartupDaemonTest {
 
     @Test
     void settings_are_read_from_the_home_directory_and_the_environment() throws Exception {
-        int port = freePort();
+        int port = FreePorts.forServer();
         Path file = home.resolve("conf/namesrv.properties");
         Files.createDirectories(file.getParent());
         Files.writeString(file, "bindAddress=127.0.0.1\nlistenPort=1");
@@ -260,7 +261,7 @@ final class NamesrvStartupDaemonTest {
 
     @Test
     void acknowledged_changes_survive_a_kill_of_the_process() throws Exception {
-        int port = freePort();
+        int port = FreePorts.forServer();
         String file = file("bindAddress=127.0.0.1\nlistenPort=" + port).toString();
         Request put = Request.of(100).with("namespace", "ns").with("key", "k").with("value", "v");
         try (DaemonProcess first = launch("-c", file)) {
@@ -320,11 +321,5 @@ final class NamesrvStartupDaemonTest {
         assertThat(result.err().lines()).hasSizeBetween(1, 2);
         assertThat(result.err()).contains(text).doesNotContain("Exception", "\tat ");
         assertThat(result.out()).doesNotContain("boot success");
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 }

@@ -11,6 +11,7 @@ import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import com.alibaba.fastjson2.schema.JSONSchema;
 import com.alibaba.fastjson2.schema.ValidateResult;
+import io.namesrv.core.testing.FreePorts;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,8 +29,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests that the OpenAPI description of the admin server matches its responses. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class OpenApiDaemonTest {
-    private static final int PORT = Http.freePort();
-    private static final int CLOSED_PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
+    private static final int CLOSED_PORT = FreePorts.forServer();
     private static final String TOKEN = "secret";
 
     /** Values for the parameters of the paths. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.compare.PeerComparisonJob;
 import java.time.Clock;
 import java.time.Duration;
@@ -19,14 +20,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests a daemon that compares itself with other name servers in the background. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class PeerComparisonDaemonTest {
-    private static final int ADMIN = Http.freePort();
-    private static final int PLAIN_ADMIN = Http.freePort();
-    private static final String DOWN = "127.0.0.1:" + Http.freePort();
+    private static final int ADMIN = FreePorts.forServer();
+    private static final int PLAIN_ADMIN = FreePorts.forServer();
+    private static final String DOWN = "127.0.0.1:" + FreePorts.forServer();
 
-    private static final int PEER = Http.freePort();
+    private static final int PEER = FreePorts.forServer();
 
-    private static final int ALONE = Http.freePort();
-    private static final int ALONE_ADMIN = Http.freePort();
+    private static final int ALONE = FreePorts.forServer();
+    private static final int ALONE_ADMIN = FreePorts.forServer();
 
     @RegisterExtension
     final TestDaemon alone = new TestDaemon()

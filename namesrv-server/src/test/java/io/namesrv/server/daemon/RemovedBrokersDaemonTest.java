@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
 import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests the list of removed brokers of the admin server. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class RemovedBrokersDaemonTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon().with("adminPort", PORT).with("eventsCapacity", 100);

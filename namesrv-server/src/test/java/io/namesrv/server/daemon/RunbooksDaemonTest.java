@@ -3,6 +3,7 @@ package io.namesrv.server.daemon;
 import static io.namesrv.server.daemon.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.metrics.AlertRules;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests that each alert has a runbook and that the commands in the runbooks work. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class RunbooksDaemonTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
     private static final String COMMAND = "    mqnamesrv ";
 
     @RegisterExtension

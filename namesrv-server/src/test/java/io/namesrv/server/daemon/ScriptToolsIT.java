@@ -3,6 +3,7 @@ package io.namesrv.server.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.DaemonProcess.ExitResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ final class ScriptToolsIT {
 
     @BeforeEach
     void setUp() throws IOException {
-        scripts = new Scripts(home).with("NAMESRV_CONF_ADMIN_PORT", Integer.toString(Http.freePort()));
+        scripts = new Scripts(home).with("NAMESRV_CONF_ADMIN_PORT", Integer.toString(FreePorts.forServer()));
     }
 
     private ExitResult run(String... arguments) throws Exception {

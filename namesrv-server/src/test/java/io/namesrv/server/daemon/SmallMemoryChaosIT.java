@@ -3,10 +3,9 @@ package io.namesrv.server.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.DaemonProcess.ExitResult;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,10 +51,7 @@ final class SmallMemoryChaosIT {
     }
 
     private void attack(Duration time) throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.forServer();
         Scripts scripts = new Scripts(home)
                 .with("JAVA_OPT_EXT", "-Xmx96m")
                 .with("NAMESRV_CONF_LISTEN_PORT", Integer.toString(port));

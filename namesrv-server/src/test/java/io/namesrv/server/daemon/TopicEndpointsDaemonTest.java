@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.FreePorts;
 import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +23,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests the endpoints that explain a route, wait for a topic, and return the list of name servers. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class TopicEndpointsDaemonTest {
-    private static final int PORT = Http.freePort();
-    private static final int METRICS_PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
+    private static final int METRICS_PORT = FreePorts.forServer();
 
     private final FakeMonotonicClock ticker = new FakeMonotonicClock();
 

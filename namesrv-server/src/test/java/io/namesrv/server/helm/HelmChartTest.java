@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONPath;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.TestAuthority;
 import io.namesrv.server.cli.CliInvocation;
-import io.namesrv.server.daemon.Http;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,7 +165,7 @@ final class HelmChartTest {
         var objects = useDefaults ? defaults : changed;
         Object container = at(objects.get("StatefulSet/namesrv"), "spec.template.spec.containers[0]");
         UnaryOperator<String> relocate =
-                text -> text.replace("=/", "=" + root + "/").replace("port: 9877", "port: " + Http.freePort());
+                text -> text.replace("=/", "=" + root + "/").replace("port: 9877", "port: " + FreePorts.forServer());
         for (Object mount : (List<?>) at(container, "volumeMounts")) {
             Path directory = Files.createDirectories(Path.of(root.toString(), (String) at(mount, "mountPath")));
             switch ((String) at(mount, "name")) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import java.nio.file.Path;
 import java.time.Duration;

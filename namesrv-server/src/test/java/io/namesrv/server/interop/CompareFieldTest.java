@@ -2,6 +2,7 @@ package io.namesrv.server.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import java.net.Socket;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.namesrv.server.interop;
 
+import io.namesrv.core.testing.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

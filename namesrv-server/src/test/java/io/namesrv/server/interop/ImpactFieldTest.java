@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.namesrv.server.interop;
 
+import io.namesrv.core.testing.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static io.namesrv.server.interop.Clusters.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.FreePorts;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;

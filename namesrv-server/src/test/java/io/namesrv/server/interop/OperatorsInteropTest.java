@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
-import java.io.IOException;
-import java.net.ServerSocket;
+import io.namesrv.core.testing.FreePorts;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -67,16 +66,10 @@ final class OperatorsInteropTest {
         return result.out();
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
     @Test
     void real_broker_appears_in_the_http_api_and_in_every_command(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        adminPort = freePort();
+        adminPort = FreePorts.forServer();
         Map<String, String> settings = Map.of("adminPort", Integer.toString(adminPort));
         try (NamesrvProcess namesrv = NamesrvProcess.start(directory, 0, settings)) {
             ApachePeers peers = ApachePeers.of("5.5.0", directory, namesrv.address());

@@ -5,6 +5,7 @@ import static io.namesrv.server.interop.WatchingClients.POLLING;
 import static io.namesrv.server.interop.WatchingClients.WATCHING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.FreePorts;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;

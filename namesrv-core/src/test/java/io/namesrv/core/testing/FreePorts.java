@@ -1,4 +1,4 @@
-package io.namesrv.server.interop;
+package io.namesrv.core.testing;
 
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Chooses free ports for programs that do not support port 0. */
+/** Chooses free ports for tests that must know a port before it is opened. */
 public final class FreePorts {
     /** Below the range that operating systems use for outgoing connections. */
     private static final int LOWEST = 20_000;
@@ -17,13 +17,13 @@ public final class FreePorts {
 
     private FreePorts() {}
 
-    /** Returns a free port for a server that is restarted on it. Never returns a port twice. */
+    /** Returns a free port. Never returns a port twice. */
     public static int forServer() {
         return forBroker();
     }
 
     /** Returns a port that is free together with {@code port - 2} and {@code port + 1}. Never returns a port twice. */
-    static synchronized int forBroker() {
+    public static synchronized int forBroker() {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             int port = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST) / 4 * 4;
             if (!RESERVED.contains(port) && isFree(port - 2) && isFree(port) && isFree(port + 1)) {

@@ -34,7 +34,7 @@ import java.util.TreeMap;
  * Test data: a 5.x master, its slave and another master, each with two topics and without acting-master support by
  * default.
  */
-final class Fixtures {
+final class SampleBrokers {
     static final String CLUSTER = "cluster-1";
     static final String OTHER_CLUSTER = "cluster-2";
     static final String BROKER = "broker-a";
@@ -50,7 +50,7 @@ final class Fixtures {
     static final TopicConfig ORDERS = topic("orders");
     static final TopicConfig TBW102 = new TopicConfig("TBW102", 8, 8, 7, 0);
 
-    private Fixtures() {}
+    private SampleBrokers() {}
 
     /** Returns the registration of the master of broker-a. */
     static RegistrationBuilder master() {

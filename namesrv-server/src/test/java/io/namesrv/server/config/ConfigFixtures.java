@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Creates configuration files, and loaders that do not read the settings of the test process. */
-final class Fixtures {
-    private Fixtures() {}
+final class ConfigFixtures {
+    private ConfigFixtures() {}
 
     /** Returns system properties with this directory as {@code rocketmqHome} and as user home. */
     static Map<String, String> properties(Path home) {
