@@ -81,11 +81,6 @@ public final class RequestExecutor {
         return queueSize.get();
     }
 
-    /** Returns the number of threads that are processing a request. */
-    public int activeThreads() {
-        return threadPool == null ? 0 : threadPool.getActiveCount();
-    }
-
     /** Starts or stops rejecting all requests as busy (code 2), including queued requests. */
     public void setShedding(boolean enabled) {
         shedding = enabled;

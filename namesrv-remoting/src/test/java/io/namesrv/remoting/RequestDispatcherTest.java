@@ -559,10 +559,12 @@ class RequestDispatcherTest {
     void queued_requests_get_a_response_when_the_executor_is_closed() {
         RequestExecutor executor = RequestExecutor.pooled("stuck", 1, 10, Duration.ZERO);
         CountDownLatch latch = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
         RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
                 .ordered(
                         CODE,
                         (sender, request) -> {
+                            started.countDown();
                             awaitUninterruptibly(latch);
                             return RemotingCommand.success();
                         },
@@ -574,7 +576,7 @@ class RequestDispatcherTest {
             Caller caller = new Caller(connection, serialExecutor);
             dispatcher.dispatch(caller, Fixtures.request(code), 100, 400);
             callers.add(caller);
-            await().until(() -> executor.activeThreads() == 1);
+            await().until(() -> started.getCount() == 0);
         }
 
         dispatcher.rejectQueued();

@@ -29,7 +29,7 @@ class RequestExecutorTest {
         RequestExecutor requestExecutor = RequestExecutor.pooled("narrow", 1, 2, Duration.ZERO);
         CountDownLatch latch = new CountDownLatch(1);
         assertThat(requestExecutor.offer(() -> block(latch))).isTrue();
-        await().until(() -> requestExecutor.queueSize() == 0 && requestExecutor.activeThreads() == 1);
+        await().until(() -> requestExecutor.queueSize() == 0);
 
         assertThat(requestExecutor.offer(() -> {})).isTrue();
         assertThat(requestExecutor.offer(() -> {})).isTrue();

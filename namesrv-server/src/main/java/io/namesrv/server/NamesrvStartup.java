@@ -105,7 +105,7 @@ public final class NamesrvStartup {
         try {
             LoadedConfig loaded = load(file);
             loaded.file().ifPresent(path -> console.print("load config properties file OK, " + path));
-            run(fitLimits(loaded), tls(), serializeType());
+            run(fitLimits(loaded), tls(), SerializeType.configured(ConfigLoader.systemProperties(), System.getenv()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (InitializationException e) {
@@ -203,19 +203,5 @@ public final class NamesrvStartup {
                     + HostPort.ofLocalServer(config.get(ConfigKeys.ADMIN_BIND_ADDRESS), adminPort) + "/");
         }
         LogDirectory.directory().ifPresent(directory -> console.print("log files: " + directory));
-    }
-
-    /**
-     * Returns the header format of the requests that this server sends. Apache's programs use the same system property
-     * and environment variable.
-     */
-    private static SerializeType serializeType() {
-        String name = System.getProperty(
-                "rocketmq.serialize.type", System.getenv().getOrDefault("ROCKETMQ_SERIALIZE_TYPE", "JSON"));
-        try {
-            return SerializeType.valueOf(name);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("rocketmq.serialize.type: " + name + " (expected: JSON or ROCKETMQ)", e);
-        }
     }
 }

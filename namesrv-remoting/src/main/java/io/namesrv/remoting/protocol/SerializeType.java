@@ -1,11 +1,14 @@
 package io.namesrv.remoting.protocol;
 
+import java.util.Map;
 import java.util.Optional;
 
 /** The format of a header. The fifth byte of a frame contains the number of the format. */
 public enum SerializeType {
     JSON(0),
     ROCKETMQ(1);
+
+    private static final String PROPERTY = "rocketmq.serialize.type";
 
     private final byte code;
 
@@ -25,5 +28,20 @@ public enum SerializeType {
             case 1 -> Optional.of(ROCKETMQ);
             default -> Optional.empty();
         };
+    }
+
+    /**
+     * Returns the format of the requests that a process sends. Apache's programs read the same system property and
+     * environment variable.
+     *
+     * @throws IllegalArgumentException if the configured name is unknown
+     */
+    public static SerializeType configured(Map<String, String> properties, Map<String, String> environment) {
+        String name = properties.getOrDefault(PROPERTY, environment.getOrDefault("ROCKETMQ_SERIALIZE_TYPE", "JSON"));
+        try {
+            return valueOf(name);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(PROPERTY + ": " + name + " (expected: JSON or ROCKETMQ)", e);
+        }
     }
 }

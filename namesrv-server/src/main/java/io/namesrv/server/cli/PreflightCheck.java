@@ -41,7 +41,6 @@ public final class PreflightCheck {
     private static final String LISTEN_PORT = "listenPort";
     private static final String VIEWS_FILE = "addressViewsFile";
     private static final String LOG_DIR = "NAMESRV_LOG_DIR";
-    private static final String SERIALIZE_TYPE = "rocketmq.serialize.type";
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -90,13 +89,10 @@ public final class PreflightCheck {
     }
 
     private void checkSerializeType() {
-        String name = cliContext
-                .properties()
-                .getOrDefault(SERIALIZE_TYPE, cliContext.environment().getOrDefault("ROCKETMQ_SERIALIZE_TYPE", "JSON"));
         try {
-            SerializeType ignored = SerializeType.valueOf(name);
-        } catch (IllegalArgumentException ignored) {
-            error(SERIALIZE_TYPE + ": " + name + " (expected: JSON or ROCKETMQ)");
+            SerializeType ignored = SerializeType.configured(cliContext.properties(), cliContext.environment());
+        } catch (IllegalArgumentException e) {
+            error(String.valueOf(e.getMessage()));
         }
     }
 

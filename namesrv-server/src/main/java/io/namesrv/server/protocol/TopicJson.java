@@ -162,16 +162,6 @@ public final class TopicJson {
         return new DataVersion(stateVersion, timestamp, counter);
     }
 
-    public static Map<String, Object> toJson(QueueData queue) {
-        Map<String, Object> members = new TreeMap<>();
-        members.put("brokerName", queue.brokerName());
-        members.put("perm", queue.perm());
-        members.put("readQueueNums", queue.readQueueNums());
-        members.put("topicSysFlag", queue.topicSysFlag());
-        members.put("writeQueueNums", queue.writeQueueNums());
-        return members;
-    }
-
     public static Map<String, Object> toJson(TopicQueueMappingInfo mapping) {
         Map<String, Object> members = new TreeMap<>();
         members.put("bname", mapping.bname());

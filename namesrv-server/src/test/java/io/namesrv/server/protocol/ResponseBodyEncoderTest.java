@@ -174,10 +174,23 @@ class ResponseBodyEncoderTest {
         members.put("filterServerTable", route.filterServerTable());
         members.put("orderTopicConf", orderTopicConf);
         members.put(
-                "queueDatas", route.queueDatas().stream().map(TopicJson::toJson).toList());
+                "queueDatas",
+                route.queueDatas().stream()
+                        .map(ResponseBodyEncoderTest::members)
+                        .toList());
         members.put("topicQueueMappingByBroker", mappings);
         members.remove("orderTopicConf", "");
         members.remove("topicQueueMappingByBroker", Map.of());
+        return members;
+    }
+
+    private static Map<String, Object> members(QueueData queue) {
+        Map<String, Object> members = new TreeMap<>();
+        members.put("brokerName", queue.brokerName());
+        members.put("perm", queue.perm());
+        members.put("readQueueNums", queue.readQueueNums());
+        members.put("topicSysFlag", queue.topicSysFlag());
+        members.put("writeQueueNums", queue.writeQueueNums());
         return members;
     }
 
