@@ -74,6 +74,7 @@ final class Exchange {
     /** Records that the response is deferred, and drops the content of the request. */
     void defer() {
         deferredAge = ageNanos();
+        request.releaseBody();
         request = request.withoutContent();
         responder.finish(null, frameBytes);
     }
@@ -127,6 +128,7 @@ final class Exchange {
      * @param result the response code for the observer
      */
     private void respond(@Nullable RemotingCommand response, int result) {
+        request.releaseBody();
         boolean oneway = request.isOneway();
         RemotingCommand sent =
                 oneway || response == null ? null : response.asResponseTo(request, dispatcher.protocolVersion());

@@ -1,5 +1,6 @@
 package io.namesrv.remoting;
 
+import io.namesrv.remoting.protocol.BodyPool;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
@@ -27,6 +28,9 @@ public final class ProcessorTable {
 
         @Nullable
         Semaphore queueSlots;
+
+        @Nullable
+        BodyPool bodyPool;
 
         String queueFullRemark = "";
 
@@ -73,6 +77,12 @@ public final class ProcessorTable {
         }
         orderedExecutor = entry.executor;
         entry.ordered = true;
+        return this;
+    }
+
+    /** Stores the large bodies of a registered code in a pool. They can be read until the response is ready or deferred. */
+    public ProcessorTable bodyPool(int code, BodyPool pool) {
+        existing(code).bodyPool = pool;
         return this;
     }
 

@@ -1,6 +1,7 @@
 package io.namesrv.remoting;
 
 import io.namesrv.remoting.ProcessorTable.Entry;
+import io.namesrv.remoting.protocol.BodyPool;
 import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.RemotingCommand;
@@ -104,6 +105,12 @@ public final class RequestDispatcher {
         exchange.authenticated = authenticated;
         enqueue(entry, exchange, responder.serialExecutor());
         return false;
+    }
+
+    /** Returns the pool for the body of a frame, if it has one. After {@link #dispatch}, the dispatcher releases the body. */
+    public @Nullable BodyPool bodyPool(RequestHeader header) {
+        Entry entry = entries.get(header.code());
+        return entry == null || header.isResponse() ? null : entry.bodyPool;
     }
 
     private static void checkValid(@Nullable Entry entry, RequestHeader request) throws RemotingCommandException {

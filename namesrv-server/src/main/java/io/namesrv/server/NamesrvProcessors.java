@@ -3,10 +3,12 @@ package io.namesrv.server;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.ProcessorTable;
 import io.namesrv.remoting.RequestExecutor;
+import io.namesrv.remoting.protocol.BodyPool;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.access.NamesrvAccessControl;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LimitKeys;
+import io.namesrv.server.config.MemoryBudget;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.metrics.RequestMetrics;
 import io.namesrv.server.operation.AdminOperations;
@@ -102,6 +104,10 @@ final class NamesrvProcessors {
                 registrations, inboundQuota, executors.registrations()::execute, REGISTRATION_MAX_WAIT);
         var broker = new BrokerProcessor(state.routes(), bodies, routeModule.changePublisher());
         table.orderedAsync(RequestCode.REGISTER_BROKER, registration, executors.liveness())
+                .bodyPool(
+                        RequestCode.REGISTER_BROKER,
+                        new BodyPool(
+                                MemoryBudget.bodyPoolMax(Runtime.getRuntime().maxMemory())))
                 .ordered(RequestCode.UNREGISTER_BROKER, broker::unregisterBroker, executors.liveness())
                 .maxQueued(
                         RequestCode.UNREGISTER_BROKER,

@@ -12,7 +12,7 @@ final class JsonLexer {
     static final long NO_SHORT_INTEGER = Long.MIN_VALUE;
 
     private final byte[] text;
-    private final int end;
+    final int end;
     private final int maxNumberLength;
     private final @Nullable StringInterner interner;
     private int position;

@@ -205,6 +205,11 @@ public final class JsonReader {
         return text;
     }
 
+    /** Returns the offset in {@link #text()} after the last byte of the input. */
+    public int limit() {
+        return lexer.end;
+    }
+
     /** Returns the offset in {@link #text()} of the next byte to read. */
     public int position() {
         return lexer.position();

@@ -6,6 +6,7 @@ import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionSerialExecutor;
 import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.Responder;
+import io.namesrv.remoting.protocol.BodyPool;
 import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.PreparedResponseEncoder;
@@ -69,6 +70,11 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
         readNanos = System.nanoTime();
         connection.recordBytesRead(bytes);
         return received.reserve(bytes);
+    }
+
+    @Override
+    public @Nullable BodyPool bodyPool(RequestHeader header) {
+        return dispatcher.bodyPool(header);
     }
 
     @Override

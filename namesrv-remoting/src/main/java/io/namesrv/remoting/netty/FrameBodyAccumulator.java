@@ -1,10 +1,13 @@
 package io.namesrv.remoting.netty;
 
+import io.namesrv.remoting.protocol.BodyPool;
+import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accumulates a large frame that arrives in many chunks, such as the registration of a broker with thousands of topics.
@@ -70,9 +73,18 @@ final class FrameBodyAccumulator {
         return receivedBytes == bodyLength;
     }
 
-    /** Returns the complete body and releases the chunks. */
-    byte[] body() {
-        byte[] body = new byte[bodyLength];
+    int contentBytes() {
+        return header.length + bodyLength;
+    }
+
+    /** Returns a copy of the command with the complete body, and releases the chunks. */
+    RemotingCommand attachBody(RemotingCommand command, @Nullable BodyPool pool) {
+        return pool == null
+                ? command.withBody(moveTo(new byte[bodyLength]))
+                : pool.attachBody(command, bodyLength, this::moveTo);
+    }
+
+    private byte[] moveTo(byte[] body) {
         int offset = 0;
         for (ByteBuf chunk : chunks) {
             int length = chunk.readableBytes();

@@ -5,6 +5,7 @@ import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.HeaderCodec;
 import io.namesrv.remoting.protocol.HeaderLimits;
 import io.namesrv.remoting.protocol.MalformedHeaderException;
+import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.netty.buffer.ByteBuf;
@@ -201,9 +202,14 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private ByteBuf accumulateBody(ChannelHandlerContext ctx, FrameBodyAccumulator frame, ByteBuf in) {
         ByteBuf remaining = frame.append(in);
         if (frame.isComplete() && !paused) {
-            largeFrame = null;
             try {
-                decodeWithCodec(ctx, frame.serializeType(), frame.header(), frame.body());
+                RemotingCommand header =
+                        HeaderCodec.of(frame.serializeType(), headerLimits).decode(frame.header(), new byte[0]);
+                RemotingCommand command = frame.attachBody(header, listener.bodyPool(header));
+                largeFrame = null;
+                onFrameComplete(command, frame.contentBytes());
+            } catch (MalformedHeaderException e) {
+                failConnection(ctx, CloseReason.BAD_FRAME, String.valueOf(e.getMessage()));
             } catch (RuntimeException | Error e) {
                 remaining.release();
                 throw e;

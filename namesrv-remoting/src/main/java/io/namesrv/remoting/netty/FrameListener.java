@@ -1,6 +1,8 @@
 package io.namesrv.remoting.netty;
 
+import io.namesrv.remoting.protocol.BodyPool;
 import io.namesrv.remoting.protocol.RequestHeader;
+import org.jspecify.annotations.Nullable;
 
 /** Receives the frames of a connection from its {@link FrameDecoder}. Called on the I/O thread. */
 interface FrameListener {
@@ -13,6 +15,11 @@ interface FrameListener {
      */
     default boolean onBytesRead(int bytes) {
         return true;
+    }
+
+    /** Returns the pool for the body of a large frame, or null to allocate an array. The listener releases the body. */
+    default @Nullable BodyPool bodyPool(RequestHeader header) {
+        return null;
     }
 
     /** Called with a complete frame. The header is valid only during the call. */

@@ -223,6 +223,7 @@ public final class FastHeaderParser implements RequestHeader {
                 remark,
                 Collections.unmodifiableMap(fields),
                 RemotingCommand.NO_BODY,
+                null,
                 null);
     }
 

@@ -137,7 +137,17 @@ final class JsonHeaderCodec implements HeaderCodec {
             json.end();
             RemotingCommandException defect = fields.defect(code);
             return new RemotingCommand(
-                    SerializeType.JSON, code, language, version, opaque, flag, remark, fields.fields(), body, defect);
+                    SerializeType.JSON,
+                    code,
+                    language,
+                    version,
+                    opaque,
+                    flag,
+                    remark,
+                    fields.fields(),
+                    body,
+                    null,
+                    defect);
         }
 
         private void member(String name) {

@@ -1,12 +1,13 @@
 package io.namesrv.remoting.protocol;
 
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A decoded frame: a request or a response. Immutable. Copies share the body of the original. */
+/** A decoded frame: a request or a response. Immutable until a pooled body is released. Copies share the body of the original. */
 public final class RemotingCommand implements RequestHeader {
     /** Flag bit of a response. */
     public static final int FLAG_RESPONSE = 1;
@@ -24,6 +25,7 @@ public final class RemotingCommand implements RequestHeader {
     private final @Nullable String remark;
     private final Map<String, String> extFields;
     private final byte[] body;
+    private final BodyPool.@Nullable Lease pooledBody;
     private final @Nullable RemotingCommandException defect;
 
     RemotingCommand(
@@ -36,6 +38,7 @@ public final class RemotingCommand implements RequestHeader {
             @Nullable String remark,
             Map<String, String> extFields,
             byte[] body,
+            BodyPool.@Nullable Lease pooledBody,
             @Nullable RemotingCommandException defect) {
         this.serializeType = serializeType;
         this.code = code;
@@ -46,6 +49,7 @@ public final class RemotingCommand implements RequestHeader {
         this.remark = remark;
         this.extFields = extFields;
         this.body = body;
+        this.pooledBody = pooledBody;
         this.defect = defect;
     }
 
@@ -74,7 +78,8 @@ public final class RemotingCommand implements RequestHeader {
 
     private static RemotingCommand plain(
             int code, @Nullable String remark, Map<String, String> extFields, byte[] body) {
-        return new RemotingCommand(SerializeType.JSON, code, LanguageCode.JAVA, 0, 0, 0, remark, extFields, body, null);
+        return new RemotingCommand(
+                SerializeType.JSON, code, LanguageCode.JAVA, 0, 0, 0, remark, extFields, body, null, null);
     }
 
     /** Returns the request code or, for a response, the response code. */
@@ -136,9 +141,31 @@ public final class RemotingCommand implements RequestHeader {
         return ExtFields.of(extFields);
     }
 
-    /** Returns the body as an array, which the caller must not modify; empty if there is none. */
+    /** Returns the body as an array, which the caller must not modify; empty if there is none. Copies a pooled body. */
     public byte[] bodyBytes() {
-        return body;
+        return pooledBody == null
+                ? body
+                : readBody(buffer ->
+                        ByteBuffer.allocate(buffer.limit()).put(buffer).array());
+    }
+
+    /** Reads a body without copying it. */
+    @FunctionalInterface
+    public interface BodyReader<T, E extends Exception> {
+        /** The body is the buffer's array from 0 to its limit. The reader must not modify it or use it after the call. */
+        T read(ByteBuffer body) throws E;
+    }
+
+    /** Passes the body to a reader. Throws an {@link IllegalStateException} if a pooled body has been released. */
+    public <T, E extends Exception> T readBody(BodyReader<T, E> reader) throws E {
+        return pooledBody == null ? reader.read(ByteBuffer.wrap(body)) : pooledBody.read(reader);
+    }
+
+    /** Returns the body to its {@link BodyPool}, if it has one. */
+    public void releaseBody() {
+        if (pooledBody != null) {
+            pooledBody.release();
+        }
     }
 
     /** Returns the format of the header. A response uses the format of its request. */
@@ -176,7 +203,12 @@ public final class RemotingCommand implements RequestHeader {
     /** Returns a copy with this body. The array is not copied and must not be modified afterwards. */
     public RemotingCommand withBody(byte[] newBody) {
         return new RemotingCommand(
-                serializeType, code, language, version, opaque, flag, remark, extFields, newBody, defect);
+                serializeType, code, language, version, opaque, flag, remark, extFields, newBody, null, defect);
+    }
+
+    RemotingCommand withBody(BodyPool.Lease lease) {
+        return new RemotingCommand(
+                serializeType, code, language, version, opaque, flag, remark, extFields, NO_BODY, lease, defect);
     }
 
     /**
@@ -184,7 +216,8 @@ public final class RemotingCommand implements RequestHeader {
      * response.
      */
     public RemotingCommand withoutContent() {
-        return new RemotingCommand(serializeType, code, language, version, opaque, flag, null, Map.of(), NO_BODY, null);
+        return new RemotingCommand(
+                serializeType, code, language, version, opaque, flag, null, Map.of(), NO_BODY, null, null);
     }
 
     /** Returns a copy with this version number. */
@@ -224,16 +257,18 @@ public final class RemotingCommand implements RequestHeader {
     @Override
     public String toString() {
         return "RemotingCommand[code=" + code + ", opaque=" + opaque + ", flag=" + flag + ", version=" + version + ", "
-                + serializeType + ", fields=" + extFields.size() + ", body=" + body.length + "]";
+                + serializeType + ", fields=" + extFields.size() + ", body="
+                + (pooledBody == null ? body.length : pooledBody.length) + "]";
     }
 
     private RemotingCommand withFields(Map<String, String> fields) {
-        return new RemotingCommand(serializeType, code, language, version, opaque, flag, remark, fields, body, defect);
+        return new RemotingCommand(
+                serializeType, code, language, version, opaque, flag, remark, fields, body, pooledBody, defect);
     }
 
     private RemotingCommand withHeader(SerializeType newType, int newVersion, int newOpaque, int newFlag) {
         return new RemotingCommand(
-                newType, code, language, newVersion, newOpaque, newFlag, remark, extFields, body, defect);
+                newType, code, language, newVersion, newOpaque, newFlag, remark, extFields, body, pooledBody, defect);
     }
 
     private static Map<String, String> copy(Map<String, String> fields) {

@@ -56,7 +56,7 @@ public final class RequestSignature {
     /** Returns a signed copy of a request. */
     public static RemotingCommand sign(RemotingCommand request, String accessKey, SecretKey key) {
         RemotingCommand named = request.withExtField(ACCESS_KEY, accessKey);
-        byte[] signature = signature(new TreeMap<>(named.extFields()), named.bodyBytes(), key);
+        byte[] signature = signature(new TreeMap<>(named.extFields()), named, key);
         return named.withExtField(SIGNATURE, new String(signature, StandardCharsets.US_ASCII));
     }
 
@@ -77,16 +77,18 @@ public final class RequestSignature {
     private static boolean verify(
             String claimedSignature, SortedMap<String, String> fields, RemotingCommand request, SecretKey key) {
         return MessageDigest.isEqual(
-                claimedSignature.getBytes(StandardCharsets.UTF_8), signature(fields, request.bodyBytes(), key));
+                claimedSignature.getBytes(StandardCharsets.UTF_8), signature(fields, request, key));
     }
 
-    private static byte[] signature(SortedMap<String, String> fields, byte[] body, SecretKey key) {
+    private static byte[] signature(SortedMap<String, String> fields, RemotingCommand request, SecretKey key) {
         Mac mac = initMac(key);
         for (String value : fields.values()) {
             mac.update(value.getBytes(StandardCharsets.UTF_8));
         }
-        mac.update(body);
-        return encode(mac);
+        return request.readBody(body -> {
+            mac.update(body);
+            return encode(mac);
+        });
     }
 
     /** Verifies a signature without decoding the header. */

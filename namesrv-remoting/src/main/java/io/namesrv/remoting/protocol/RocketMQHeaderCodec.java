@@ -56,7 +56,17 @@ final class RocketMQHeaderCodec implements HeaderCodec {
         }
         RemotingCommandException defect = fields.defect(code);
         return new RemotingCommand(
-                SerializeType.ROCKETMQ, code, language, version, opaque, flag, remark, fields.fields(), body, defect);
+                SerializeType.ROCKETMQ,
+                code,
+                language,
+                version,
+                opaque,
+                flag,
+                remark,
+                fields.fields(),
+                body,
+                null,
+                defect);
     }
 
     private static void readField(ByteBuffer in, ExtFieldsBuilder fields) throws MalformedHeaderException {

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -554,5 +555,22 @@ class RemotingServerTest {
         List<EventExecutor> threads = new ArrayList<>(List.of(channel.parent().eventLoop()));
         channel.eventLoop().parent().forEach(threads::add);
         return threads;
+    }
+
+    @Test
+    void consecutive_large_requests_use_the_same_pooled_array() throws Exception {
+        try (TestServer pooling = new TestServer();
+                RawConnection peer = pooling.connect()) {
+            for (int length : new int[] {900_000, 600_000}) {
+                byte[] body = new byte[length];
+                new Random(length).nextBytes(body);
+                RemotingCommand request =
+                        RawConnection.request(TestServer.POOLED, 1).withBody(body);
+                peer.send(request.withFlag(RemotingCommand.FLAG_RESPONSE)); // ignored, so it must not occupy the pool
+
+                assertThat(peer.send(request).receive().bodyBytes()).isEqualTo(body);
+            }
+            assertThat(pooling.bodyArrays.get(1)).isSameAs(pooling.bodyArrays.get(0));
+        }
     }
 }

@@ -10,10 +10,12 @@ import io.namesrv.remoting.ProcessorTable;
 import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.RequestObserver;
+import io.namesrv.remoting.protocol.BodyPool;
 import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +45,9 @@ final class TestServer implements AutoCloseable {
     /** Answered on the fast path. */
     static final int CACHED = 8;
 
+    /** Answered with the pooled body of the request, whose array is recorded in {@link #bodyArrays}. */
+    static final int POOLED = 9;
+
     /** The number of threads for all requests except {@link #ECHO} and {@link #MANUAL}. */
     static final int THREADS = 2;
 
@@ -52,6 +57,7 @@ final class TestServer implements AutoCloseable {
     /** The number of large responses created so far. */
     final AtomicInteger largeResponses = new AtomicInteger();
 
+    final List<byte[]> bodyArrays = new CopyOnWriteArrayList<>();
     final List<String> events = new CopyOnWriteArrayList<>();
     final List<CompletableFuture<RemotingCommand>> pendingResponses = new CopyOnWriteArrayList<>();
     final GlobalInboundQuota quota = new GlobalInboundQuota(0, "registrationInFlightMax");
@@ -95,6 +101,14 @@ final class TestServer implements AutoCloseable {
                             return RemotingCommand.success(large);
                         },
                         requestExecutor)
+                .register(
+                        POOLED,
+                        (sender, request) -> {
+                            bodyArrays.add(request.readBody(ByteBuffer::array));
+                            return RemotingCommand.success(request.bodyBytes());
+                        },
+                        requestExecutor)
+                .bodyPool(POOLED, new BodyPool(1 << 20))
                 .register(CACHED, (sender, request) -> RemotingCommand.error(1, "not cached"), inline)
                 .fastPath(CACHED, (connection, request) -> PreparedResponse.success(new byte[1]))
                 .register(HUGE, (sender, request) -> RemotingCommand.success(huge), requestExecutor)

@@ -17,6 +17,7 @@ import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.registration.RegistrationBodyParser.Body;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +110,7 @@ public class TableBenchmark {
     @Benchmark
     public Body parseBody() {
         try (GlobalInboundQuota.DecodeReservation reservation = inboundQuota.newReservation()) {
-            return parser.parseWrapped(json, reservation);
+            return parser.parseWrapped(ByteBuffer.wrap(json), reservation);
         }
     }
 

@@ -84,9 +84,14 @@ public final class MemoryBudget {
         this.costs = costs;
     }
 
-    /** Returns the maximum size of the route response cache in bytes: 64 MiB, or 1/16 of a small heap. */
+    /** Returns the maximum size of the route response cache in bytes: 48 MiB, or 3/64 of a small heap. */
     public static long routeCacheMax(long heapMax) {
-        return Math.min(64 << 20, heapMax / 16);
+        return Math.min(64 << 20, heapMax / 16) - bodyPoolMax(heapMax);
+    }
+
+    /** Returns the maximum size of the pool for registration bodies in bytes: 16 MiB, or 1/64 of a small heap. */
+    public static long bodyPoolMax(long heapMax) {
+        return Math.min(16 << 20, heapMax / 64);
     }
 
     /**
@@ -98,7 +103,7 @@ public final class MemoryBudget {
      */
     public static FittedConfig fit(LoadedConfig loaded, long heapMax, long directMax) throws ConfigException {
 
-        double heapBase = Math.min(40 * MIB, 0.4 * heapMax) + routeCacheMax(heapMax);
+        double heapBase = Math.min(40 * MIB, 0.4 * heapMax) + routeCacheMax(heapMax) + bodyPoolMax(heapMax);
         double directBase = Math.min(32 * MIB, 0.25 * directMax);
         MemoryBudget heap = new MemoryBudget("heap", (double) heapMax, heapBase, HEAP_COSTS);
         MemoryBudget direct = new MemoryBudget("direct memory", (double) directMax, directBase, DIRECT_COSTS);

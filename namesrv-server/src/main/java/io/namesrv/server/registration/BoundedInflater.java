@@ -4,6 +4,7 @@ import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.json.JsonFormatException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.zip.InflaterInputStream;
 
 /**
@@ -24,10 +25,11 @@ final class BoundedInflater extends InflaterInputStream {
      * @param maxInflatedBytes the maximum size of the inflated stream
      * @param reservation the quota reservation, to which the number of inflated bytes is added
      */
-    BoundedInflater(byte[] compressed, long maxInflatedBytes, GlobalInboundQuota.DecodeReservation reservation) {
+    BoundedInflater(ByteBuffer compressed, long maxInflatedBytes, GlobalInboundQuota.DecodeReservation reservation) {
         super(InputStream.nullInputStream());
         this.reservation = reservation;
-        this.maxInflatedBytes = Math.min(maxInflatedBytes, RATIO_EXEMPT_BYTES + (long) compressed.length * RATIO_MAX);
+        this.maxInflatedBytes =
+                Math.min(maxInflatedBytes, RATIO_EXEMPT_BYTES + (long) compressed.remaining() * RATIO_MAX);
         inf.setInput(compressed); // all at once, which saves a copy
     }
 

@@ -56,7 +56,7 @@ public final class CompressedRegistrationDecoder {
     }
 
     /** Decodes a body. The sizes of the inflated body and of the decoded objects are added to the reservation. */
-    Body decode(byte[] body, int callerVersion, GlobalInboundQuota.DecodeReservation reservation) {
+    Body decode(ByteBuffer body, int callerVersion, GlobalInboundQuota.DecodeReservation reservation) {
         try (DataInputStream input = new DataInputStream(
                 new BufferedInputStream(new BoundedInflater(body, maxInflatedBytes, reservation)))) {
             TopicTableBuilder table = bodyParser.newTableBuilder(reservation);

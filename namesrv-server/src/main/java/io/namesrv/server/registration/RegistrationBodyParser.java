@@ -12,6 +12,7 @@ import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.json.StringInterner;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.TopicJson;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,8 +77,14 @@ public final class RegistrationBodyParser {
      * Creates a reader for a topic table. The reader returns the same instance for equal strings. This saves memory,
      * because the same names occur many times in a table.
      */
-    private JsonReader newTableReader(byte[] text) {
-        return JsonReader.withInterner(new StringInterner(), text, 0, text.length, jsonMaxDepth, jsonMaxNumberLength);
+    private JsonReader newTableReader(ByteBuffer text) {
+        return JsonReader.withInterner(
+                new StringInterner(),
+                text.array(),
+                text.arrayOffset(),
+                text.limit(),
+                jsonMaxDepth,
+                jsonMaxNumberLength);
     }
 
     /** Creates a builder for the topics of one body. */
@@ -92,7 +99,7 @@ public final class RegistrationBodyParser {
      * @param reservation the quota reservation, to which the size of the parsed objects is added
      * @throws QuotaExceededException if the quota is used up
      */
-    Body parseWrapped(byte[] body, GlobalInboundQuota.DecodeReservation reservation) {
+    Body parseWrapped(ByteBuffer body, GlobalInboundQuota.DecodeReservation reservation) {
         JsonReader json = newTableReader(body);
         TopicTableBuilder table = newTableBuilder(reservation);
         List<String> filterServers = new ArrayList<>();
@@ -112,7 +119,7 @@ public final class RegistrationBodyParser {
      * Parses a registration body in the format that brokers used before release 3.0.11. The body contains only the
      * topic table.
      */
-    Body parseUnwrapped(byte[] body, GlobalInboundQuota.DecodeReservation reservation) {
+    Body parseUnwrapped(ByteBuffer body, GlobalInboundQuota.DecodeReservation reservation) {
         JsonReader json = newTableReader(body);
         TopicTableBuilder table = newTableBuilder(reservation);
         readWrapper(json, table);

@@ -3,12 +3,14 @@ package io.namesrv.server.registration;
 import io.namesrv.core.data.Registration;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.json.JsonFormatException;
+import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import io.namesrv.server.protocol.RequestHeaders.RegisterBroker;
 import io.namesrv.server.registration.RegistrationBodyParser.Body;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.CRC32;
@@ -69,11 +71,11 @@ public final class RegistrationDecoder {
         if (broker.brokerId() < 0) {
             throw reject(RegistrationRejection.INVALID, "brokerId is negative");
         }
-        byte[] content = request.body();
-        if (header.bodyCrc32() != 0 && header.bodyCrc32() != crc32(content)) {
+        RemotingCommand command = request.command();
+        if (header.bodyCrc32() != 0 && header.bodyCrc32() != command.readBody(RegistrationDecoder::crc32)) {
             throw reject(RegistrationRejection.CRC, "crc32 not match");
         }
-        Body body = decodeBody(header, content, request.callerVersion(), reservation);
+        Body body = command.readBody(content -> decodeBody(header, content, command.version(), reservation));
         return new Registration(
                 new Registration.Broker(
                         broker.clusterName(),
@@ -100,17 +102,20 @@ public final class RegistrationDecoder {
     }
 
     /** Computes the checksum as brokers do: CRC-32 with the sign bit cleared, 0 for an empty body. */
-    private static int crc32(byte[] content) {
+    private static int crc32(ByteBuffer content) {
         CRC32 crc = new CRC32();
         crc.update(content);
         return (int) (crc.getValue() & 0x7FFFFFFF);
     }
 
     private Body decodeBody(
-            RegisterBroker header, byte[] content, int callerVersion, GlobalInboundQuota.DecodeReservation reservation)
+            RegisterBroker header,
+            ByteBuffer content,
+            int callerVersion,
+            GlobalInboundQuota.DecodeReservation reservation)
             throws RemotingCommandException {
         try {
-            if (content.length == 0) {
+            if (!content.hasRemaining()) {
                 return callerVersion < SINCE_WRAPPER ? Body.UNSTATED : Body.NONE;
             }
             if (UndecodedRegistration.looksCompressed(content)) {

@@ -56,7 +56,7 @@ final class TopicTemplateCache {
                 continue;
             }
             int nameStart = json.position() + template.prefix.length;
-            int nameEnd = nameEnd(json.text(), json.position(), template);
+            int nameEnd = nameEnd(json.text(), json.position(), json.limit(), template);
             if (nameEnd >= 0) {
                 String name = new String(json.text(), nameStart, nameEnd - nameStart, StandardCharsets.ISO_8859_1);
                 json.skipTo(nameEnd + template.suffix.length);
@@ -68,20 +68,19 @@ final class TopicTemplateCache {
     }
 
     /** Returns the position after the name if the bytes at {@code start} match the template, otherwise -1. */
-    private static int nameEnd(byte[] text, int start, Template template) {
+    private static int nameEnd(byte[] text, int start, int limit, Template template) {
         int nameStart = start + template.prefix.length;
-        if (nameStart > text.length
-                || !Arrays.equals(text, start, nameStart, template.prefix, 0, template.prefix.length)) {
+        if (nameStart > limit || !Arrays.equals(text, start, nameStart, template.prefix, 0, template.prefix.length)) {
             return -1;
         }
         int end = nameStart;
-        while (end < text.length && text[end] != '"') {
+        while (end < limit && text[end] != '"') {
             if (text[end] == '\\' || text[end] < 0) {
                 return -1;
             }
             end++;
         }
-        boolean matches = end + template.suffix.length <= text.length
+        boolean matches = end + template.suffix.length <= limit
                 && Arrays.equals(text, end, end + template.suffix.length, template.suffix, 0, template.suffix.length);
         return matches ? end : -1;
     }

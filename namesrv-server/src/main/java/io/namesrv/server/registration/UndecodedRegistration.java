@@ -7,6 +7,7 @@ import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import io.namesrv.server.protocol.RequestHeaders.RegisterBroker;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 
 /** A registration (103) with a parsed header and an unparsed body. */
@@ -27,46 +28,42 @@ final class UndecodedRegistration {
     private static final int LARGE_COMPRESSED_BODY = 4 << 10;
 
     private final RegisterBroker header;
-    private final int callerVersion;
-    private final byte[] body;
+    private final RemotingCommand request;
     private final Fingerprint fingerprint;
 
-    private UndecodedRegistration(RegisterBroker header, int callerVersion, byte[] body) {
+    private UndecodedRegistration(RegisterBroker header, RemotingCommand request) {
         this.header = header;
-        this.callerVersion = callerVersion;
-        this.body = body;
-        this.fingerprint = new Fingerprint(header, callerVersion, body.length, HASHER.hashBytesTo128Bits(body));
+        this.request = request;
+        this.fingerprint = request.readBody(body -> new Fingerprint(
+                header,
+                request.version(),
+                body.limit(),
+                HASHER.hashBytesTo128Bits(body.array(), body.arrayOffset(), body.limit())));
     }
 
     static UndecodedRegistration from(RemotingCommand request) throws RemotingCommandException {
-        return new UndecodedRegistration(RegisterBroker.from(request.fields()), request.version(), request.bodyBytes());
+        return new UndecodedRegistration(RegisterBroker.from(request.fields()), request);
     }
 
     RegisterBroker header() {
         return header;
     }
 
-    /** Returns the client version of the broker, which determines the format of the body. */
-    int callerVersion() {
-        return callerVersion;
-    }
-
-    /** Returns the body. The caller must not modify it. */
-    byte[] body() {
-        return body;
+    RemotingCommand command() {
+        return request;
     }
 
     /**
      * Returns whether a body starts with the first byte of a zlib stream. The header field {@code compressed} is not
      * reliable: 5.x brokers set it to false for compressed bodies.
      */
-    static boolean looksCompressed(byte[] body) {
-        return body.length > 0 && body[0] == 0x78;
+    static boolean looksCompressed(ByteBuffer body) {
+        return body.hasRemaining() && body.get(0) == 0x78;
     }
 
     /** Returns whether decoding can take several milliseconds. */
     boolean isLarge() {
-        return body.length >= (looksCompressed(body) ? LARGE_COMPRESSED_BODY : LARGE_BODY);
+        return request.readBody(body -> body.limit() >= (looksCompressed(body) ? LARGE_COMPRESSED_BODY : LARGE_BODY));
     }
 
     BrokerIdentity broker() {

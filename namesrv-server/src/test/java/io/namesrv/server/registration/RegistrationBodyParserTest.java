@@ -16,6 +16,7 @@ import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.registration.RegistrationBodyParser.Body;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -48,7 +49,7 @@ class RegistrationBodyParserTest {
     }
 
     private Body parse(String json) {
-        return parser.parseWrapped(utf8(json), QUOTA.newReservation());
+        return parser.parseWrapped(ByteBuffer.wrap(utf8(json)), QUOTA.newReservation());
     }
 
     private static TopicTable table(DataVersion version, int size, TopicConfig... topics) {
@@ -84,8 +85,8 @@ class RegistrationBodyParserTest {
     @Test
     void body_before_3_0_11_contains_only_the_topic_table() {
         Body body = parser.parseUnwrapped(
-                utf8("{\"dataVersion\":{\"counter\":1,\"timestamp\":2},"
-                        + "\"topicConfigTable\":{\"T1\":{\"topicName\":\"T1\"}}}"),
+                ByteBuffer.wrap(utf8("{\"dataVersion\":{\"counter\":1,\"timestamp\":2},"
+                        + "\"topicConfigTable\":{\"T1\":{\"topicName\":\"T1\"}}}")),
                 QUOTA.newReservation());
 
         assertThat(body)
@@ -154,7 +155,7 @@ class RegistrationBodyParserTest {
 
         ResourceAssertions.assertCheap(
                 body.length,
-                () -> assertThat(parser.parseWrapped(body, QUOTA.newReservation())
+                () -> assertThat(parser.parseWrapped(ByteBuffer.wrap(body), QUOTA.newReservation())
                                 .table()
                                 .skipped())
                         .containsExactly("many"));
@@ -215,8 +216,8 @@ class RegistrationBodyParserTest {
                         "78da636060b0a8564ace2fcd2b492d52b232d6512a2e492c490d4b2d2acecccf53b232d0512ac9cc4d050ae6162859"
                                 + "199a1b20402d03030323108b85182a9800a19942b0a79fbb8f6b7c88a3bb42354896293a1648320000676b1842");
 
-        assertThat(UndecodedRegistration.looksCompressed(body)).isTrue();
-        assertThat(compressedDecoder.decode(body, V5_3_3, QUOTA.newReservation()))
+        assertThat(UndecodedRegistration.looksCompressed(ByteBuffer.wrap(body))).isTrue();
+        assertThat(compressedDecoder.decode(ByteBuffer.wrap(body), V5_3_3, QUOTA.newReservation()))
                 .isEqualTo(new Body(
                         table(new DataVersion(0, 1700000000000L, 3), 1, new TopicConfig("T1", 4, 4, 6, 0)),
                         FilterServers.NONE));
@@ -233,14 +234,15 @@ class RegistrationBodyParserTest {
                 List.of("{\"topic\":\"T1\",\"bname\":\"b\",\"totalQueues\":2,\"currIdMap\":{\"1\":0}}")));
 
         assertThat(compressedDecoder
-                        .decode(withoutMappings, V4_9_7, QUOTA.newReservation())
+                        .decode(ByteBuffer.wrap(withoutMappings), V4_9_7, QUOTA.newReservation())
                         .filterServers())
                 .isEqualTo(new FilterServers(true, List.of("f:1")));
         assertThatExceptionOfType(JsonFormatException.class)
-                .isThrownBy(() -> compressedDecoder.decode(withoutMappings, V5_3_3, QUOTA.newReservation()))
+                .isThrownBy(() ->
+                        compressedDecoder.decode(ByteBuffer.wrap(withoutMappings), V5_3_3, QUOTA.newReservation()))
                 .withMessage("the compressed body is truncated");
         assertThat(compressedDecoder
-                        .decode(withMappings, V5_3_3, QUOTA.newReservation())
+                        .decode(ByteBuffer.wrap(withMappings), V5_3_3, QUOTA.newReservation())
                         .table())
                 .isEqualTo(new TopicTable(
                         DataVersion.NONE,
@@ -259,8 +261,9 @@ class RegistrationBodyParserTest {
                 "[]",
                 List.of()));
 
-        TopicTable table =
-                compressedDecoder.decode(body, V5_3_3, QUOTA.newReservation()).table();
+        TopicTable table = compressedDecoder
+                .decode(ByteBuffer.wrap(body), V5_3_3, QUOTA.newReservation())
+                .table();
 
         assertThat(table.topics()).containsExactly(new TopicConfig("good", 1, 2, 6, 0));
         assertThat(table.size()).isEqualTo(4);
@@ -270,7 +273,7 @@ class RegistrationBodyParserTest {
     void empty_blocks_count_as_missing() {
         byte[] body = DeflatedBody.deflate(DeflatedBody.encode("", List.of("T1 1 2 6 SINGLE_TAG"), "", List.of()));
 
-        assertThat(compressedDecoder.decode(body, V5_3_3, QUOTA.newReservation()))
+        assertThat(compressedDecoder.decode(ByteBuffer.wrap(body), V5_3_3, QUOTA.newReservation()))
                 .isEqualTo(new Body(table(DataVersion.NONE, 1, new TopicConfig("T1", 1, 2, 6, 0)), FilterServers.NONE));
     }
 
@@ -281,7 +284,7 @@ class RegistrationBodyParserTest {
         body[body.length - 1] ^= 1;
 
         assertThatExceptionOfType(JsonFormatException.class)
-                .isThrownBy(() -> compressedDecoder.decode(body, V5_3_3, QUOTA.newReservation()))
+                .isThrownBy(() -> compressedDecoder.decode(ByteBuffer.wrap(body), V5_3_3, QUOTA.newReservation()))
                 .withMessage("the compressed body is corrupt");
     }
 
@@ -293,7 +296,8 @@ class RegistrationBodyParserTest {
             byte[] truncated = Arrays.copyOf(body, length);
             assertThatExceptionOfType(JsonFormatException.class)
                     .as("cut to %d of %d", length, body.length)
-                    .isThrownBy(() -> compressedDecoder.decode(truncated, V5_3_3, QUOTA.newReservation()))
+                    .isThrownBy(
+                            () -> compressedDecoder.decode(ByteBuffer.wrap(truncated), V5_3_3, QUOTA.newReservation()))
                     .withMessage("the compressed body is truncated");
         }
     }
@@ -304,7 +308,7 @@ class RegistrationBodyParserTest {
         byte[] body = DeflatedBody.deflate(HexFormat.of().parseHex(length + "7b7d"));
 
         assertThatExceptionOfType(JsonFormatException.class)
-                .isThrownBy(() -> compressedDecoder.decode(body, V5_3_3, QUOTA.newReservation()))
+                .isThrownBy(() -> compressedDecoder.decode(ByteBuffer.wrap(body), V5_3_3, QUOTA.newReservation()))
                 .withMessage(
                         HexFormat.fromHexDigits(length) < 0
                                 ? "the number of data version is negative"
@@ -321,7 +325,7 @@ class RegistrationBodyParserTest {
         byte[] bomb = DeflatedBody.deflate(content);
 
         assertThatExceptionOfType(JsonFormatException.class)
-                .isThrownBy(() -> compressedDecoder.decode(bomb, V5_3_3, QUOTA.newReservation()))
+                .isThrownBy(() -> compressedDecoder.decode(ByteBuffer.wrap(bomb), V5_3_3, QUOTA.newReservation()))
                 .withMessageContaining("inflates to more");
     }
 
@@ -332,11 +336,11 @@ class RegistrationBodyParserTest {
         GlobalInboundQuota.DecodeReservation sufficient = quota.newReservation();
         GlobalInboundQuota.DecodeReservation insufficient = quota.newReservation();
 
-        compressedDecoder.decode(body, V4_9_7, sufficient);
+        compressedDecoder.decode(ByteBuffer.wrap(body), V4_9_7, sufficient);
 
         assertThat(sufficient.bytes()).isGreaterThan(100_000).isLessThan(101_000);
         assertThatExceptionOfType(QuotaExceededException.class)
-                .isThrownBy(() -> compressedDecoder.decode(body, V4_9_7, insufficient))
+                .isThrownBy(() -> compressedDecoder.decode(ByteBuffer.wrap(body), V4_9_7, insufficient))
                 .satisfies(e -> assertThat(e.reservedBytes()).isEqualTo(insufficient.bytes()))
                 .satisfies(e -> assertThat(e.getStackTrace()).isEmpty());
         sufficient.close();
@@ -368,11 +372,11 @@ class RegistrationBodyParserTest {
             GlobalInboundQuota quota = new GlobalInboundQuota(64 << 10, "");
             try (GlobalInboundQuota.DecodeReservation reservation = quota.newReservation()) {
                 assertThatExceptionOfType(QuotaExceededException.class)
-                        .isThrownBy(() -> parser.parseWrapped(body, reservation));
+                        .isThrownBy(() -> parser.parseWrapped(ByteBuffer.wrap(body), reservation));
             }
             try (GlobalInboundQuota.DecodeReservation reservation =
                     new GlobalInboundQuota(256 << 10, "").newReservation()) {
-                parser.parseWrapped(body, reservation);
+                parser.parseWrapped(ByteBuffer.wrap(body), reservation);
                 assertThat(reservation.bytes()).isGreaterThan(64 << 10);
             }
         }
@@ -438,9 +442,11 @@ class RegistrationBodyParserTest {
             byte[] badBlocks = DeflatedBody.deflate(mutate(blocks, random));
             byte[] badStream = mutate(DeflatedBody.deflate(blocks), random);
 
-            assertParsedOrRejected(() -> parser.parseWrapped(badJson, QUOTA.newReservation()));
-            assertParsedOrRejected(() -> compressedDecoder.decode(badBlocks, V5_3_3, QUOTA.newReservation()));
-            assertParsedOrRejected(() -> compressedDecoder.decode(badStream, V5_3_3, QUOTA.newReservation()));
+            assertParsedOrRejected(() -> parser.parseWrapped(ByteBuffer.wrap(badJson), QUOTA.newReservation()));
+            assertParsedOrRejected(
+                    () -> compressedDecoder.decode(ByteBuffer.wrap(badBlocks), V5_3_3, QUOTA.newReservation()));
+            assertParsedOrRejected(
+                    () -> compressedDecoder.decode(ByteBuffer.wrap(badStream), V5_3_3, QUOTA.newReservation()));
         }
     }
 

@@ -16,6 +16,7 @@ import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.TopicJson;
 import io.namesrv.server.registration.RegistrationBodyParser.Body;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -53,15 +54,17 @@ class RegistrationFuzzTest {
     @FuzzTest
     void json(byte[] body) {
         ResourceAssertions.assertCheap(
-                body.length, () -> tryParse(() -> parser.parseWrapped(body, QUOTA.newReservation())));
-        tryParse(() -> parser.parseWrapped(body, QUOTA.newReservation())).ifPresent(parsed -> {
-            assertReadsBack(parsed);
-            assertThat(parsed.table().topics())
-                    .isEqualTo(parseTopicsSeparately(body).topics());
-            assertThat(parsed.table().skipped())
-                    .isEqualTo(parseTopicsSeparately(body).skipped());
-        });
-        tryParse(() -> parser.parseUnwrapped(body, QUOTA.newReservation())).ifPresent(this::assertReadsBack);
+                body.length, () -> tryParse(() -> parser.parseWrapped(ByteBuffer.wrap(body), QUOTA.newReservation())));
+        tryParse(() -> parser.parseWrapped(ByteBuffer.wrap(body), QUOTA.newReservation()))
+                .ifPresent(parsed -> {
+                    assertReadsBack(parsed);
+                    assertThat(parsed.table().topics())
+                            .isEqualTo(parseTopicsSeparately(body).topics());
+                    assertThat(parsed.table().skipped())
+                            .isEqualTo(parseTopicsSeparately(body).skipped());
+                });
+        tryParse(() -> parser.parseUnwrapped(ByteBuffer.wrap(body), QUOTA.newReservation()))
+                .ifPresent(this::assertReadsBack);
     }
 
     /** Parses the topics of a body without the {@link TopicTemplateCache}. */
@@ -103,7 +106,8 @@ class RegistrationFuzzTest {
     @FuzzTest
     void compressed(byte[] body) {
         ResourceAssertions.assertCheap(
-                1 << 20, () -> tryParse(() -> compressedDecoder.decode(body, V5_3_3, QUOTA.newReservation())));
+                1 << 20,
+                () -> tryParse(() -> compressedDecoder.decode(ByteBuffer.wrap(body), V5_3_3, QUOTA.newReservation())));
     }
 
     /** Fuzzes the content before compression. */
@@ -111,10 +115,11 @@ class RegistrationFuzzTest {
     void inflated(byte[] content) {
         byte[] body = DeflatedBody.deflate(content);
         ResourceAssertions.assertCheap(
-                content.length, () -> tryParse(() -> compressedDecoder.decode(body, V5_3_3, QUOTA.newReservation())));
-        tryParse(() -> compressedDecoder.decode(body, V4_9_7, QUOTA.newReservation()))
+                content.length,
+                () -> tryParse(() -> compressedDecoder.decode(ByteBuffer.wrap(body), V5_3_3, QUOTA.newReservation())));
+        tryParse(() -> compressedDecoder.decode(ByteBuffer.wrap(body), V4_9_7, QUOTA.newReservation()))
                 .ifPresent(this::assertReadsBack);
-        tryParse(() -> compressedDecoder.decode(body, V5_3_3, QUOTA.newReservation()))
+        tryParse(() -> compressedDecoder.decode(ByteBuffer.wrap(body), V5_3_3, QUOTA.newReservation()))
                 .ifPresent(this::assertReadsBack);
     }
 
@@ -132,7 +137,8 @@ class RegistrationFuzzTest {
                 table.topics().stream().map(RegistrationFuzzTest::encode).toList(),
                 JSON.toJSONString(body.filterServers().addresses()),
                 table.mappings().stream().map(RegistrationFuzzTest::encode).toList());
-        Body decoded = compressedDecoder.decode(DeflatedBody.deflate(content), V5_3_3, QUOTA.newReservation());
+        Body decoded = compressedDecoder.decode(
+                ByteBuffer.wrap(DeflatedBody.deflate(content)), V5_3_3, QUOTA.newReservation());
 
         assertThat(decoded.table().dataVersion()).isEqualTo(table.dataVersion());
         assertThat(decoded.table().topics())

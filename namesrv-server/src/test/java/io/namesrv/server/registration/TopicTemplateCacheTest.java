@@ -53,6 +53,16 @@ class TopicTemplateCacheTest {
     }
 
     @Test
+    void bytes_after_the_end_of_the_input_do_not_complete_a_topic() {
+        remember("{\"topicName\":\"t1\"}", T1);
+        byte[] text = "{\"topicName\":\"t2\"}".getBytes(StandardCharsets.UTF_8);
+
+        for (int length = 1; length < text.length; length++) {
+            assertThat(templates.read(new JsonReader(text, 0, length, 8))).isNull();
+        }
+    }
+
+    @Test
     void topic_with_an_ambiguous_name_is_not_cached() {
         remember("{\"topicName\":\"t1\",\"other\":\"t1\"}", T1);
         assertThat(read("{\"topicName\":\"t2\",\"other\":\"t1\"}")).isNull();

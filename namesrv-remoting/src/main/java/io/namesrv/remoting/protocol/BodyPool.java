@@ -1,0 +1,88 @@
+package io.namesrv.remoting.protocol;
+
+import io.namesrv.remoting.protocol.RemotingCommand.BodyReader;
+import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reuses the arrays of large request bodies. G1 allocates such arrays outside the young generation, where they cause
+ * additional collections. Idle arrays are only weakly referenced. Thread-safe.
+ */
+public final class BodyPool {
+    /** Array sizes are multiples of this number, so that an array still fits after a broker has added topics. */
+    private static final int SIZE_STEP = 64 << 10;
+
+    private final long bytesMax;
+    private final Deque<WeakReference<byte[]>> idle = new ArrayDeque<>();
+    private long leasedBytes;
+
+    /** Creates a pool whose leased and idle arrays together have at most {@code bytesMax} bytes. */
+    public BodyPool(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    /**
+     * Returns a copy of the request with a body, which must be {@linkplain RemotingCommand#releaseBody released}. If the
+     * pool is exhausted, the body gets an array of its own.
+     *
+     * @param writer writes {@code length} bytes to the start of the array
+     */
+    public RemotingCommand attachBody(RemotingCommand request, int length, Consumer<byte[]> writer) {
+        byte[] pooled = acquire(length);
+        byte[] array = pooled == null ? new byte[length] : pooled;
+        writer.accept(array);
+        return pooled == null ? request.withBody(array) : request.withBody(new Lease(array, length));
+    }
+
+    /** Drops idle arrays that are too small, so no array is idle when a new one is allocated. */
+    private synchronized byte @Nullable [] acquire(int length) {
+        while (!idle.isEmpty()) {
+            byte[] array = idle.pop().get();
+            if (array != null && array.length >= length) {
+                leasedBytes += array.length;
+                return array;
+            }
+        }
+        long size = (length / SIZE_STEP + 1L) * SIZE_STEP;
+        if (leasedBytes + size > bytesMax) {
+            return null;
+        }
+        byte[] array = new byte[Math.toIntExact(size)];
+        leasedBytes += size;
+        return array;
+    }
+
+    private synchronized void recycle(byte[] array) {
+        leasedBytes -= array.length;
+        idle.push(new WeakReference<>(array));
+    }
+
+    /** The use of an array by one request. The release waits for a running reader, and later reads fail. */
+    final class Lease {
+        final int length;
+        private byte @Nullable [] array;
+
+        private Lease(byte[] array, int length) {
+            this.array = array;
+            this.length = length;
+        }
+
+        synchronized <T, E extends Exception> T read(BodyReader<T, E> reader) throws E {
+            if (array == null) {
+                throw new IllegalStateException("the body of the request has been released");
+            }
+            return reader.read(ByteBuffer.wrap(array, 0, length));
+        }
+
+        synchronized void release() {
+            if (array != null) {
+                recycle(array);
+                array = null;
+            }
+        }
+    }
+}
