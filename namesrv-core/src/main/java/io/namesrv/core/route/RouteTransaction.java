@@ -46,6 +46,8 @@ final class RouteTransaction {
     /** The {@linkplain RouteTables#announcedGroup announced} groups whose members have changed, before the change. */
     private final Map<String, Optional<BrokerData>> previousGroups = new LinkedHashMap<>();
 
+    private @Nullable String lastChangedGroup;
+
     RouteTransaction(RouteTables tables) {
         this.tables = tables;
         this.version = tables.version + 1;
@@ -81,7 +83,10 @@ final class RouteTransaction {
     /** Records a changed row of a group. The next registration of each member must then be applied in full. */
     private void record(String brokerName, Edit edit) {
         edits.add(edit);
-        tables.registrationCache.invalidate(brokerName);
+        if (!brokerName.equals(lastChangedGroup)) {
+            tables.registrationCache.invalidate(brokerName);
+            lastChangedGroup = brokerName;
+        }
     }
 
     private static <K, V> void removeFromIndex(Map<K, ? extends Set<V>> index, K key, V value) {
@@ -131,8 +136,9 @@ final class RouteTransaction {
     /** Removes registered brokers and updates their groups. */
     void removeAndRegroup(List<BrokerLiveInfo> rows) {
         rows.forEach(this::removeBroker);
-        for (BrokerLiveInfo row : rows) {
-            tables.group(row.brokerName())
+        for (String brokerName :
+                rows.stream().map(BrokerLiveInfo::brokerName).distinct().toList()) {
+            tables.group(brokerName)
                     .ifPresent(group ->
                             regroup(group.cluster(), group.brokerName(), tables.addrsOf(group, remaining -> true)));
         }

@@ -2,6 +2,7 @@ package io.namesrv.server.registration;
 
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.json.JsonFormatException;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ final class BoundedInflater extends InflaterInputStream {
 
     private final long maxInflatedBytes;
     private final GlobalInboundQuota.DecodeReservation reservation;
+    private ByteBuffer inflated = ByteBuffer.allocate(8 << 10).flip();
 
     /**
      * Creates an inflater at the start of the stream.
@@ -31,6 +33,30 @@ final class BoundedInflater extends InflaterInputStream {
         this.maxInflatedBytes =
                 Math.min(maxInflatedBytes, RATIO_EXEMPT_BYTES + (long) compressed.remaining() * RATIO_MAX);
         inf.setInput(compressed); // all at once, which saves a copy
+    }
+
+    /**
+     * Returns the next bytes, which are valid until the next call. Reads ahead. The buffer grows only as bytes are inflated,
+     * so that a forged length cannot cause a large allocation.
+     */
+    ByteBuffer next(int length) throws IOException {
+        while (inflated.remaining() < length) {
+            inflateMore();
+        }
+        ByteBuffer bytes = inflated.slice(inflated.position(), length);
+        inflated.position(inflated.position() + length);
+        return bytes;
+    }
+
+    private void inflateMore() throws IOException {
+        inflated = inflated.remaining() == inflated.capacity()
+                ? ByteBuffer.allocate(2 * inflated.capacity()).put(inflated)
+                : inflated.compact();
+        int count = read(inflated.array(), inflated.arrayOffset() + inflated.position(), inflated.remaining());
+        if (count < 0) {
+            throw new EOFException();
+        }
+        inflated.position(inflated.position() + count).flip();
     }
 
     @Override

@@ -5,8 +5,6 @@ import io.namesrv.core.data.TopicConfig;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.server.registration.RegistrationBodyParser.Body;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -57,8 +55,7 @@ public final class CompressedRegistrationDecoder {
 
     /** Decodes a body. The sizes of the inflated body and of the decoded objects are added to the reservation. */
     Body decode(ByteBuffer body, int callerVersion, GlobalInboundQuota.DecodeReservation reservation) {
-        try (DataInputStream input = new DataInputStream(
-                new BufferedInputStream(new BoundedInflater(body, maxInflatedBytes, reservation)))) {
+        try (BoundedInflater input = new BoundedInflater(body, maxInflatedBytes, reservation)) {
             TopicTableBuilder table = bodyParser.newTableBuilder(reservation);
             table.dataVersion(bodyParser.parseDataVersion(readBlock(input, DATA_VERSION_MAX, "data version")));
             for (int remaining = readCount(input, "topics"); remaining > 0; remaining--) {
@@ -80,24 +77,30 @@ public final class CompressedRegistrationDecoder {
         }
     }
 
-    private static void readTopic(DataInputStream input, TopicTableBuilder table) throws IOException {
+    private static void readTopic(BoundedInflater input, TopicTableBuilder table) throws IOException {
         int length = readCount(input, "topic");
         if (length > TOPIC_MAX) {
-            input.skipNBytes(length);
+            for (int remaining = length; remaining > 0; remaining -= TOPIC_MAX) {
+                input.next(Math.min(remaining, TOPIC_MAX));
+            }
             table.skip();
             return;
         }
-        String[] fields = utf8(readBytes(input, length)).split(" ", REQUIRED_FIELDS + 1);
-        if (fields.length < REQUIRED_FIELDS) {
-            table.skip();
-            return;
+        String text = utf8(input.next(length));
+        int[] starts = new int[REQUIRED_FIELDS];
+        for (int field = 1; field < REQUIRED_FIELDS; field++) {
+            starts[field] = text.indexOf(' ', starts[field - 1]) + 1;
+            if (starts[field] == 0) {
+                table.skip();
+                return;
+            }
         }
         try {
             table.add(new TopicConfig(
-                    fields[0],
-                    Integer.parseInt(fields[1]),
-                    Integer.parseInt(fields[2]),
-                    Integer.parseInt(fields[3]),
+                    text.substring(0, starts[1] - 1),
+                    Integer.parseInt(text, starts[1], starts[2] - 1, 10),
+                    Integer.parseInt(text, starts[2], starts[3] - 1, 10),
+                    Integer.parseInt(text, starts[3], starts[4] - 1, 10),
                     0));
         } catch (NumberFormatException e) {
             table.skip();
@@ -105,37 +108,30 @@ public final class CompressedRegistrationDecoder {
     }
 
     /** Reads a block that is preceded by its length. */
-    private static byte[] readBlock(DataInputStream input, int maxLength, String description) throws IOException {
+    private static byte[] readBlock(BoundedInflater input, int maxLength, String description) throws IOException {
         int length = readCount(input, description);
         if (length > maxLength) {
             throw new JsonFormatException("the " + description + " has more than " + maxLength + " bytes");
         }
-        return readBytes(input, length);
+        ByteBuffer block = input.next(length);
+        return ByteBuffer.allocate(length).put(block).array();
     }
 
-    private static int readCount(DataInputStream input, String description) throws IOException {
-        int count = input.readInt();
+    private static int readCount(BoundedInflater input, String description) throws IOException {
+        int count = input.next(Integer.BYTES).getInt();
         if (count < 0) {
             throw new JsonFormatException("the number of " + description + " is negative");
         }
         return count;
     }
 
-    /** Allocates memory only as bytes are inflated, so that a forged length cannot cause a large allocation. */
-    private static byte[] readBytes(DataInputStream input, int length) throws IOException {
-        byte[] bytes = input.readNBytes(length);
-        if (bytes.length < length) {
-            throw new EOFException();
-        }
-        return bytes;
-    }
-
-    private static String utf8(byte[] bytes) {
+    private static String utf8(ByteBuffer bytes) {
+        String text = new String(bytes.array(), bytes.arrayOffset(), bytes.remaining(), StandardCharsets.UTF_8);
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
+            // The slower strict decoder is needed only if the text contains a replacement character.
+            return text.indexOf('\uFFFD') < 0
+                    ? text
+                    : StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
         } catch (CharacterCodingException e) {
             throw new JsonFormatException("a topic is not UTF-8");
         }

@@ -59,8 +59,10 @@ final class TopicQueueParseCache {
         return queue;
     }
 
-    /** Returns the same instance for equal rows. */
+    /** Returns the same instance for equal rows, for up to {@value #SLOTS} different rows. */
     TopicQueueEntry intern(TopicQueueEntry queue) {
-        return shared.computeIfAbsent(queue, first -> first);
+        return shared.size() < SLOTS
+                ? shared.computeIfAbsent(queue, first -> first)
+                : shared.getOrDefault(queue, queue);
     }
 }
