@@ -65,6 +65,10 @@ final class BrokerRequests {
         };
     }
 
+    int revision(int broker) {
+        return revisions[broker];
+    }
+
     Requests heartbeats() {
         return (SuccessfulRequests) (connection, opaque) -> {
             int broker = connection.index();

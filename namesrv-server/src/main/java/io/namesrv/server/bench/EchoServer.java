@@ -67,7 +67,7 @@ final class EchoServer implements ResourceUsage, AutoCloseable {
                 .bind(InetAddress.getLoopbackAddress(), 0)
                 .syncUninterruptibly()
                 .channel();
-        target = new Target("echo", (InetSocketAddress) listener.localAddress());
+        target = new Target(Target.ECHO, (InetSocketAddress) listener.localAddress());
     }
 
     private static PreparedResponse route(Names names, Layout layout, int topic) {

@@ -8,6 +8,7 @@ public enum Metric {
     QUERY_P99("p99Millis", "p99 ms"),
     REGISTRATION_RATE("registrationsPerSecond", "registrations/s"),
     REGISTRATION_CPU("cpuMillisPerRegistration", "CPU ms/registration"),
+    REGISTRATION_LOAD("percentOfPlannedRegistrations", "% of planned registrations"),
     REMOVAL_TIME("removalMillis", "removal ms"),
     TOPIC_HEAP("heapMebibytes", "heap MiB"),
     CONNECTION_HEAP("heapBytesPerConnection", "heap bytes/connection");

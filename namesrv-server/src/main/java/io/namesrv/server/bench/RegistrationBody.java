@@ -44,8 +44,13 @@ final class RegistrationBody {
         return "{\"counter\":" + (revision + 1) + ",\"stateVersion\":0,\"timestamp\":1700000000000}";
     }
 
-    private static int queues(int topic, int revision) {
-        return topic % 100 == 0 ? QUEUES + revision : QUEUES;
+    /** Returns whether the revisions differ in this topic. */
+    static boolean changes(int topic) {
+        return topic % 100 == 0;
+    }
+
+    static int queues(int topic, int revision) {
+        return changes(topic) ? QUEUES + revision : QUEUES;
     }
 
     private static byte[] json(Names names, int[] topics, int revision) {

@@ -16,9 +16,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
+import java.util.function.IntUnaryOperator;
 
 /** Route queries (105). All queries use one frame, in which only the topic number and the opaque change. */
 final class RouteQueries implements Requests {
+    /** Stands for the revision of a broker that registers during the queries. Both revisions are then correct. */
+    static final int ANY_REVISION = -1;
+
     private static final int OPAQUE_DIGITS = 10;
 
     /** In a binary header, the opaque follows the code, the language and the version. */
@@ -27,21 +31,24 @@ final class RouteQueries implements Requests {
     private final Names names;
     private final Layout layout;
     private final IntSupplier topics;
+    private final IntUnaryOperator revisions;
     private final boolean binary;
     private final byte[] frame;
     private final ByteBuffer frameView;
     private final int topicStart;
     private final int opaqueStart;
 
-    /** The last correct body of each route. An equal body is not parsed again. */
+    /** The last correct body of each route, for constant and for changing topics. An equal body is not parsed again. */
     private final byte[][] correctBodies;
 
-    RouteQueries(Names names, Layout layout, IntSupplier topics, SerializeType type) {
+    /** Creates queries that expect from each broker the revision that {@code revisions} returns for it. */
+    RouteQueries(Names names, Layout layout, IntSupplier topics, IntUnaryOperator revisions, SerializeType type) {
         this.names = names;
         this.layout = layout;
         this.topics = topics;
+        this.revisions = revisions;
         binary = type == SerializeType.ROCKETMQ;
-        correctBodies = new byte[layout.brokers()][];
+        correctBodies = new byte[2 * layout.brokers()][];
         String topic = names.topic(0);
         frame = Requests.encode(request(topic).withSerializeType(type).withOpaque(Integer.MAX_VALUE));
         frameView = ByteBuffer.wrap(frame);
@@ -82,7 +89,7 @@ final class RouteQueries implements Requests {
             return;
         }
         response.expectCode(ResponseCode.SUCCESS);
-        int route = layout.routeOf(topic);
+        int route = 2 * layout.routeOf(topic) + (RegistrationBody.changes(topic) ? 1 : 0);
         if (correctBodies[route] == null || !response.hasBody(correctBodies[route])) {
             byte[] body = response.body();
             checkRoute(topic, body);
@@ -91,11 +98,6 @@ final class RouteQueries implements Requests {
     }
 
     private void checkRoute(int topic, byte[] body) throws IOException {
-        List<String> expected = new ArrayList<>();
-        layout.brokersOf(topic).forEach(broker -> {
-            expected.add(names.broker(broker) + " at {0=" + Names.address(broker) + "}");
-            expected.add("queues of " + names.broker(broker));
-        });
         List<String> found = new ArrayList<>();
         try {
             JSONObject route = JSON.parseObject(body);
@@ -103,14 +105,29 @@ final class RouteQueries implements Requests {
                 found.add(broker.get("brokerName") + " at " + new HashMap<>(broker.getJSONObject("brokerAddrs")));
             }
             for (JSONObject queues : route.getList("queueDatas", JSONObject.class)) {
-                found.add("queues of " + queues.get("brokerName"));
+                found.add(queues.get("brokerName") + " perm=" + queues.get("perm") + " read="
+                        + queues.get("readQueueNums") + " write=" + queues.get("writeQueueNums"));
             }
         } catch (RuntimeException e) {
             throw new IOException("the response for " + names.topic(topic) + " is not a route", e);
         }
+        List<String> expected = new ArrayList<>();
+        layout.brokersOf(topic).forEach(broker -> {
+            int revision = revisions.applyAsInt(broker);
+            if (revision == ANY_REVISION) {
+                revision = found.contains(expectedQueues(topic, broker, 1)) ? 1 : 0;
+            }
+            expected.add(names.broker(broker) + " at {0=" + Names.address(broker) + "}");
+            expected.add(expectedQueues(topic, broker, revision));
+        });
         if (found.size() != expected.size() || !found.containsAll(expected)) {
             throw new IOException(
                     "the route of " + names.topic(topic) + " has " + found + " (expected: " + expected + ")");
         }
+    }
+
+    private String expectedQueues(int topic, int broker, int revision) {
+        int queues = RegistrationBody.queues(topic, revision);
+        return names.broker(broker) + " perm=6 read=" + queues + " write=" + queues;
     }
 }

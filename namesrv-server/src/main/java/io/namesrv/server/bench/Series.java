@@ -2,11 +2,27 @@ package io.namesrv.server.bench;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
 /** The values of one metric for one server, in the order of the rounds. There is at least one value. */
 public record Series(Metric metric, String server, List<Double> values) {
+    private static final int MIN_LOAD_PERCENT = 95;
+
+    /** Returns a warning if the server was measured under less load than planned. */
+    public Optional<String> warning() {
+        List<Integer> rounds = IntStream.rangeClosed(1, values.size())
+                .filter(round -> metric == Metric.REGISTRATION_LOAD && values.get(round - 1) < MIN_LOAD_PERCENT)
+                .boxed()
+                .toList();
+        if (rounds.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(server + ": less than " + MIN_LOAD_PERCENT + " % of the planned registrations in rounds "
+                + rounds + "; these latencies are for a lighter load");
+    }
+
     public double median() {
         return medianOf(values);
     }

@@ -7,6 +7,9 @@ import java.net.UnknownHostException;
 
 /** A server to measure. The address is resolved once, so the address that is checked is the address that is used. */
 public record Target(String name, InetSocketAddress address) {
+    /** The name of the echo server in the results. */
+    public static final String ECHO = "echo";
+
     /**
      * Resolves {@code host:port} without connecting to it.
      *

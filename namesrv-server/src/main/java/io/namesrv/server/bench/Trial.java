@@ -4,10 +4,12 @@ import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.bench.BrokerRequests.Content;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +85,7 @@ final class Trial implements Closeable {
         registered.start(brokerRequests.registrations(content));
         Throughput throughput = measure(registered, () -> {});
         registered.finish();
+        checkRegistered();
         return throughput.ofRegistrations();
     }
 
@@ -93,25 +96,32 @@ final class Trial implements Closeable {
         long start = System.nanoTime();
         brokers.sendOnce(registrations, CONCURRENT_BROKERS);
         Throughput throughput = throughputSince(start, cpuBefore, layout.brokers());
+        checkRegistered();
         removeBrokers();
         return throughput.ofRegistrations();
     }
 
     Map<Metric, Double> storm(int connections, int queriesPerSecond, int registrationsPerSecond) throws IOException {
         Load registered = register();
+        IntSupplier topics = TopicChoice.UNIFORM.among(layout.topics(), random);
+        Requests queries =
+                new RouteQueries(names, layout, topics, broker -> RouteQueries.ANY_REVISION, SerializeType.JSON);
         try (Load clients = new Load(loop, target, connections, LoadConnection.MAX_DEPTH)) {
             registered.start(brokerRequests.registrations(Content.CHANGED), registrationsPerSecond);
-            clients.start(routeQueries(TopicChoice.UNIFORM, SerializeType.JSON), queriesPerSecond);
+            clients.start(queries, queriesPerSecond);
             Throughput throughput = measure(registered, clients.latencies()::clear);
             clients.await(() -> clients.latencies().count() > 0);
             clients.finish();
             registered.finish();
-            return withLatency(clients, Map.of(Metric.REGISTRATION_RATE, throughput.perSecond()));
+            checkRegistered();
+            double percent = 100 * throughput.perSecond() / registrationsPerSecond;
+            return withLatency(clients, Map.of(Metric.REGISTRATION_LOAD, percent));
         }
     }
 
     Map<Metric, Double> removal() throws IOException {
         register();
+        checkRegistered();
         loop.runFor(timing.leadIn());
         return Map.of(Metric.REMOVAL_TIME, removeBrokers().toNanos() / 1e6);
     }
@@ -120,6 +130,7 @@ final class Trial implements Closeable {
         double before = initialHeapBytes();
         register();
         double bytes = settledHeapBytes() - before;
+        checkRegistered();
         removeBrokers();
         return Map.of(Metric.TOPIC_HEAP, bytes / (1 << 20));
     }
@@ -128,7 +139,7 @@ final class Trial implements Closeable {
         double before = initialHeapBytes();
         try (Load clients = new Load(loop, target, connections, 1)) {
             // A query for an unknown topic makes the server set up the connection completely.
-            clients.sendOnce(new RouteQueries(names, layout, layout::topics, SerializeType.JSON), CONCURRENT_CLIENTS);
+            clients.sendOnce(routeQuery(layout.topics()), CONCURRENT_CLIENTS);
             return Map.of(Metric.CONNECTION_HEAP, (settledHeapBytes() - before) / connections);
         }
     }
@@ -143,11 +154,28 @@ final class Trial implements Closeable {
 
     private double settledHeapBytes() throws IOException {
         loop.runFor(timing.leadIn());
-        return usage.heapBytes();
+        double bytes = usage.heapBytes();
+        if (Double.isNaN(bytes)) {
+            throw new IOException(server() + ": cannot read the heap (expected: a local Java process of this user)");
+        }
+        return bytes;
+    }
+
+    /** Checks that the server has applied the last registrations. The queried topics cover all brokers. */
+    private void checkRegistered() throws IOException {
+        try (Load client = new Load(loop, target, 1, 1)) {
+            for (int topic = 0; topic < layout.brokers(); topic += layout.brokersPerTopic()) {
+                client.sendOnce(routeQuery(topic), 1);
+            }
+        }
+    }
+
+    private Requests routeQuery(int topic) {
+        return new RouteQueries(names, layout, () -> topic, brokerRequests::revision, SerializeType.JSON);
     }
 
     private Requests routeQueries(TopicChoice choice, SerializeType type) {
-        return new RouteQueries(names, layout, choice.among(layout.topics(), random), type);
+        return new RouteQueries(names, layout, choice.among(layout.topics(), random), brokerRequests::revision, type);
     }
 
     private record Throughput(double perSecond, double cpuNanosEach) {
@@ -189,28 +217,31 @@ final class Trial implements Closeable {
         if (brokers == null) {
             return Duration.ZERO;
         }
-        Load registered = brokers;
-        brokers = null;
-        try {
-            // Apache's server keeps a broker if it processes the registration after the connection has closed.
-            registered.finish();
-            try (Load client = new Load(loop, target, 1, 1)) {
-                RemovalProbe probe = new RemovalProbe(names, layout);
-                long start = System.nanoTime();
-                registered.close();
-                client.start(probe, PROBES_PER_SECOND);
-                loop.await(probe::allRemoved, server() + ": cluster " + names.cluster() + " is still registered");
-                Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
-                client.finish();
-                return elapsed;
-            }
-        } finally {
-            registered.close();
+        // Apache's server keeps a broker if it processes the registration after the connection has closed.
+        brokers.finish();
+        try (Load client = new Load(loop, target, 1, 1)) {
+            RemovalProbe probe = new RemovalProbe(names, layout);
+            long start = System.nanoTime();
+            brokers.close();
+            client.start(probe, PROBES_PER_SECOND);
+            loop.await(probe::allRemoved, server() + ": cluster " + names.cluster() + " is still registered");
+            brokers = null;
+            client.finish();
+            return Duration.ofNanos(probe.removalNanos() - start);
         }
     }
 
     @Override
     public void close() throws IOException {
-        removeBrokers();
+        try {
+            removeBrokers();
+        } catch (InterruptedIOException e) {
+            removeBrokers(); // a cancellation ends the run, but not its cleanup
+            throw e;
+        } finally {
+            if (brokers != null) {
+                brokers.close();
+            }
+        }
     }
 }

@@ -18,7 +18,9 @@ public final class Workload {
         /** The rounds only query routes. The brokers register before them, and the echo server takes part. */
         READ_ONLY,
         /** Measures a server that has just started: there is one round and no warm-up. */
-        COLD
+        COLD,
+        /** Measures the growth of the heap, which the tables and garbage of earlier workloads would hide. */
+        HEAP
     }
 
     private static final Layout SMALL = new Layout(1000, 4, 4);
@@ -47,8 +49,8 @@ public final class Workload {
             new Workload("register-first", FULL_64, Trial::firstRegistrations),
             new Workload("storm", FULL_16, trial -> trial.storm(16, 2000, 150)),
             new Workload("removal", FULL_64, Trial::removal),
-            new Workload("heap-topics", new Layout(100_000, 4, 16), Trial::topicHeap),
-            new Workload("heap-connections", SMALL, trial -> trial.connectionHeap(5000)),
+            new Workload("heap-connections", SMALL, trial -> trial.connectionHeap(5000), Trait.HEAP),
+            new Workload("heap-topics", new Layout(100_000, 4, 16), Trial::topicHeap, Trait.HEAP),
             new Workload("cold-route", SMALL, trial -> trial.sequentialQueries(1000), Trait.COLD, Trait.READ_ONLY),
             new Workload("cold-register", FULL_64, Trial::firstRegistrations, Trait.COLD));
 
@@ -81,15 +83,20 @@ public final class Workload {
     public static List<Workload> select(List<String> names) {
         List<Workload> selected =
                 names.stream().flatMap(name -> named(name).stream()).distinct().toList();
-        selected.stream()
-                .skip(1)
-                .filter(workload -> workload.is(Trait.COLD))
-                .findFirst()
-                .ifPresent(workload -> {
-                    throw new IllegalArgumentException(
-                            workload.name + " needs newly started servers and must run first");
-                });
+        for (int i = 1; i < selected.size(); i++) {
+            Workload workload = selected.get(i);
+            if (!workload.canFollow(selected.get(i - 1))) {
+                throw new IllegalArgumentException(workload.name + " needs newly started servers and must run first");
+            }
+        }
         return selected;
+    }
+
+    private boolean canFollow(Workload previous) {
+        if (is(Trait.HEAP)) {
+            return previous.is(Trait.HEAP) && ALL.indexOf(previous) < ALL.indexOf(this);
+        }
+        return !is(Trait.COLD);
     }
 
     private static List<Workload> named(String name) {

@@ -15,7 +15,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -142,13 +141,12 @@ final class BenchCommand implements Callable<Integer> {
                     return;
                 }
                 List<Series> results = benchmark.run(workload);
-                if (results.isEmpty()) {
-                    terminal.error(workload.name() + ": not measured, because no server is a local Java process");
-                } else if (json) {
+                if (json) {
                     printJson(workload, results);
                 } else {
                     printTable(results, targets.get(0).name());
                 }
+                results.forEach(series -> series.warning().ifPresent(terminal::error));
             }
         } finally {
             ended.complete(true);
@@ -166,23 +164,29 @@ final class BenchCommand implements Callable<Integer> {
     }
 
     private void printTable(List<Series> results, String baseServer) {
-        Table table = new Table("METRIC", "SERVER", ">MEDIAN", ">MIN", ">MAX", ">RATIO");
+        Table table = new Table("METRIC", "SERVER", ">MEDIAN", ">MIN", ">MAX", ">RATIO", ">TO ECHO");
         for (Series series : results) {
-            OptionalDouble ratio = results.stream()
-                    .filter(base ->
-                            base.metric() == series.metric() && base.server().equals(baseServer))
-                    .flatMapToDouble(base -> series.ratioTo(base).stream())
-                    .findFirst();
             table.row(
                     series.metric().label(),
                     series.server(),
                     format(series.median()),
                     format(Collections.min(series.values())),
                     format(Collections.max(series.values())),
-                    ratio.isPresent() ? format(ratio.getAsDouble()) + "x" : "-");
+                    ratio(series, results, baseServer),
+                    ratio(series, results, Target.ECHO));
         }
         table.printTo(terminal);
         terminal.line("");
+    }
+
+    private static String ratio(Series series, List<Series> results, String baseServer) {
+        return results.stream()
+                .filter(base ->
+                        base.metric() == series.metric() && base.server().equals(baseServer))
+                .flatMapToDouble(base -> series.ratioTo(base).stream())
+                .mapToObj(ratio -> format(ratio) + "x")
+                .findFirst()
+                .orElse("-");
     }
 
     private static String format(double value) {

@@ -11,6 +11,7 @@ import io.namesrv.server.bench.Workload.Round;
 import io.namesrv.server.bench.Workload.Trait;
 import io.namesrv.server.daemon.TestDaemon;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -139,6 +140,65 @@ final class BenchmarkTest {
             assertThatIOException().isThrownBy(() -> benchmark.run(workload)).withMessage("cancelled");
             assertNothingIsRegistered();
         }
+    }
+
+    @Test
+    void cancellation_during_the_cleanup_does_not_end_the_cleanup() throws Exception {
+        try (IoLoop loop = new IoLoop(TIMING.timeout())) {
+            Trial trial = new Trial(loop, target(), ResourceUsage.UNKNOWN, Names.random(), LAYOUT, TIMING);
+            trial.register();
+            loop.fail(new InterruptedIOException("cancelled"));
+
+            assertThatIOException().isThrownBy(trial::close).withMessage("cancelled");
+            assertNothingIsRegistered();
+        }
+    }
+
+    @Test
+    void route_that_differs_from_the_last_registration_ends_the_round() throws Exception {
+        Names names = new Names("b");
+        Layout layout = new Layout(2, 1, 1);
+        try (IoLoop loop = new IoLoop(TIMING.timeout());
+                Trial trial = new Trial(loop, target(), ResourceUsage.UNKNOWN, names, layout, TIMING)) {
+            trial.register().sendOnce(new BrokerRequests(names, layout).registrations(Content.CHANGED), 1);
+
+            assertThatIOException()
+                    .isThrownBy(trial::removal)
+                    .withMessage("daemon: the route of b-000000 has [b-0 at {0=127.1.0.0:9}, b-0 perm=6 read=9 write=9]"
+                            + " (expected: [b-0 at {0=127.1.0.0:9}, b-0 perm=6 read=8 write=8])");
+        }
+    }
+
+    @Test
+    void broker_without_a_route_does_not_count_as_removed() throws Exception {
+        Names names = Names.random();
+        RemovalProbe probe = new RemovalProbe(names, FULL);
+        try (IoLoop loop = new IoLoop(TIMING.timeout());
+                Load broker = new Load(loop, target(), 1, 1)) {
+            broker.sendOnce(new BrokerRequests(names, new Layout(0, 1, 1)).registrations(Content.UNCHANGED), 1);
+            broker.sendOnce(probe, 1); // the route
+            broker.sendOnce(probe, 1); // the list of brokers
+        }
+
+        assertThat(probe.allRemoved()).isFalse();
+    }
+
+    @Test
+    void unknown_heap_ends_the_round_before_any_load() throws Exception {
+        try (IoLoop loop = new IoLoop(TIMING.timeout());
+                Trial trial = new Trial(loop, target(), ResourceUsage.UNKNOWN, Names.random(), LAYOUT, TIMING)) {
+            assertThatIOException()
+                    .isThrownBy(trial::topicHeap)
+                    .withMessage("daemon: cannot read the heap (expected: a local Java process of this user)");
+            assertNothingIsRegistered();
+        }
+    }
+
+    @Test
+    void heap_group_starts_with_the_connections() {
+        assertThat(Workload.select(List.of("heap", "storm")))
+                .extracting(Workload::name)
+                .containsExactly("heap-connections", "heap-topics", "storm");
     }
 
     @Test

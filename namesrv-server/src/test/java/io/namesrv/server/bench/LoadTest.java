@@ -26,14 +26,14 @@ final class LoadTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Names NAMES = new Names("b");
     private static final Layout LAYOUT = new Layout(1, 1, 1);
-    private static final String QUEUES = "{\"brokerName\":\"b-0\"}";
+    private static final String QUEUES = "{\"brokerName\":\"b-0\",\"perm\":6,\"readQueueNums\":8,\"writeQueueNums\":8}";
     private static final String ROUTE =
             "{\"brokerDatas\":[{\"brokerAddrs\":{0:\"127.1.0.0:9\"},\"brokerName\":\"b-0\"}],\"queueDatas\":[" + QUEUES
                     + "]}";
     private static final int FIRST_OPAQUE = (1 << 30) + LoadConnection.MAX_DEPTH;
     private static final int SECOND_OPAQUE = FIRST_OPAQUE + LoadConnection.MAX_DEPTH;
 
-    private final Requests queries = new RouteQueries(NAMES, LAYOUT, () -> 0, SerializeType.JSON);
+    private final Requests queries = new RouteQueries(NAMES, LAYOUT, () -> 0, broker -> 0, SerializeType.JSON);
 
     private static RemotingCommand response(String body) {
         return RemotingCommand.success(body.getBytes(US_ASCII)).withFlag(1).withOpaque(SECOND_OPAQUE);
@@ -44,14 +44,18 @@ final class LoadTest {
     }
 
     static Stream<Arguments> wrongResponses() {
-        String route = "the route of b-000000 has [%s] (expected: [b-0 at {0=127.1.0.0:9}, queues of b-0])";
+        String broker = "b-0 at {0=127.1.0.0:9}";
+        String queues = ", b-0 perm=6 read=8 write=8";
+        String route = "the route of b-000000 has [%s] (expected: [" + broker + queues + "])";
         String stray = "the frame with opaque %s is no response to a pending request";
         return Stream.of(
-                wrong(response(ROUTE.replace(":9", ":8")), route.formatted("b-0 at {0=127.1.0.0:8}, queues of b-0")),
-                wrong(response(ROUTE.replace(QUEUES, "")), route.formatted("b-0 at {0=127.1.0.0:9}")),
+                wrong(response(ROUTE.replace(":9", ":8")), route.formatted("b-0 at {0=127.1.0.0:8}" + queues)),
+                wrong(response(ROUTE.replace(":6", ":0")), route.formatted(broker + ", b-0 perm=0 read=8 write=8")),
+                wrong(response(ROUTE.replace(":8", ":9")), route.formatted(broker + ", b-0 perm=6 read=9 write=9")),
+                wrong(response(ROUTE.replace(QUEUES, "")), route.formatted(broker)),
                 wrong(
                         response(ROUTE.replace(QUEUES, QUEUES + "," + QUEUES)),
-                        route.formatted("b-0 at {0=127.1.0.0:9}, queues of b-0, queues of b-0")),
+                        route.formatted(broker + queues + queues)),
                 wrong(response(""), "the response for b-000000 is not a route"),
                 wrong(response(ROUTE).withOpaque(FIRST_OPAQUE), stray.formatted(FIRST_OPAQUE)),
                 wrong(response(ROUTE).withFlag(0), stray.formatted(SECOND_OPAQUE)),

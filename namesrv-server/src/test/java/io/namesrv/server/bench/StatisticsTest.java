@@ -43,6 +43,16 @@ final class StatisticsTest {
     }
 
     @Test
+    void rounds_with_too_few_registrations_cause_a_warning() {
+        assertThat(new Series(Metric.REGISTRATION_LOAD, "s", List.of(94.9, 95.0, 60.0)).warning())
+                .hasValue("s: less than 95 % of the planned registrations in rounds [1, 3];"
+                        + " these latencies are for a lighter load");
+        assertThat(new Series(Metric.REGISTRATION_LOAD, "s", List.of(100.0)).warning())
+                .isEmpty();
+        assertThat(series(1.0).warning()).isEmpty();
+    }
+
+    @Test
     void topics_follow_their_distribution() {
         assertThat(sample(TopicChoice.PARTLY_UNKNOWN)
                         .filter(topic -> topic >= 3)

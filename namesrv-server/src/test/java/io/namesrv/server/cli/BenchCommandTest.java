@@ -33,8 +33,8 @@ final class BenchCommandTest {
         assertThat(result.err()).isEmpty();
         assertThat(result.exitCode()).isZero();
         assertThat(result.out().replaceAll(" +[\\d,.]+(?= )", " N").replaceAll(" +", " "))
-                .startsWith("route-16x32\nMETRIC SERVER MEDIAN MIN MAX RATIO\nqueries/s 127.0.0.1:" + daemon.port()
-                        + " N N N 1.00x\nqueries/s echo N N N ");
+                .matches("(?s)route-16x32\nMETRIC SERVER MEDIAN MIN MAX RATIO TO ECHO\nqueries/s 127.0.0.1:"
+                        + daemon.port() + " N N N 1.00x \\S+x\nqueries/s echo N N N \\S+x 1.00x\n.*");
     }
 
     @Test
@@ -62,6 +62,10 @@ final class BenchCommandTest {
                         "unknown workload rout (--help lists the workloads)",
                         "-w route,cold-route",
                         "cold-route needs newly started servers and must run first",
+                        "-w storm,heap-topics",
+                        "heap-topics needs newly started servers and must run first",
+                        "-w heap-topics,heap-connections",
+                        "heap-connections needs newly started servers and must run first",
                         "127.0.0.1:x",
                         "127.0.0.1:x: expected HOST:PORT")
                 .forEach((options, message) ->
