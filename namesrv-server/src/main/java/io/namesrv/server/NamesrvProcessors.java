@@ -15,6 +15,7 @@ import io.namesrv.server.operation.AdminOperations;
 import io.namesrv.server.operation.KVConfigProcessor;
 import io.namesrv.server.operation.NamesrvConfigProcessor;
 import io.namesrv.server.operation.RejectedChangeAuditor;
+import io.namesrv.server.operation.StickyWritePerms;
 import io.namesrv.server.operation.TopicProcessor;
 import io.namesrv.server.operation.WritePermProcessor;
 import io.namesrv.server.protocol.NameValidator;
@@ -163,16 +164,15 @@ final class NamesrvProcessors {
 
     private WritePermProcessor addWritePermRequests() {
         RequestExecutor bulk = context.executors().bulk();
-        var writePerm = new WritePermProcessor(
+        var sticky = new StickyWritePerms(
                 state.routes(),
                 state.kvConfig(),
-                context.dynamicConfig(),
                 rules,
-                routeModule.changePublisher(),
-                access,
                 context.eventLog(),
                 Clock.systemUTC(),
                 state.dataFileLock().whyReadOnly());
+        var writePerm = new WritePermProcessor(
+                state.routes(), sticky, context.dynamicConfig(), routeModule.changePublisher(), access);
         table.async(RequestCode.WIPE_WRITE_PERM_OF_BROKER, changes.auditedAsync(writePerm::wipeWritePermOfBroker), bulk)
                 .async(
                         RequestCode.ADD_WRITE_PERM_OF_BROKER,
