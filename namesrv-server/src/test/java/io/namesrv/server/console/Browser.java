@@ -58,6 +58,7 @@ final class Browser implements ExecutionCondition, BeforeEachCallback, AfterEach
         expectedErrors.clear();
         size(1280, 900);
         colourScheme("light");
+        languages("en-US");
         logs(LogType.BROWSER);
         logs(LogType.PERFORMANCE);
     }
@@ -135,6 +136,12 @@ final class Browser implements ExecutionCondition, BeforeEachCallback, AfterEach
         driver.executeCdpCommand(
                 "Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+    }
+
+    /** Sets the preferred languages, separated by commas. */
+    void languages(String tags) {
+        driver.executeCdpCommand(
+                "Emulation.setUserAgentOverride", Map.of("userAgent", "Chromium", "acceptLanguage", tags));
     }
 
     // ---- page content

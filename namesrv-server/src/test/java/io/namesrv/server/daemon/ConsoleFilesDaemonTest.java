@@ -62,7 +62,7 @@ class ConsoleFilesDaemonTest {
         }
 
         assertThat(paths).hasSizeGreaterThan(10);
-        assertThat(bytes).isLessThan(72_000);
+        assertThat(bytes).isLessThan(88_000);
     }
 
     @Test

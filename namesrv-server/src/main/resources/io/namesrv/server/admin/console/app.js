@@ -1,5 +1,6 @@
 // The frame of the console: navigation, connection status, token dialog and page changes.
 import {h, render, number, duration, button} from './dom.js';
+import {t, language, otherLanguage, switchLanguage} from './language.js';
 import {stream, connection, connect, get, setToken} from './api.js';
 import {overview} from './overview.js';
 import {brokers} from './brokers.js';
@@ -15,7 +16,7 @@ import {checks} from './checks.js';
 import {impact} from './impact.js';
 
 const PAGES = {__proto__: null, '': overview, brokers, broker, topics, topic, connections, events, checks, impact, compare, config, health};
-const NAV = {'': 'Overview', brokers: 'Brokers', topics: 'Topics', connections: 'Connections', events: 'Events', checks: 'Checks', compare: 'Compare', config: 'Configuration', health: 'Health'};
+const NAV = {'': t`Overview`, brokers: t`Brokers`, topics: t`Topics`, connections: t`Connections`, events: t`Events`, checks: t`Checks`, compare: t`Compare`, config: t`Configuration`, health: t`Health`};
 /** Previous names of pages, for bookmarks. */
 const ALIASES = {__proto__: null, clients: 'connections', divergence: 'compare'};
 
@@ -129,7 +130,7 @@ class Page {
   /** The search field, followed by other filters. */
   filters(...others) {
     return h('form', {class: 'filters', role: 'search', onsubmit: event => event.preventDefault()},
-      h('label', null, 'Filter ', h('input', {type: 'search', value: this.param('q'), oninput: event => this.setQuery({q: event.target.value, from: ''})})),
+      h('label', null, t`Filter `, h('input', {type: 'search', value: this.param('q'), oninput: event => this.setQuery({q: event.target.value, from: ''})})),
       ...others);
   }
 }
@@ -138,7 +139,7 @@ class Page {
 const serverName = () => `${connection.status?.host ?? location.hostname}${connection.status ? `:${connection.status.port}` : ''}`;
 
 function updateTitle() {
-  document.title = `${connection.live ? main.querySelector('h1')?.textContent ?? '' : connection.paused ? 'Paused' : 'No data'} · ${serverName()}`;
+  document.title = `${connection.live ? main.querySelector('h1')?.textContent ?? '' : connection.paused ? t`Paused` : t`No data`} · ${serverName()}`;
 }
 
 function decode(text) {
@@ -148,6 +149,8 @@ function decode(text) {
     return text;
   }
 }
+
+const overviewLink = () => h('a', {href: '#/'}, t`overview`);
 
 /** Opens the page that the address names. */
 function openPage() {
@@ -159,10 +162,10 @@ function openPage() {
   if (current) focusTarget ??= 'h1';
   current = new Page(names, new URLSearchParams(query));
   render(nav, Object.entries(NAV).map(([page, text]) => h('a', {href: `#/${page}`, 'aria-current': page === selected && 'page'}, text)));
-  main.replaceChildren(h('p', {class: 'muted', role: 'status'}, 'Loading…'));
+  main.replaceChildren(h('p', {class: 'muted', role: 'status'}, t`Loading…`));
   main.className = '';
   if (PAGES[name]) PAGES[name](current);
-  else current.render('Page not found', h('p', null, 'Go to the ', h('a', {href: '#/'}, 'overview'), '.'));
+  else current.render(t`Page not found`, h('p', null, t`Go to the ${overviewLink()}.`));
   scrollTo(0, 0);
 }
 
@@ -175,18 +178,21 @@ function updateNotice() {
   updateTitle();
   const now = Date.now(), {status} = connection;
   if (!connection.live) {
-    return render(notice, 'No data from the server', silent(connection.since ? ` for ${duration(now - connection.since)}` : ''), connection.error, '. The data is outdated. ',
-      silent(connection.retryAt > now ? `Retrying in ${duration(connection.retryAt - now + 999)}. ` : ''),
-      button('Retry now', connect));
+    const age = silent(connection.since ? t` for ${duration(now - connection.since)}` : '');
+    return render(notice, t`No data from the server${age}${connection.error}. The data is outdated. `,
+      silent(connection.retryAt > now ? t`Retrying in ${duration(connection.retryAt - now + 999)}. ` : ''),
+      button(t`Retry now`, connect));
   }
   const {loading} = status;
+  const progress = loading && (loading.total ? t`${number(loading.done)} of ${number(loading.total)}` : number(loading.done));
+  const remaining = silent(t` for another ${duration(status.serviceWaitMs)}`);
   const texts = {
-    starting: 'The server is starting.',
-    loading: loading && ['Loading saved routes', silent(`: ${number(loading.done)}${loading.total ? ` of ${number(loading.total)}` : ''} topics`)],
-    stopping: 'The server is stopping.',
-    ready: status.serviceWaitMs > 0 && ['Route queries are rejected', silent(` for another ${duration(status.serviceWaitMs)}`), ' (needWaitForService).'],
+    starting: t`The server is starting.`,
+    loading: loading && [t`Loading saved routes`, silent(t`: ${progress} topics`)],
+    stopping: t`The server is stopping.`,
+    ready: status.serviceWaitMs > 0 && t`Route queries are rejected${remaining} (needWaitForService).`,
   };
-  render(notice, texts[status.phase], loading?.total && h('progress', {max: loading.total, value: loading.done, 'aria-label': 'Loading'}));
+  render(notice, texts[status.phase], loading?.total && h('progress', {max: loading.total, value: loading.done, 'aria-label': t`Loading`}));
 }
 
 function showTokenDialog(rejected) {
@@ -199,13 +205,16 @@ function showTokenDialog(rejected) {
       setToken(input.value);
       openPage();
     },
-  }, h('h2', {id: 'token'}, 'Token required'), rejected && h('p', null, 'Invalid token.'),
-  h('label', null, 'adminToken ', input), h('button', null, 'Sign in')));
+  }, h('h2', {id: 'token'}, t`Token required`), rejected && h('p', null, t`Invalid token.`),
+  h('label', null, 'adminToken ', input), h('button', null, t`Sign in`)));
   document.body.append(dialog);
   dialog.showModal();
 }
 
-document.querySelector('#skip').onclick = () => main.focus();
+document.documentElement.lang = language.tag;
+nav.setAttribute('aria-label', t`Pages`);
+nav.after(button(otherLanguage.name, switchLanguage, {id: 'language', lang: otherLanguage.tag}));
+document.body.prepend(button(t`Skip to content`, () => main.focus(), {id: 'skip'}));
 addEventListener('hashchange', openPage);
 addEventListener('keydown', event => {
   if (event.key !== '/' || event.ctrlKey || event.metaKey || event.target.matches('input, select, textarea')) return;

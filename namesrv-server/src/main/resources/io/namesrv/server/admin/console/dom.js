@@ -1,5 +1,6 @@
 // Creates elements, updates the page and formats values. Pages are rendered again whenever their data changes. Elements
 // that did not change are reused, so they keep the focus, the selection and the text typed into them.
+import {t, translate} from './language.js';
 
 const SVG = new Set(['svg', 'rect', 'line', 'polyline']);
 const HANDLERS = ['onclick', 'oninput', 'onchange', 'onsubmit', 'ontoggle'];
@@ -69,15 +70,16 @@ function update(old, node) {
 export const number = value => value.toLocaleString('en-US', {maximumFractionDigits: value < 10 ? 1 : 0});
 
 /** Formats a number with its noun: 1 broker, 2 brokers. */
-export const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? '' : 's'}`;
+export const count = (value, noun) =>
+  translate(`{} ${noun}s`, number(value)) ?? `${number(value)} ${noun}${value === 1 ? '' : 's'}`;
 
 /** Formats a duration in at most two units. */
 export function duration(millis) {
   const seconds = Math.max(0, Math.floor(millis / 1000));
-  if (seconds < 120) return `${seconds} s`;
-  if (seconds < 7200) return `${Math.floor(seconds / 60)} min`;
-  if (seconds < 172800) return `${Math.floor(seconds / 3600)} h ${Math.floor(seconds / 60) % 60} min`;
-  return `${Math.floor(seconds / 86400)} d ${Math.floor(seconds / 3600) % 24} h`;
+  if (seconds < 120) return t`${seconds} s`;
+  if (seconds < 7200) return t`${Math.floor(seconds / 60)} min`;
+  if (seconds < 172800) return t`${Math.floor(seconds / 3600)} h ${Math.floor(seconds / 60) % 60} min`;
+  return t`${Math.floor(seconds / 86400)} d ${Math.floor(seconds / 3600) % 24} h`;
 }
 
 export function bytes(value) {
@@ -119,10 +121,10 @@ export function copyable(text, label) {
       getSelection().selectAllChildren(button.previousSibling);
       document.execCommand('copy');
     }
-    button.textContent = 'Copied';
-    setTimeout(() => button.textContent = 'Copy', 1500);
+    button.textContent = t`Copied`;
+    setTimeout(() => button.textContent = t`Copy`, 1500);
   };
-  return h('span', {class: 'copy'}, h('code', null, text), button('Copy', copy, {'aria-label': `Copy ${label}`}));
+  return h('span', {class: 'copy'}, h('code', null, text), button(t`Copy`, copy, {'aria-label': t`Copy ${label}`}));
 }
 
 /** A table. Each column is a heading or [heading, CSS class]; the class n aligns numbers. Rows are {key, cells}. */
@@ -138,7 +140,7 @@ export function table(label, columns, rows) {
 const labelOf = heading => heading.textContent?.replace(/ [↑↓]$/, '') ?? heading;
 
 /** Says where to find the data that only brokers have. */
-export const brokerDataHint = () => h('p', {class: 'muted'}, 'Message counts and consumer lag are stored on the brokers. To see them, use RocketMQ Dashboard or mqadmin.');
+export const brokerDataHint = () => h('p', {class: 'muted'}, t`Message counts and consumer lag are stored on the brokers. To see them, use RocketMQ Dashboard or mqadmin.`);
 
 /** Names with their values. */
 export const stats = list => h('dl', {class: 'stats'}, list.filter(Boolean).map(([name, ...value]) =>

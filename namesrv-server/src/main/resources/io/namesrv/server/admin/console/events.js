@@ -1,4 +1,5 @@
 import {h, time, number, count, badge, button, table, brokerLink, topicLink} from './dom.js';
+import {t, translate} from './language.js';
 import {stream} from './api.js';
 
 const TONES = {
@@ -60,34 +61,34 @@ const NAMES_MAX = 3;
 /** The first names, and the number of the others. */
 function links(names, link) {
   const all = [...names].filter(name => name !== null);
-  return [all.slice(0, NAMES_MAX).map((name, i) => [i > 0 && ', ', link(name)]), all.length > NAMES_MAX && ` and ${number(all.length - NAMES_MAX)} more`];
+  return [all.slice(0, NAMES_MAX).map((name, i) => [i > 0 && ', ', link(name)]), all.length > NAMES_MAX && [' ', t`and ${number(all.length - NAMES_MAX)} more`]];
 }
 
 const affected = ({topics, brokers, id}) => [
-  links(topics, topicLink), !topics.has(null) && !brokers.has(null) && ' on ',
+  links(topics, topicLink), !topics.has(null) && !brokers.has(null) && t` on `,
   links(brokers, brokerLink), brokers.size === 1 && id !== null && `/${id}`];
 
-export const eventTable = lines => h('div', {class: 'events'}, table('Events', ['Time', 'Event', 'Object', 'Details', 'Source'],
-  lines.map(line => ({key: line.seq, cells: [time(line.at), badge(tone(line.kind), label(line.kind)), affected(line),
+export const eventTable = lines => h('div', {class: 'events'}, table(t`Events`, [t`Time`, t`Event`, t`Object`, t`Details`, t`Source`],
+  lines.map(line => ({key: line.seq, cells: [time(line.at), badge(tone(line.kind), translate(label(line.kind)) ?? label(line.kind)), affected(line),
     label(line.kind).endsWith(line.text) ? '' : line.text, links(line.peers, peer => peer)]}))));
 
 const KINDS = {
-  '': 'All',
-  'broker_registered,broker_unregistered,broker_connection_closed,broker_suspect,broker_not_available,broker_evicted,broker_recovered': 'Brokers',
-  'topic_created,topic_changed,topic_deleted': 'Topics',
-  'perm_wiped,perm_restored,kv_changed,config_changed,change_refused,access_refused': 'Admin changes',
-  'broker_refused,limit_hit,eviction_braked,clock_jump,snapshot_failed': 'Problems',
+  '': t`All`,
+  'broker_registered,broker_unregistered,broker_connection_closed,broker_suspect,broker_not_available,broker_evicted,broker_recovered': t`Brokers`,
+  'topic_created,topic_changed,topic_deleted': t`Topics`,
+  'perm_wiped,perm_restored,kv_changed,config_changed,change_refused,access_refused': t`Admin changes`,
+  'broker_refused,limit_hit,eviction_braked,clock_jump,snapshot_failed': t`Problems`,
 };
 
 export function events(page) {
   const path = () => 'events?' + new URLSearchParams({sort: '-seq', limit: 100, ...page.params('kind', 'q')});
   let items = [], next = null, total = 0, paused = false, missed = 0;
-  const draw = () => page.render('Events',
-    page.filters(page.select('Type', 'kind', KINDS),
-      button(!paused ? 'Pause' : missed ? `Resume (${number(missed)} new)` : 'Resume', togglePause, {'aria-pressed': String(paused)})),
-    h('p', {class: 'muted'}, `${count(total, 'event')}, newest first`),
+  const draw = () => page.render(t`Events`,
+    page.filters(page.select(t`Type`, 'kind', KINDS),
+      button(!paused ? t`Pause` : missed ? t`Resume (${number(missed)} new)` : t`Resume`, togglePause, {'aria-pressed': String(paused)})),
+    h('p', {class: 'muted'}, t`${count(total, 'event')}, newest first`),
     eventTable(folded(items, Infinity, true)),
-    next && button('Load more', loadOlder));
+    next && button(t`Load more`, loadOlder));
   const load = page.watch(path, response => {
     ({items, next, total} = response);
     missed = 0;

@@ -1,14 +1,15 @@
 // Draws for each broker the time since its last heartbeat as a part of its timeout.
 import {h, duration, badge, copyable} from './dom.js';
+import {t} from './language.js';
 import {stream, connection} from './api.js';
 
 /** Brokers send a heartbeat every 30 s. */
 const INTERVAL_MILLIS = 30_000, LATE_MILLIS = 40_000;
 
 const STATES = {
-  NOT_AVAILABLE: ['error', 'Not available'],
-  SUSPECT: ['warn', 'Suspect'],
-  PROVISIONAL: ['muted', 'Provisional'],
+  NOT_AVAILABLE: ['error', t`Not available`],
+  SUSPECT: ['warn', t`Suspect`],
+  PROVISIONAL: ['muted', t`Provisional`],
 };
 const TONES = ['error', 'warn', 'muted', 'ok'];
 
@@ -38,19 +39,19 @@ const age = broker => Math.max(0, (connection.live ? Date.now() : connection.sin
 function status(broker) {
   if (STATES[broker.state]) return STATES[broker.state];
   const millis = age(broker);
-  if (millis >= broker.timeoutMs) return ['error', 'Overdue'];
-  return millis > Math.min(LATE_MILLIS, broker.timeoutMs / 3) ? ['warn', 'Late'] : ['ok', 'Alive'];
+  if (millis >= broker.timeoutMs) return ['error', t`Overdue`];
+  return millis > Math.min(LATE_MILLIS, broker.timeoutMs / 3) ? ['warn', t`Late`] : ['ok', t`Alive`];
 }
 
 /** Returns the worst state among some brokers: 0 error, 1 warning, 2 provisional, 3 alive. */
 export const rank = items => Math.min(3, ...items.map(item => TONES.indexOf(status(brokers.get(keyOf(item)) ?? item)[0])));
 
 const width = broker => `${Math.min(100, age(broker) / broker.timeoutMs * 100).toFixed(1)}%`;
-const label = broker => `Last seen ${duration(age(broker))} ago, timeout ${duration(broker.timeoutMs)}`;
+const label = broker => t`Last seen ${duration(age(broker))} ago, timeout ${duration(broker.timeoutMs)}`;
 
 /** Explains the bars and their colours. */
-export const legend = () => h('p', {class: 'muted legend'}, 'Each bar shows the time since the last heartbeat, with a mark every 30 s. It is full at the timeout. ',
-  Object.entries({ok: 'Alive', warn: 'Late', error: 'Overdue', muted: 'Provisional (restored, not registered again yet)'}).map(([tone, text]) => [badge(tone, text), ' ']));
+export const legend = () => h('p', {class: 'muted legend'}, t`Each bar shows the time since the last heartbeat, with a mark every 30 s. It is full at the timeout. `,
+  Object.entries({ok: t`Alive`, warn: t`Late`, error: t`Overdue`, muted: t`Provisional (restored, not registered again yet)`}).map(([tone, text]) => [badge(tone, text), ' ']));
 
 /** The state of a broker, and the time since its last heartbeat. */
 export function state(item) {
@@ -70,7 +71,7 @@ export function heartbeat(item, showAddress) {
       ticks.map(at => h('line', {x1: `${at}%`, x2: `${at}%`, y2: '100%'}))),
     h('span', {class: 'age'}, duration(age(broker))),
     badge(tone, text),
-    showAddress && copyable(item.addr, 'address'));
+    showAddress && copyable(item.addr, t`address`));
 }
 
 /** Updates the bars on the page. Returns whether a state has changed, so that the page must be rendered again. */
