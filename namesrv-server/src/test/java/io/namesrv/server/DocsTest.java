@@ -23,8 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the names and links in the README and in all pages under {@code docs/}. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class DocsTest {
-    private static final Path ROOT =
-            Path.of(System.getProperty("basedir", "."), "..").normalize();
+    static final Path ROOT = Path.of(System.getProperty("basedir", "."), "..").normalize();
 
     private static final List<String> SOURCE_FOLDERS = List.of(
             "namesrv-core/src",
@@ -36,7 +35,7 @@ class DocsTest {
     private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
 
     /** A link within the repository: the path of the file, the heading, or both. */
-    private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
+    static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
 
     /** A test class in code quotes or in a Maven option, optionally with a method. */
     private static final Pattern TEST = Pattern.compile("(?:`|test=)([A-Z]\\w*(?:Test|IT))\\b(?:[.#](\\w+))?");
@@ -45,7 +44,7 @@ class DocsTest {
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w*)`");
 
     static List<Path> pages() throws IOException {
-        try (Stream<Path> files = Files.list(ROOT.resolve("docs"))) {
+        try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(
                             Stream.of(ROOT.resolve("README.md")),
                             files.filter(file -> file.toString().endsWith(".md")))
@@ -102,7 +101,7 @@ class DocsTest {
     }
 
     /** Returns the anchors that GitHub creates for the headings of a page. */
-    private static List<String> anchors(Path page) throws IOException {
+    static List<String> anchors(Path page) throws IOException {
         return Files.readAllLines(page).stream()
                 .filter(line -> line.matches("#+ .*"))
                 .map(line -> line.replaceFirst("#+ ", "")
