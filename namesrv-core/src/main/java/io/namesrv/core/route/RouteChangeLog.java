@@ -10,24 +10,24 @@ import java.util.List;
  * it drops all changes, and the reader has to read the whole tables instead.
  */
 final class RouteChangeLog {
-    private final int edits;
+    private final int rowsMax;
     private List<RouteChange> changes = new ArrayList<>();
     private int size;
     private boolean lost;
 
     /**
-     * @param edits the maximum number of changed rows that the log can hold; 0 disables the log
+     * @param rowsMax the maximum number of changed rows that the log can hold; 0 disables the log
      */
-    RouteChangeLog(int edits) {
-        this.edits = edits;
+    RouteChangeLog(int rowsMax) {
+        this.rowsMax = rowsMax;
     }
 
     void add(RouteChange change) {
-        if (edits == 0 || lost) {
+        if (rowsMax == 0 || lost) {
             return;
         }
         size += change.rowCount();
-        if (size > edits) {
+        if (size > rowsMax) {
             lost = true;
             changes = new ArrayList<>();
         } else {

@@ -344,9 +344,12 @@ public final class RouteInfoManager {
         return tables.read(t -> TopicRouteQuery.find(t, topic, version(t, topic), supportActingMaster));
     }
 
-    /** Like {@link #versionedRoute}, but returns an empty result if a write operation holds the lock. Does not block. */
-    public Optional<VersionedRoute> tryVersionedRoute(String topic, boolean supportActingMaster) {
-        return tables.tryRead(t -> TopicRouteQuery.find(t, topic, version(t, topic), supportActingMaster));
+    /** Like {@link #versionedRoute}, but returns an empty result if the route can be large or the lock is not free. */
+    public Optional<VersionedRoute> trySmallRoute(String topic, boolean supportActingMaster) {
+        return tables.tryRead(t -> TopicRouteQuery.isSmall(t, topic)
+                        ? Optional.of(TopicRouteQuery.find(t, topic, version(t, topic), supportActingMaster))
+                        : Optional.<VersionedRoute>empty())
+                .flatMap(route -> route);
     }
 
     /** Returns the version of a topic, or an empty result if a write operation holds the lock. Does not block. */
@@ -512,10 +515,10 @@ public final class RouteInfoManager {
     /**
      * Starts collecting changes for {@link #drainChanges()}.
      *
-     * @param edits the maximum number of changed rows to collect between two calls of {@link #drainChanges()}
+     * @param rowsMax the maximum number of changed rows to collect between two calls of {@link #drainChanges()}
      */
-    public void collectChanges(int edits) {
-        write(t -> t.changeLog = new RouteChangeLog(edits));
+    public void collectChanges(int rowsMax) {
+        write(t -> t.changeLog = new RouteChangeLog(rowsMax));
     }
 
     /** Returns the number of changed rows since the last {@link #drainChanges()}. Does not take the lock. */

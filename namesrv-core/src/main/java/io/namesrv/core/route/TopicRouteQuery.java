@@ -21,7 +21,18 @@ import java.util.Optional;
  * so they need no correction when a master returns.
  */
 final class TopicRouteQuery {
+    private static final int SMALL_GROUPS_MAX = 64;
+
     private TopicRouteQuery() {}
+
+    /** Returns whether a route is certainly small, without building it. */
+    static boolean isSmall(RouteTables tables, String topic) {
+        TopicEntry row = tables.topicQueueTable.get(topic);
+        return row == null
+                || (row.queues().size() <= SMALL_GROUPS_MAX
+                        && tables.filterServerTable.isEmpty()
+                        && tables.mappings(topic).isEmpty());
+    }
 
     static VersionedRoute find(RouteTables tables, String topic, TopicVersion version, boolean supportActingMaster) {
         TopicEntry row = tables.topicQueueTable.get(topic);

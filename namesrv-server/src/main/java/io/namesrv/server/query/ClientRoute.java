@@ -31,7 +31,6 @@ record ClientRoute(
     private static final String FAQ = "\nSee https://rocketmq.apache.org/docs/bestPractice/06FAQ for further details.";
 
     private static final String VERSION_FIELD = "routeVersion";
-    private static final int SMALL_GROUPS_MAX = 64;
 
     /** Returns the remark for a topic without a route. */
     static String notFoundRemark(String topic) {
@@ -48,15 +47,6 @@ record ClientRoute(
         return stored.route()
                 .filter(route -> view.showsAnyBroker(route, stored.actingMasterIds()))
                 .isPresent();
-    }
-
-    /** Returns whether the route is small enough to be encoded on an I/O thread. The route must {@linkplain #exists exist}. */
-    boolean isSmall() {
-        TopicRouteData route = stored.route().orElseThrow();
-        return route.brokerDatas().size() <= SMALL_GROUPS_MAX
-                && route.filterServerTable().isEmpty()
-                && route.topicQueueMappingByBroker().isEmpty()
-                && orderTopicConf.isEmpty();
     }
 
     /** Returns whether the client supports versions and the server is configured to send them. */

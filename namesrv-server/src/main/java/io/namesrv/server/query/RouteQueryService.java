@@ -93,12 +93,13 @@ public final class RouteQueryService {
         return toClientRoute(topic, view, currentEpoch, settings, route);
     }
 
-    /** Like {@link #current}, but returns an empty result instead of waiting for the route lock. */
-    Optional<ClientRoute> tryCurrent(String topic, AddressView view) {
+    /** Like {@link #current}, for I/O threads. Returns an empty result if the route can be large or the lock is not free. */
+    Optional<ClientRoute> trySmall(String topic, AddressView view) {
         String currentEpoch = epoch.current();
         NamesrvConfig settings = config.current();
-        return routes.tryVersionedRoute(topic, settings.get(ConfigKeys.SUPPORT_ACTING_MASTER))
-                .map(route -> toClientRoute(topic, view, currentEpoch, settings, route));
+        return routes.trySmallRoute(topic, settings.get(ConfigKeys.SUPPORT_ACTING_MASTER))
+                .map(route -> toClientRoute(topic, view, currentEpoch, settings, route))
+                .filter(route -> route.orderTopicConf().isEmpty());
     }
 
     private ClientRoute toClientRoute(

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * cached.
  *
  * <p><b>Full cache.</b> Replacing an entry costs more than encoding a small route. Once the cache is full, the I/O thread
- * therefore encodes most missing routes without storing them. A random sample of the misses is still stored, so that
+ * therefore encodes most small routes without storing them. A random sample of the misses is still stored, so that
  * frequently queried topics get an entry.
  */
 public final class RouteResponseCache implements FastPathHandler {
@@ -57,7 +57,7 @@ public final class RouteResponseCache implements FastPathHandler {
     /** A response body is cached only if its size is at most 1/8 of the maximum size of the cache. */
     private static final int ENTRY_SHARE_MAX = 8;
 
-    /** If the cache is full, one in this number of misses is stored. */
+    /** If the cache is full, one in this number of misses of small routes is stored. */
     private static final int MISSES_PER_ADMISSION = 64;
 
     private static final class Entry {
@@ -103,7 +103,7 @@ public final class RouteResponseCache implements FastPathHandler {
 
     private long bytes;
 
-    /** Whether the size has reached the limit, and has not fallen to half of the limit since. */
+    /** Whether the last evicted entry was still valid. Outdated entries count as free space. */
     private volatile boolean full;
 
     /**
@@ -210,16 +210,14 @@ public final class RouteResponseCache implements FastPathHandler {
     }
 
     private @Nullable PreparedResponse uncachedResponse(String topic, AddressView view, Dialect dialect) {
-        ClientRoute route = queryService.tryCurrent(topic, view).orElse(null);
+        ClientRoute route = queryService.trySmall(topic, view).orElse(null);
         if (route == null) {
             return null;
         }
         if (!route.exists()) {
             return notFound(topic);
         }
-        return route.isSmall()
-                ? PreparedResponse.uncached(route.body(new BodyVariant(dialect, Optional.empty())))
-                : null;
+        return PreparedResponse.uncached(route.body(new BodyVariant(dialect, Optional.empty())));
     }
 
     private static PreparedResponse notFound(String topic) {
@@ -271,7 +269,6 @@ public final class RouteResponseCache implements FastPathHandler {
         }
         evictionQueue.add(entry);
         bytes += entry.bytes();
-        full = bytes > (full ? bytesMax / 2 : bytesMax);
         evict();
     }
 
@@ -289,6 +286,7 @@ public final class RouteResponseCache implements FastPathHandler {
             } else {
                 entries.remove(candidate.key);
                 bytes -= candidate.bytes();
+                full = isCurrent(candidate, routes.publishedVersion());
             }
         }
     }

@@ -122,7 +122,7 @@ final class SnapshotChangeLog {
     }
 
     /**
-     * Adds an edit to this log. If the same change removes a whole broker group, the removals of its topics are
+     * Adds an edit to this log. The {@link RouteChange.GroupQueuesRemoval} and the mappings of a removed broker group are
      * omitted. When the log is replayed, the removal of the group also removes its topics.
      */
     private void add(Edit edit, Set<String> removedGroups) {

@@ -295,6 +295,17 @@ class RouteResponseCacheTest {
     }
 
     @Test
+    void cache_that_is_full_of_outdated_entries_stores_every_miss() {
+        fillCache();
+        routes.connectionClosed(PEER);
+        register(1, 4, List.of("t1", "t2", "t3"));
+        encode("t1");
+        encode("t2");
+
+        assertThat(IntStream.range(0, 10).mapToObj(i -> find("t3"))).containsOnlyNulls();
+    }
+
+    @Test
     void full_cache_leaves_large_routes_to_the_processor() {
         fillCache();
         IntStream.range(0, 65).forEach(broker -> register(broker, 4, List.of("t1")));
