@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProcessorTable {
     private final IntObjectMap<Entry> entries = new IntObjectHashMap<>();
-    private @Nullable RequestExecutor orderedExecutor;
+    private final RequestExecutor orderedExecutor;
 
     /** The processing rules of one request code. */
     static final class Entry {
@@ -40,6 +40,11 @@ public final class ProcessorTable {
         }
     }
 
+    /** Creates a table whose ordered requests, and the close events of connections, run on the given executor. */
+    public ProcessorTable(RequestExecutor orderedExecutor) {
+        this.orderedExecutor = orderedExecutor;
+    }
+
     /** Registers a processor whose requests run in any order. */
     public ProcessorTable register(int code, RequestProcessor processor, RequestExecutor executor) {
         return async(
@@ -56,27 +61,21 @@ public final class ProcessorTable {
         return this;
     }
 
-    /** Registers a processor for ordered requests. All ordered request codes must use the same executor. */
-    public ProcessorTable ordered(int code, RequestProcessor processor, RequestExecutor executor) {
-        return register(code, processor, executor).markOrdered(code);
+    /** Registers a processor for ordered requests. */
+    public ProcessorTable ordered(int code, RequestProcessor processor) {
+        return register(code, processor, orderedExecutor).markOrdered(code);
     }
 
     /**
      * Registers an asynchronous processor for ordered requests. The next ordered request of the same connection is
      * processed after the response is complete.
      */
-    public ProcessorTable orderedAsync(int code, AsyncRequestProcessor processor, RequestExecutor executor) {
-        return async(code, processor, executor).markOrdered(code);
+    public ProcessorTable orderedAsync(int code, AsyncRequestProcessor processor) {
+        return async(code, processor, orderedExecutor).markOrdered(code);
     }
 
     private ProcessorTable markOrdered(int code) {
-        Entry entry = existing(code);
-        if (orderedExecutor != null && orderedExecutor != entry.executor) {
-            throw new IllegalStateException("ordered requests use two executors: " + orderedExecutor + " and "
-                    + entry.executor + " (expected: one)");
-        }
-        orderedExecutor = entry.executor;
-        entry.ordered = true;
+        existing(code).ordered = true;
         return this;
     }
 
@@ -115,8 +114,7 @@ public final class ProcessorTable {
         return entries;
     }
 
-    /** Returns the executor that runs all ordered requests and the close events of connections. */
     RequestExecutor orderedExecutor() {
-        return orderedExecutor == null ? RequestExecutor.inline("inline") : orderedExecutor;
+        return orderedExecutor;
     }
 }

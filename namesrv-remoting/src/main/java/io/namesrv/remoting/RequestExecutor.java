@@ -2,42 +2,31 @@ package io.namesrv.remoting;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A thread pool with a queue for one group of request codes, so that one group cannot starve another. The queue is
  * limited by length and optionally by waiting time.
- *
- * <p>An {@linkplain #inline inline} executor has neither threads nor a queue: requests run on the I/O thread that read
- * them.
  */
 public final class RequestExecutor {
     private final String name;
     private final int queueCapacity;
     private final long maxQueuedNanos;
-    private final Executor executor;
-    private final @Nullable ThreadPoolExecutor threadPool;
+    private final ThreadPoolExecutor threadPool;
     private final AtomicInteger queueSize = new AtomicInteger();
     private volatile boolean shedding;
     private volatile boolean rejecting;
 
-    private RequestExecutor(
-            String name,
-            int queueCapacity,
-            Duration maxQueuedTime,
-            Executor executor,
-            @Nullable ThreadPoolExecutor threadPool) {
+    /** Like {@link #pooled}, but takes over an existing pool, whose queue must be unbounded. */
+    public RequestExecutor(String name, int queueCapacity, Duration maxQueuedTime, ThreadPoolExecutor threadPool) {
         this.name = name;
         this.queueCapacity = queueCapacity;
         this.maxQueuedNanos = maxQueuedTime.isZero() ? Long.MAX_VALUE : maxQueuedTime.toNanos();
-        this.executor = executor;
         this.threadPool = threadPool;
     }
 
@@ -55,15 +44,7 @@ public final class RequestExecutor {
         // Holds at most one task per queue slot, plus one task per connection for its ordered requests.
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 threads, threads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threadFactory);
-        return new RequestExecutor(name, queueCapacity, maxQueuedTime, pool, pool);
-    }
-
-    /**
-     * Creates an executor that runs requests on the I/O thread. The processors of these requests must return quickly
-     * and never block.
-     */
-    public static RequestExecutor inline(String name) {
-        return new RequestExecutor(name, Integer.MAX_VALUE, Duration.ZERO, Runnable::run, null);
+        return new RequestExecutor(name, queueCapacity, maxQueuedTime, pool);
     }
 
     /** Returns the name for logs and metrics. */
@@ -99,12 +80,10 @@ public final class RequestExecutor {
     /** Rejects the queued requests on the calling thread, and all later requests. */
     void rejectQueued() {
         rejecting = true;
-        if (threadPool != null) {
-            for (Runnable task = threadPool.getQueue().poll();
-                    task != null;
-                    task = threadPool.getQueue().poll()) {
-                task.run();
-            }
+        for (Runnable task = threadPool.getQueue().poll();
+                task != null;
+                task = threadPool.getQueue().poll()) {
+            task.run();
         }
     }
 
@@ -115,9 +94,6 @@ public final class RequestExecutor {
      * @return whether all requests were completed in time
      */
     public boolean close(Duration timeout) {
-        if (threadPool == null) {
-            return true;
-        }
         threadPool.shutdown();
         try {
             if (threadPool.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -155,7 +131,7 @@ public final class RequestExecutor {
 
     /** Acquires a queue slot. Returns false if the queue is full or the executor is closed. */
     boolean acquireSlot() {
-        if (threadPool != null && threadPool.isShutdown()) {
+        if (threadPool.isShutdown()) {
             return false;
         }
         if (queueSize.incrementAndGet() > queueCapacity) {
@@ -175,7 +151,7 @@ public final class RequestExecutor {
      */
     public void execute(Runnable task) {
         try {
-            executor.execute(task);
+            threadPool.execute(task);
         } catch (RejectedExecutionException ignored) {
             task.run();
         }

@@ -2,7 +2,7 @@ package io.namesrv.remoting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.remoting.Fixtures.FakeConnection;
+import io.namesrv.remoting.RemotingFakes.FakeConnection;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -14,8 +14,8 @@ class GlobalInboundQuotaTest {
     @Test
     void connections_share_the_limit() {
         GlobalInboundQuota quota = new GlobalInboundQuota(100, "registrationInFlightMax");
-        BufferQuota.Account first = quota.open(Fixtures.connection(1));
-        BufferQuota.Account second = quota.open(Fixtures.connection(2));
+        BufferQuota.Account first = quota.open(RemotingFakes.connection(1));
+        BufferQuota.Account second = quota.open(RemotingFakes.connection(2));
 
         assertThat(first.reserve(60)).isTrue();
         assertThat(first.reserve(41)).isFalse();
@@ -29,8 +29,8 @@ class GlobalInboundQuotaTest {
     @Test
     void exceeding_the_limit_closes_the_largest_connection() {
         GlobalInboundQuota quota = new GlobalInboundQuota(100, "key");
-        FakeConnection small = Fixtures.connection(1);
-        FakeConnection large = Fixtures.connection(2);
+        FakeConnection small = RemotingFakes.connection(1);
+        FakeConnection large = RemotingFakes.connection(2);
         BufferQuota.Account ofSmall = quota.open(small);
         BufferQuota.Account ofLarge = quota.open(large);
         ofSmall.reserve(10);
@@ -52,7 +52,7 @@ class GlobalInboundQuotaTest {
     @Test
     void closing_a_reservation_releases_its_bytes() {
         GlobalInboundQuota quota = new GlobalInboundQuota(100, "key");
-        BufferQuota.Account account = quota.open(Fixtures.connection(1));
+        BufferQuota.Account account = quota.open(RemotingFakes.connection(1));
         account.reserve(40);
         try (GlobalInboundQuota.DecodeReservation reservation = quota.newReservation()) {
             assertThat(reservation.tryReserve(60)).isTrue();
@@ -66,7 +66,7 @@ class GlobalInboundQuotaTest {
     @Test
     void received_bytes_do_not_count_for_reservations() {
         GlobalInboundQuota quota = new GlobalInboundQuota(100, "key");
-        BufferQuota.Account idle = quota.open(Fixtures.connection(1));
+        BufferQuota.Account idle = quota.open(RemotingFakes.connection(1));
         idle.reserve(100);
 
         try (GlobalInboundQuota.DecodeReservation reservation = quota.newReservation()) {
@@ -79,8 +79,8 @@ class GlobalInboundQuotaTest {
     @Test
     void bytes_of_closed_connections_do_not_close_others() {
         GlobalInboundQuota quota = new GlobalInboundQuota(100, "key");
-        FakeConnection ended = Fixtures.connection(1);
-        FakeConnection other = Fixtures.connection(2);
+        FakeConnection ended = RemotingFakes.connection(1);
+        FakeConnection other = RemotingFakes.connection(2);
         BufferQuota.Account ofEnded = quota.open(ended);
         BufferQuota.Account ofOther = quota.open(other);
         ofEnded.reserve(95);
@@ -121,7 +121,7 @@ class GlobalInboundQuotaTest {
     @Test
     void limit_0_accepts_everything() {
         GlobalInboundQuota quota = new GlobalInboundQuota(0, "registrationInFlightMax");
-        BufferQuota.Account account = quota.open(Fixtures.connection(1));
+        BufferQuota.Account account = quota.open(RemotingFakes.connection(1));
 
         assertThat(account.reserve(Integer.MAX_VALUE)).isTrue();
         assertThat(account.reserve(Integer.MAX_VALUE)).isTrue();

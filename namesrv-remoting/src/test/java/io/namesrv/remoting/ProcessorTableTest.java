@@ -12,40 +12,40 @@ import org.junit.jupiter.api.Test;
 class ProcessorTableTest {
     private static final RequestProcessor OK = (sender, request) -> RemotingCommand.success();
 
-    private final RequestExecutor one = RequestExecutor.inline("one");
-    private final RequestExecutor two = RequestExecutor.inline("two");
+    private final RequestExecutor one = RemotingFakes.inlineExecutor("one");
+    private final RequestExecutor two = RemotingFakes.inlineExecutor("two");
 
     @Test
     void duplicate_processor_is_rejected() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> new ProcessorTable().register(105, OK, one).ordered(105, OK, two))
+                .isThrownBy(() -> new ProcessorTable(two).register(105, OK, one).ordered(105, OK))
                 .withMessage("duplicate processor for code GET_ROUTEINFO_BY_TOPIC");
     }
 
     @Test
     void option_for_unregistered_code_is_rejected() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> new ProcessorTable().fastPath(105, (connection, request) -> null))
+                .isThrownBy(() -> new ProcessorTable(two).fastPath(105, (connection, request) -> null))
                 .withMessage("no processor for code GET_ROUTEINFO_BY_TOPIC");
         assertThatIllegalStateException()
-                .isThrownBy(() -> new ProcessorTable().maxQueued(9999, 1, ""))
+                .isThrownBy(() -> new ProcessorTable(two).maxQueued(9999, 1, ""))
                 .withMessage("no processor for code 9999");
     }
 
     @Test
-    void ordered_requests_must_share_an_executor() {
+    void ordered_requests_share_an_executor() {
         ProcessorTable table =
-                new ProcessorTable().register(1, OK, one).ordered(103, OK, two).ordered(104, OK, two);
+                new ProcessorTable(two).register(1, OK, one).ordered(103, OK).ordered(104, OK);
         assertThat(table.orderedExecutor()).isSameAs(two);
-
-        assertThatIllegalStateException().isThrownBy(() -> table.ordered(322, OK, one));
+        assertThat(table.entries().get(103).executor).isSameAs(two);
+        assertThat(table.entries().get(104).executor).isSameAs(two);
     }
 
     @Test
     void registered_processors_are_found() {
-        ProcessorTable table = new ProcessorTable()
+        ProcessorTable table = new ProcessorTable(two)
                 .register(1, OK, one)
-                .ordered(103, OK, two)
+                .ordered(103, OK)
                 .fastPath(1, (connection, request) -> null);
 
         assertThat(table.entries()).containsOnlyKeys(1, 103);

@@ -2,8 +2,8 @@ package io.namesrv.remoting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.remoting.Fixtures.Caller;
-import io.namesrv.remoting.Fixtures.FakeConnection;
+import io.namesrv.remoting.RemotingFakes.Caller;
+import io.namesrv.remoting.RemotingFakes.FakeConnection;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.RequestCode;
@@ -48,7 +48,7 @@ class RejectionPolicyTest {
     static Stream<RemotingCommand> requests() throws IllegalAccessException {
         Stream.Builder<RemotingCommand> requests = Stream.builder();
         for (Field code : RequestCode.class.getFields()) {
-            requests.add(Fixtures.request(code.getInt(null)));
+            requests.add(RemotingFakes.request(code.getInt(null)));
         }
         requests.add(groupRoute());
         return requests.build();
@@ -66,7 +66,7 @@ class RejectionPolicyTest {
         boolean queriesGroup = request.code() == RequestCode.GET_BROKER_MEMBER_GROUP
                 || !request.extFields().isEmpty();
         for (State state : State.values()) {
-            FakeConnection connection = Fixtures.connection(1);
+            FakeConnection connection = RemotingFakes.connection(1);
             Caller caller = dispatch(request, state, connection);
 
             assertThat(caller.completions()).as("%s", state).isOne();
@@ -109,8 +109,8 @@ class RejectionPolicyTest {
             return PROCESSED;
         };
         RequestDispatcher dispatcher = new RequestDispatcher(
-                new ProcessorTable().register(request.code(), processor, executor),
-                new Fixtures.FakeAccess(state == State.ADDRESS_DENIED, state == State.ACCOUNT_DENIED),
+                new ProcessorTable(executor).register(request.code(), processor, executor),
+                new RemotingFakes.FakeAccess(state == State.ADDRESS_DENIED, state == State.ACCOUNT_DENIED),
                 outcome -> {},
                 479);
         Caller caller = new Caller(connection, dispatcher.newSerialExecutor());

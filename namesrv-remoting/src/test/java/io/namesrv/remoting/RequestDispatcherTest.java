@@ -7,8 +7,8 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.namesrv.remoting.Fixtures.Caller;
-import io.namesrv.remoting.Fixtures.FakeConnection;
+import io.namesrv.remoting.RemotingFakes.Caller;
+import io.namesrv.remoting.RemotingFakes.FakeConnection;
 import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.HeaderLimits;
 import io.namesrv.remoting.protocol.PreparedResponse;
@@ -45,10 +45,10 @@ class RequestDispatcherTest {
     private static final int CODE = 500;
     private static final String OVERLOAD = "[OVERLOAD]system busy, start flow control for a while";
 
-    private final RequestExecutor inline = RequestExecutor.inline("inline");
+    private final RequestExecutor inline = RemotingFakes.inlineExecutor("inline");
     private final List<RequestOutcome> outcomes = new ArrayList<>();
     private final AtomicLong nanos = new AtomicLong(1_000);
-    private final FakeConnection connection = Fixtures.connection(3);
+    private final FakeConnection connection = RemotingFakes.connection(3);
 
     private final Logger log = (Logger) LoggerFactory.getLogger(RequestDispatcher.class);
     private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
@@ -67,15 +67,15 @@ class RequestDispatcherTest {
     }
 
     private RequestDispatcher dispatcher(ProcessorTable table) {
-        return new RequestDispatcher(table, Fixtures.OPEN_ACCESS, outcomes::add, 479, nanos::get);
+        return new RequestDispatcher(table, RemotingFakes.OPEN_ACCESS, outcomes::add, 479, nanos::get);
     }
 
     private RequestDispatcher serving(RequestProcessor processor) {
-        return dispatcher(new ProcessorTable().register(CODE, processor, inline));
+        return dispatcher(new ProcessorTable(inline).register(CODE, processor, inline));
     }
 
     private RequestDispatcher servingAsync(AsyncRequestProcessor processor) {
-        return dispatcher(new ProcessorTable().async(CODE, processor, inline));
+        return dispatcher(new ProcessorTable(inline).async(CODE, processor, inline));
     }
 
     private Caller dispatch(RequestDispatcher dispatcher, RequestHeader request) {
@@ -85,7 +85,7 @@ class RequestDispatcherTest {
     }
 
     private Caller dispatch(RequestDispatcher dispatcher) {
-        return dispatch(dispatcher, Fixtures.request(CODE));
+        return dispatch(dispatcher, RemotingFakes.request(CODE));
     }
 
     private static void assertResponse(Caller caller, int code, @Nullable String remark) {
@@ -98,7 +98,7 @@ class RequestDispatcherTest {
     @ValueSource(booleans = {true, false})
     void denied_request_is_not_processed(boolean byAddress) {
         AtomicInteger carriedOut = new AtomicInteger();
-        ProcessorTable table = new ProcessorTable()
+        ProcessorTable table = new ProcessorTable(inline)
                 .register(
                         CODE,
                         (sender, request) -> {
@@ -107,10 +107,10 @@ class RequestDispatcherTest {
                         },
                         inline);
         RequestDispatcher denying = new RequestDispatcher(
-                table, new Fixtures.FakeAccess(byAddress, !byAddress), outcomes::add, 479, nanos::get);
+                table, new RemotingFakes.FakeAccess(byAddress, !byAddress), outcomes::add, 479, nanos::get);
 
         assertResponse(dispatch(denying), ResponseCode.NO_PERMISSION, "no");
-        Caller oneway = dispatch(denying, Fixtures.request(CODE).withFlag(RemotingCommand.FLAG_ONEWAY));
+        Caller oneway = dispatch(denying, RemotingFakes.request(CODE).withFlag(RemotingCommand.FLAG_ONEWAY));
 
         assertThat(oneway.responses).isEmpty();
         assertThat(oneway.missingResponses).isEqualTo(1);
@@ -144,8 +144,8 @@ class RequestDispatcherTest {
     void unsupported_code_is_rejected_with_apaches_remark() {
         RequestDispatcher dispatcher = serving((sender, request) -> RemotingCommand.success());
 
-        assertResponse(dispatch(dispatcher, Fixtures.request(9999)), 3, " request type 9999 not supported");
-        assertResponse(dispatch(dispatcher, Fixtures.request(-7)), 3, " request type -7 not supported");
+        assertResponse(dispatch(dispatcher, RemotingFakes.request(9999)), 3, " request type 9999 not supported");
+        assertResponse(dispatch(dispatcher, RemotingFakes.request(-7)), 3, " request type -7 not supported");
     }
 
     @Test
@@ -230,7 +230,7 @@ class RequestDispatcherTest {
     @Test
     void deferred_response_drops_request_content_and_is_not_slow() {
         DeferredResponse deferred = new DeferredResponse();
-        RemotingCommand request = Fixtures.request(CODE)
+        RemotingCommand request = RemotingFakes.request(CODE)
                 .withExtField("large", "x".repeat(60_000))
                 .withBody(new byte[1000])
                 .withSerializeType(SerializeType.ROCKETMQ);
@@ -296,7 +296,7 @@ class RequestDispatcherTest {
 
     @Test
     void oneway_request_gets_no_response() {
-        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable(inline)
                 .register(1, (sender, request) -> RemotingCommand.success(), inline)
                 .register(
                         2,
@@ -315,7 +315,7 @@ class RequestDispatcherTest {
                 .maxQueued(5, 0, "too many")
                 .register(6, (sender, request) -> RemotingCommand.success(), fullExecutor()));
         for (int code : new int[] {1, 2, 3, 4, 5, 6, 9999}) {
-            Caller caller = dispatch(dispatcher, Fixtures.request(code).withFlag(RemotingCommand.FLAG_ONEWAY));
+            Caller caller = dispatch(dispatcher, RemotingFakes.request(code).withFlag(RemotingCommand.FLAG_ONEWAY));
 
             assertThat(caller.responses).as("code %s", code).isEmpty();
             assertThat(caller.missingResponses).as("code %s", code).isEqualTo(1);
@@ -337,7 +337,7 @@ class RequestDispatcherTest {
         });
 
         for (int flag : new int[] {1, 3}) {
-            Caller caller = dispatch(dispatcher, Fixtures.request(CODE).withFlag(flag));
+            Caller caller = dispatch(dispatcher, RemotingFakes.request(CODE).withFlag(flag));
             assertThat(caller.responses).isEmpty();
             assertThat(caller.pending).isZero();
         }
@@ -348,10 +348,10 @@ class RequestDispatcherTest {
     @Test
     void full_queue_is_rejected_immediately() {
         RequestExecutor fullExecutor = fullExecutor();
-        RequestDispatcher unordered = dispatcher(
-                new ProcessorTable().register(CODE, (sender, request) -> RemotingCommand.success(), fullExecutor));
+        RequestDispatcher unordered = dispatcher(new ProcessorTable(inline)
+                .register(CODE, (sender, request) -> RemotingCommand.success(), fullExecutor));
         RequestDispatcher ordered = dispatcher(
-                new ProcessorTable().ordered(CODE, (sender, request) -> RemotingCommand.success(), fullExecutor));
+                new ProcessorTable(fullExecutor).ordered(CODE, (sender, request) -> RemotingCommand.success()));
 
         assertResponse(dispatch(unordered), 2, OVERLOAD);
         assertResponse(dispatch(ordered), 2, OVERLOAD);
@@ -361,7 +361,7 @@ class RequestDispatcherTest {
     void request_that_waited_too_long_is_not_processed() {
         RequestExecutor expiringExecutor = RequestExecutor.pooled("impatient", 1, 10, Duration.ofNanos(600));
         List<RemotingCommand> processed = new ArrayList<>();
-        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable(inline)
                 .register(
                         CODE,
                         (sender, request) -> {
@@ -376,7 +376,7 @@ class RequestDispatcherTest {
 
         nanos.set(1_001);
         RequestExecutor otherExecutor = RequestExecutor.pooled("another", 1, 10, Duration.ofNanos(600));
-        Caller lateResponse = dispatch(dispatcher(new ProcessorTable()
+        Caller lateResponse = dispatch(dispatcher(new ProcessorTable(inline)
                 .register(
                         CODE,
                         (sender, request) -> {
@@ -391,7 +391,7 @@ class RequestDispatcherTest {
 
     @Test
     void request_code_may_have_its_own_queue_limit() {
-        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable(inline)
                 .register(CODE, (sender, request) -> RemotingCommand.success(), inline)
                 .maxQueued(CODE, 0, "too many wait"));
 
@@ -400,7 +400,7 @@ class RequestDispatcherTest {
 
     @Test
     void queue_limit_slot_is_released_when_the_request_runs() {
-        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable(inline)
                 .register(CODE, (sender, request) -> RemotingCommand.success(), inline)
                 .maxQueued(CODE, 1, "too many wait"));
 
@@ -411,7 +411,7 @@ class RequestDispatcherTest {
 
     @Test
     void fast_path_answers_two_way_requests_of_its_code() throws Exception {
-        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable(inline)
                 .register(CODE, (sender, request) -> RemotingCommand.error(1, "the long way"), inline)
                 .fastPath(
                         CODE,
@@ -432,7 +432,7 @@ class RequestDispatcherTest {
 
     @Test
     void fast_path_is_skipped_when_the_request_would_be_rejected() {
-        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable(inline)
                 .register(CODE, (sender, request) -> RemotingCommand.success(), inline)
                 .fastPath(CODE, (peer, request) -> PreparedResponse.success(new byte[0])));
 
@@ -444,7 +444,7 @@ class RequestDispatcherTest {
 
     @Test
     void failing_fast_path_falls_back_to_dispatch() {
-        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable(inline)
                 .register(CODE, (sender, request) -> RemotingCommand.success(), inline)
                 .fastPath(CODE, (peer, request) -> {
                     throw new IllegalStateException("broken");
@@ -457,7 +457,7 @@ class RequestDispatcherTest {
     @ValueSource(booleans = {true, false})
     void denied_request_gets_no_cached_response(boolean byAddress) {
         RequestDispatcher dispatcher = new RequestDispatcher(
-                cachingTable(), new Fixtures.FakeAccess(byAddress, !byAddress), outcomes::add, 479, nanos::get);
+                cachingTable(), new RemotingFakes.FakeAccess(byAddress, !byAddress), outcomes::add, 479, nanos::get);
 
         assertResponse(dispatch(dispatcher, parse(CODE, 0, 477)), 16, "no");
         assertThat(outcomes)
@@ -478,7 +478,7 @@ class RequestDispatcherTest {
     void slow_reader_gets_no_cached_response_and_its_credentials_are_still_checked() {
         connection.setWritable(false);
         Caller caller = dispatch(
-                new RequestDispatcher(cachingTable(), new Fixtures.FakeAccess(false, true), outcomes::add, 479),
+                new RequestDispatcher(cachingTable(), new RemotingFakes.FakeAccess(false, true), outcomes::add, 479),
                 parse(CODE, 0, 477));
         assertThat(caller.completions()).isZero();
 
@@ -488,7 +488,7 @@ class RequestDispatcherTest {
     }
 
     private ProcessorTable cachingTable() {
-        return new ProcessorTable()
+        return new ProcessorTable(inline)
                 .register(CODE, (sender, request) -> RemotingCommand.success(), inline)
                 .fastPath(CODE, (peer, request) -> PreparedResponse.success(new byte[0]));
     }
@@ -509,7 +509,7 @@ class RequestDispatcherTest {
     void request_behind_a_slow_reader_passes_the_same_checks_when_it_runs() {
         RequestExecutor executor = RequestExecutor.pooled("routes", 1, 10, Duration.ofSeconds(1));
         RequestDispatcher dispatcher = dispatcher(
-                new ProcessorTable().register(CODE, (sender, request) -> RemotingCommand.success(), executor));
+                new ProcessorTable(inline).register(CODE, (sender, request) -> RemotingCommand.success(), executor));
         connection.setWritable(false);
         Caller shed = dispatch(dispatcher);
         await().until(() -> connection.deferredTasks() == 1);
@@ -560,21 +560,18 @@ class RequestDispatcherTest {
         RequestExecutor executor = RequestExecutor.pooled("stuck", 1, 10, Duration.ZERO);
         CountDownLatch latch = new CountDownLatch(1);
         CountDownLatch started = new CountDownLatch(1);
-        RequestDispatcher dispatcher = dispatcher(new ProcessorTable()
-                .ordered(
-                        CODE,
-                        (sender, request) -> {
-                            started.countDown();
-                            awaitUninterruptibly(latch);
-                            return RemotingCommand.success();
-                        },
-                        executor)
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable(executor)
+                .ordered(CODE, (sender, request) -> {
+                    started.countDown();
+                    awaitUninterruptibly(latch);
+                    return RemotingCommand.success();
+                })
                 .register(CODE + 1, (sender, request) -> RemotingCommand.success(), executor));
         ConnectionSerialExecutor serialExecutor = dispatcher.newSerialExecutor();
         List<Caller> callers = new ArrayList<>();
         for (int code : new int[] {CODE, CODE, CODE + 1}) {
             Caller caller = new Caller(connection, serialExecutor);
-            dispatcher.dispatch(caller, Fixtures.request(code), 100, 400);
+            dispatcher.dispatch(caller, RemotingFakes.request(code), 100, 400);
             callers.add(caller);
             await().until(() -> started.getCount() == 0);
         }
@@ -599,7 +596,7 @@ class RequestDispatcherTest {
         });
 
         dispatch(dispatcher);
-        dispatch(dispatcher, Fixtures.request(9999).withFlag(RemotingCommand.FLAG_ONEWAY));
+        dispatch(dispatcher, RemotingFakes.request(9999).withFlag(RemotingCommand.FLAG_ONEWAY));
 
         assertThat(outcomes)
                 .containsExactly(
@@ -610,8 +607,8 @@ class RequestDispatcherTest {
     @Test
     void failing_observer_does_not_affect_the_response() {
         RequestDispatcher dispatcher = new RequestDispatcher(
-                new ProcessorTable().register(CODE, (sender, request) -> RemotingCommand.success(), inline),
-                Fixtures.OPEN_ACCESS,
+                new ProcessorTable(inline).register(CODE, (sender, request) -> RemotingCommand.success(), inline),
+                RemotingFakes.OPEN_ACCESS,
                 outcome -> {
                     throw new IllegalStateException("blind");
                 },
@@ -649,8 +646,8 @@ class RequestDispatcherTest {
         RequestExecutor requestExecutor = RequestExecutor.pooled("bulk", 1, 10, Duration.ZERO);
         CountDownLatch latch = new CountDownLatch(1);
         requestExecutor.offer(() -> awaitUninterruptibly(latch));
-        RequestDispatcher dispatcher = dispatcher(
-                new ProcessorTable().register(CODE, (sender, request) -> RemotingCommand.success(), requestExecutor));
+        RequestDispatcher dispatcher = dispatcher(new ProcessorTable(inline)
+                .register(CODE, (sender, request) -> RemotingCommand.success(), requestExecutor));
         Caller caller = dispatch(dispatcher);
 
         requestExecutor.setShedding(true);

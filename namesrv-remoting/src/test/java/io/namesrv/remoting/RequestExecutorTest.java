@@ -60,16 +60,6 @@ class RequestExecutorTest {
     }
 
     @Test
-    void inline_executor_runs_tasks_on_the_calling_thread() {
-        AtomicInteger runs = new AtomicInteger();
-        Thread here = Thread.currentThread();
-
-        RequestExecutor.inline("inline").offer(() -> runs.addAndGet(Thread.currentThread() == here ? 1 : 100));
-
-        assertThat(runs).hasValue(1);
-    }
-
-    @Test
     void closed_executor_runs_queued_tasks_and_rejects_new_ones() {
         RequestExecutor requestExecutor = RequestExecutor.pooled("closing", 1, 100, Duration.ZERO);
         CountDownLatch latch = new CountDownLatch(1);

@@ -38,7 +38,7 @@ final class NamesrvProcessors {
      */
     private static final Duration REGISTRATION_MAX_WAIT = Duration.ofSeconds(3);
 
-    private final ProcessorTable table = new ProcessorTable();
+    private final ProcessorTable table;
     private final ServerContext context;
     private final PersistentState state;
     private final RouteModule routeModule;
@@ -56,6 +56,7 @@ final class NamesrvProcessors {
             GlobalInboundQuota inboundQuota,
             StartupGate startupGate) {
         NamesrvConfig config = context.config();
+        this.table = new ProcessorTable(context.executors().liveness());
         this.context = context;
         this.state = state;
         this.routeModule = routeModule;
@@ -104,17 +105,17 @@ final class NamesrvProcessors {
         var registration = new QueuedRegistrationProcessor(
                 registrations, inboundQuota, executors.registrations()::execute, REGISTRATION_MAX_WAIT);
         var broker = new BrokerProcessor(state.routes(), bodies, routeModule.changePublisher());
-        table.orderedAsync(RequestCode.REGISTER_BROKER, registration, executors.liveness())
+        table.orderedAsync(RequestCode.REGISTER_BROKER, registration)
                 .bodyPool(
                         RequestCode.REGISTER_BROKER,
                         new BodyPool(
                                 MemoryBudget.bodyPoolMax(Runtime.getRuntime().maxMemory())))
-                .ordered(RequestCode.UNREGISTER_BROKER, broker::unregisterBroker, executors.liveness())
+                .ordered(RequestCode.UNREGISTER_BROKER, broker::unregisterBroker)
                 .maxQueued(
                         RequestCode.UNREGISTER_BROKER,
                         config.get(ConfigKeys.UN_REGISTER_BROKER_QUEUE_CAPACITY),
                         "too many waiting unregistrations (unRegisterBrokerQueueCapacity)")
-                .ordered(RequestCode.QUERY_DATA_VERSION, broker::queryDataVersion, executors.liveness())
+                .ordered(RequestCode.QUERY_DATA_VERSION, broker::queryDataVersion)
                 // Not ordered: a heartbeat must not wait for a large registration on the same connection.
                 .register(RequestCode.BROKER_HEARTBEAT, broker::brokerHeartbeat, executors.liveness())
                 .register(RequestCode.GET_BROKER_MEMBER_GROUP, broker::getBrokerMemberGroup, executors.routes());
@@ -133,11 +134,10 @@ final class NamesrvProcessors {
     }
 
     private void addTopicRequests() {
-        RequestExecutor liveness = context.executors().liveness();
         RequestExecutor bulk = context.executors().bulk();
         var topic = new TopicProcessor(
                 state.routes(), context.dynamicConfig(), rules, bodies, routeModule.changePublisher(), access);
-        table.ordered(RequestCode.REGISTER_TOPIC_IN_NAMESRV, topic::registerTopic, liveness)
+        table.ordered(RequestCode.REGISTER_TOPIC_IN_NAMESRV, topic::registerTopic)
                 .register(RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER, topic::getAllTopicList, bulk)
                 .register(RequestCode.DELETE_TOPIC_IN_NAMESRV, changes.audited(topic::deleteTopic), bulk)
                 .register(RequestCode.GET_TOPICS_BY_CLUSTER, topic::getTopicsByCluster, bulk)

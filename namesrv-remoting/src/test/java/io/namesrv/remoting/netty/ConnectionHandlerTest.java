@@ -2,9 +2,9 @@ package io.namesrv.remoting.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.remoting.Fixtures;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.ProcessorTable;
+import io.namesrv.remoting.RemotingFakes;
 import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponseEncoder;
@@ -25,7 +25,11 @@ class ConnectionHandlerTest {
         ConnectionHandler handler = new ConnectionHandler(
                 connection,
                 new OpenConnections(limits, List.of()),
-                new RequestDispatcher(new ProcessorTable(), Fixtures.OPEN_ACCESS, outcome -> {}, 479),
+                new RequestDispatcher(
+                        new ProcessorTable(RemotingFakes.inlineExecutor("ordered")),
+                        RemotingFakes.OPEN_ACCESS,
+                        outcome -> {},
+                        479),
                 new FastHeaderParser(limits.headerLimits()),
                 new PreparedResponseEncoder(479),
                 new GlobalInboundQuota(0, "registrationInFlightMax").open(connection),

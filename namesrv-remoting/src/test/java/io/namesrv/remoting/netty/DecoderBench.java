@@ -2,8 +2,8 @@ package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.BufferQuota;
 import io.namesrv.remoting.CloseReason;
-import io.namesrv.remoting.Fixtures;
 import io.namesrv.remoting.GlobalInboundQuota;
+import io.namesrv.remoting.RemotingFakes;
 import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestHeader;
@@ -32,7 +32,7 @@ final class DecoderBench implements AutoCloseable, FrameListener {
 
     DecoderBench(TestOptions limits, GlobalInboundQuota quota) {
         this.quota = quota;
-        this.account = quota.open(Fixtures.connection(1));
+        this.account = quota.open(RemotingFakes.connection(1));
         this.decoder = new FrameDecoder(
                 limits.frameMaxLength,
                 limits.frameDeadline,

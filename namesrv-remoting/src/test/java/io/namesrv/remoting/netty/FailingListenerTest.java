@@ -23,8 +23,8 @@ class FailingListenerTest {
     void connection_listener_that_throws_does_not_stop_the_next_one() throws IOException {
         try (TestServer server =
                 new TestServer(TestOptions.with(options -> options.connectionsPerIpMax = 1), failing, failing)) {
-            try (RawConnection first = server.connect();
-                    RawConnection second = server.connect()) {
+            try (SocketClient first = server.connect();
+                    SocketClient second = server.connect()) {
                 assertThat(second.isClosedByServer()).isTrue();
                 assertThat(first.sendAndReceive(TestServer.ECHO, 1).code()).isZero();
             }
@@ -37,7 +37,7 @@ class FailingListenerTest {
     @Test
     void observer_that_throws_does_not_affect_the_fast_path() throws IOException {
         try (TestServer server = new TestServer(new TestOptions(), failing, failing);
-                RawConnection peer = server.connect()) {
+                SocketClient peer = server.connect()) {
             assertThat(peer.sendAndReceive(TestServer.CACHED, 1).code()).isZero();
             assertThat(peer.sendAndReceive(TestServer.CACHED, 2).code()).isZero();
 

@@ -20,8 +20,8 @@ class ListeningPortTest {
         try (TestServer server = new TestServer()) {
             server.server.onFatalError(failures::add);
             ListeningPort port = server.server.listen("127.0.0.1", 0);
-            try (RawConnection first = server.connect();
-                    RawConnection second = new RawConnection(port.address())) {
+            try (SocketClient first = server.connect();
+                    SocketClient second = new SocketClient(port.address())) {
                 first.sendAndReceive(ECHO, 1);
                 second.sendAndReceive(ECHO, 2);
 
@@ -44,7 +44,7 @@ class ListeningPortTest {
     @Test
     void failed_bind_does_not_affect_the_server() throws IOException {
         try (TestServer server = new TestServer();
-                RawConnection peer = server.connect()) {
+                SocketClient peer = server.connect()) {
             int port = server.address.getPort();
 
             assertThatIOException()

@@ -230,7 +230,7 @@ class ManagedConnectionTest {
             socket.getOutputStream()
                     .write(Frames.join(
                             response(opaque + 1000, "x"),
-                            Frames.encode(RawConnection.request(905, opaque)),
+                            Frames.encode(SocketClient.request(905, opaque)),
                             response(opaque, "the answer"),
                             response(opaque, "once more")));
             in.readAllBytes();

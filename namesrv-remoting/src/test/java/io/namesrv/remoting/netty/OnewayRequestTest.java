@@ -7,12 +7,11 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
-import io.namesrv.remoting.Fixtures;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.LeakDetectionExtension;
 import io.namesrv.remoting.ProcessorTable;
+import io.namesrv.remoting.RemotingFakes;
 import io.namesrv.remoting.RequestDispatcher;
-import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.SerializeType;
@@ -46,15 +45,15 @@ class OnewayRequestTest {
 
     private RemotingServer broker() {
         RequestDispatcher dispatcher = new RequestDispatcher(
-                new ProcessorTable()
+                new ProcessorTable(RemotingFakes.inlineExecutor("ordered"))
                         .register(
                                 RequestCode.NOTIFY_MIN_BROKER_ID_CHANGE,
                                 (sender, request) -> {
                                     received.add(request);
                                     return RemotingCommand.success();
                                 },
-                                RequestExecutor.inline("inline")),
-                Fixtures.OPEN_ACCESS,
+                                RemotingFakes.inlineExecutor("inline")),
+                RemotingFakes.OPEN_ACCESS,
                 outcome -> {},
                 479);
         return new RemotingServer(

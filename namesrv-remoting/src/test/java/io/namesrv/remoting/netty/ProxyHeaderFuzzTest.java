@@ -6,8 +6,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.namesrv.core.testing.ResourceAssertions;
 import io.namesrv.remoting.BufferQuota;
 import io.namesrv.remoting.CloseReason;
-import io.namesrv.remoting.Fixtures;
 import io.namesrv.remoting.ProcessorTable;
+import io.namesrv.remoting.RemotingFakes;
 import io.namesrv.remoting.RequestDispatcher;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -41,7 +41,11 @@ class ProxyHeaderFuzzTest {
         return new NettyConnection(
                 1,
                 channel,
-                new RequestDispatcher(new ProcessorTable(), Fixtures.OPEN_ACCESS, outcome -> {}, 479)
+                new RequestDispatcher(
+                                new ProcessorTable(RemotingFakes.inlineExecutor("ordered")),
+                                RemotingFakes.OPEN_ACCESS,
+                                outcome -> {},
+                                479)
                         .newSerialExecutor(),
                 new BufferQuota("outbound", Long.MAX_VALUE, "outboundTotalMax", CloseReason.SLOW_READER),
                 Integer.MAX_VALUE,

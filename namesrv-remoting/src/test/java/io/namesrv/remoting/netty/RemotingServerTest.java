@@ -14,10 +14,10 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
-import io.namesrv.remoting.Fixtures;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.LeakDetectionExtension;
 import io.namesrv.remoting.ProcessorTable;
+import io.namesrv.remoting.RemotingFakes;
 import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.SerializeType;
@@ -64,11 +64,11 @@ class RemotingServerTest {
     @ValueSource(booleans = {true, false})
     void requests_are_answered_in_their_format_on_each_transport(boolean best) throws IOException {
         try (TestServer server = new TestServer(options(best, best));
-                RawConnection peer = server.connect()) {
+                SocketClient peer = server.connect()) {
             for (int opaque : new int[] {0, 1, -1, Integer.MAX_VALUE, Integer.MIN_VALUE}) {
                 for (SerializeType type : SerializeType.values()) {
                     byte[] body = ("body " + opaque).getBytes(StandardCharsets.UTF_8);
-                    RemotingCommand response = peer.send(RawConnection.request(ECHO, opaque)
+                    RemotingCommand response = peer.send(SocketClient.request(ECHO, opaque)
                                     .withBody(body)
                                     .withSerializeType(type))
                             .receive();
@@ -84,13 +84,13 @@ class RemotingServerTest {
     @Test
     void pipelined_requests_are_all_answered() throws IOException {
         try (TestServer server = new TestServer();
-                RawConnection peer = server.connect()) {
+                SocketClient peer = server.connect()) {
             byte[][] frames = new byte[500][];
             Set<Integer> missing = new HashSet<>();
             for (int i = 0; i < frames.length; i++) {
                 SerializeType type = i % 2 == 0 ? SerializeType.JSON : SerializeType.ROCKETMQ;
                 frames[i] = Frames.encode(
-                        RawConnection.request(i % 3 == 0 ? ORDERED : ECHO, i).withSerializeType(type));
+                        SocketClient.request(i % 3 == 0 ? ORDERED : ECHO, i).withSerializeType(type));
                 missing.add(i);
             }
             peer.send(Frames.join(frames));
@@ -104,8 +104,8 @@ class RemotingServerTest {
     @Test
     void invalid_frame_closes_only_its_connection() throws IOException {
         try (TestServer server = new TestServer();
-                RawConnection good = server.connect();
-                RawConnection invalid = server.connect()) {
+                SocketClient good = server.connect();
+                SocketClient invalid = server.connect()) {
             invalid.send("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
             assertThat(invalid.isClosedByServer()).isTrue();
@@ -132,9 +132,9 @@ class RemotingServerTest {
                 server.events.clear();
                 byte[][] frames = new byte[40][];
                 for (int i = 0; i < frames.length; i++) {
-                    frames[i] = Frames.encode(RawConnection.request(ORDERED, i).withFlag(RemotingCommand.FLAG_ONEWAY));
+                    frames[i] = Frames.encode(SocketClient.request(ORDERED, i).withFlag(RemotingCommand.FLAG_ONEWAY));
                 }
-                try (RawConnection peer = server.connect()) {
+                try (SocketClient peer = server.connect()) {
                     peer.send(Frames.join(frames));
                 }
 
@@ -154,7 +154,7 @@ class RemotingServerTest {
     @Test
     void half_closed_connection_is_closed() throws IOException {
         try (TestServer server = new TestServer();
-                RawConnection peer = server.connect()) {
+                SocketClient peer = server.connect()) {
             peer.send(Arrays.copyOf(Frames.golden("g1-request-105-json"), 20));
             peer.socket.shutdownOutput();
 
@@ -168,7 +168,7 @@ class RemotingServerTest {
     void idle_connection_is_closed() throws IOException {
         TestOptions limits = TestServer.limits(Duration.ofMillis(300), 1024, LONG);
         try (TestServer server = new TestServer(limits);
-                RawConnection peer = server.connect()) {
+                SocketClient peer = server.connect()) {
             assertThat(peer.isClosedByServer()).isTrue();
             await().until(() -> server.events.contains("closed 1 IDLE"));
         }
@@ -177,7 +177,7 @@ class RemotingServerTest {
     @Test
     void connection_is_closed_by_id() throws IOException {
         try (TestServer server = new TestServer();
-                RawConnection peer = server.connect()) {
+                SocketClient peer = server.connect()) {
             peer.sendAndReceive(ECHO, 1);
 
             assertThat(server.server.close(1, CloseReason.EVICTED)).isTrue();
@@ -192,14 +192,14 @@ class RemotingServerTest {
     void reading_pauses_at_the_pending_limit() throws IOException {
         TestOptions limits = TestServer.limits(LONG, 10, LONG);
         try (TestServer server = new TestServer(limits);
-                RawConnection peer = server.connect()) {
+                SocketClient peer = server.connect()) {
             byte[][] frames = new byte[1000][];
             for (int i = 0; i < frames.length; i++) {
-                frames[i] = Frames.encode(RawConnection.request(MANUAL, i));
+                frames[i] = Frames.encode(SocketClient.request(MANUAL, i));
             }
             peer.send(Frames.join(frames));
             await().until(() -> server.pendingResponses.size() == 10);
-            try (RawConnection other = server.connect()) {
+            try (SocketClient other = server.connect()) {
                 other.sendAndReceive(ECHO, 1);
             }
             assertThat(server.pendingResponses).hasSize(10);
@@ -219,10 +219,10 @@ class RemotingServerTest {
     void deferred_responses_do_not_pause_reading() throws IOException {
         TestOptions limits = TestServer.limits(LONG, 10, LONG);
         try (TestServer server = new TestServer(limits);
-                RawConnection peer = server.connect()) {
+                SocketClient peer = server.connect()) {
             byte[][] frames = new byte[1000][];
             for (int i = 0; i < frames.length; i++) {
-                frames[i] = Frames.encode(RawConnection.request(DEFERRED, i).withBody(new byte[100]));
+                frames[i] = Frames.encode(SocketClient.request(DEFERRED, i).withBody(new byte[100]));
             }
             peer.send(Frames.join(frames));
             await().until(() -> server.pendingResponses.size() == frames.length);
@@ -246,8 +246,8 @@ class RemotingServerTest {
     @Test
     void stop_does_not_wait_for_deferred_responses() throws IOException {
         try (TestServer server = new TestServer();
-                RawConnection peer = server.connect()) {
-            peer.send(RawConnection.request(DEFERRED, 1));
+                SocketClient peer = server.connect()) {
+            peer.send(SocketClient.request(DEFERRED, 1));
             await().until(() -> server.pendingResponses.size() == 1 && server.server.pending() == 0);
 
             assertThat(server.server.stop(Duration.ofSeconds(20))).isTrue();
@@ -263,11 +263,11 @@ class RemotingServerTest {
     void reading_pauses_while_responses_are_unread_and_none_is_lost() throws IOException {
         TestOptions limits = TestServer.limits(LONG, 1024, LONG);
         try (TestServer server = new TestServer(limits);
-                RawConnection peer = new RawConnection(server.address, 4096)) {
+                SocketClient peer = new SocketClient(server.address, 4096)) {
             CompletableFuture<Void> sender = CompletableFuture.runAsync(() -> {
                 for (int i = 0; i < 200; i++) {
                     try {
-                        peer.send(RawConnection.request(LARGE, i));
+                        peer.send(SocketClient.request(LARGE, i));
                     } catch (IOException e) {
                         throw new AssertionError(e);
                     }
@@ -290,10 +290,10 @@ class RemotingServerTest {
     void few_responses_are_created_for_a_peer_that_does_not_read() throws IOException {
         TestOptions limits = TestServer.limits(LONG, 1024, Duration.ofMillis(500));
         try (TestServer server = new TestServer(limits);
-                RawConnection peer = new RawConnection(server.address, 4096)) {
+                SocketClient peer = new SocketClient(server.address, 4096)) {
             byte[][] frames = new byte[200][];
             for (int i = 0; i < frames.length; i++) {
-                frames[i] = Frames.encode(RawConnection.request(LARGE, i));
+                frames[i] = Frames.encode(SocketClient.request(LARGE, i));
             }
             peer.send(Frames.join(frames));
 
@@ -306,10 +306,10 @@ class RemotingServerTest {
     @Test
     void pipelined_large_responses_all_arrive() throws IOException {
         try (TestServer server = new TestServer();
-                RawConnection peer = new RawConnection(server.address)) {
+                SocketClient peer = new SocketClient(server.address)) {
             byte[][] frames = new byte[6][];
             for (int i = 0; i < frames.length; i++) {
-                frames[i] = Frames.encode(RawConnection.request(TestServer.HUGE, i));
+                frames[i] = Frames.encode(SocketClient.request(TestServer.HUGE, i));
             }
             peer.send(Frames.join(frames));
 
@@ -328,10 +328,10 @@ class RemotingServerTest {
     void peer_that_does_not_read_is_disconnected() throws IOException {
         TestOptions limits = TestServer.limits(LONG, 1024, Duration.ofMillis(300));
         try (TestServer server = new TestServer(limits);
-                RawConnection peer = new RawConnection(server.address, 4096)) {
+                SocketClient peer = new SocketClient(server.address, 4096)) {
             byte[][] frames = new byte[40][];
             for (int i = 0; i < frames.length; i++) {
-                frames[i] = Frames.encode(RawConnection.request(LARGE, i));
+                frames[i] = Frames.encode(SocketClient.request(LARGE, i));
             }
             peer.send(Frames.join(frames));
 
@@ -342,8 +342,8 @@ class RemotingServerTest {
     @Test
     void stop_answers_received_requests() throws IOException {
         try (TestServer server = new TestServer();
-                RawConnection peer = server.connect()) {
-            peer.send(RawConnection.request(MANUAL, 1)).send(RawConnection.request(MANUAL, 2));
+                SocketClient peer = server.connect()) {
+            peer.send(SocketClient.request(MANUAL, 1)).send(SocketClient.request(MANUAL, 2));
             await().until(() -> server.pendingResponses.size() == 2);
 
             CompletableFuture<Boolean> stop =
@@ -374,7 +374,7 @@ class RemotingServerTest {
         try {
             for (int round = 0; round < 60; round++) {
                 try (TestServer server = new TestServer();
-                        RawConnection peer = server.connect()) {
+                        SocketClient peer = server.connect()) {
                     assertThat(server.server.stop(Duration.ofSeconds(20))).isTrue();
                     assertThat(peer.isClosedByServer()).isTrue();
                 }
@@ -389,8 +389,8 @@ class RemotingServerTest {
     @Test
     void stop_has_a_timeout() throws IOException {
         try (TestServer server = new TestServer();
-                RawConnection peer = server.connect()) {
-            peer.send(RawConnection.request(MANUAL, 1));
+                SocketClient peer = server.connect()) {
+            peer.send(SocketClient.request(MANUAL, 1));
             await().until(() -> server.pendingResponses.size() == 1);
 
             assertThat(server.server.stop(Duration.ofMillis(100))).isFalse();
@@ -405,7 +405,11 @@ class RemotingServerTest {
         try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             RemotingServer server = new RemotingServer(
                     TestOptions.with(options -> options.port = occupied.getLocalPort()),
-                    new RequestDispatcher(new ProcessorTable(), Fixtures.OPEN_ACCESS, outcome -> {}, 479),
+                    new RequestDispatcher(
+                            new ProcessorTable(RemotingFakes.inlineExecutor("ordered")),
+                            RemotingFakes.OPEN_ACCESS,
+                            outcome -> {},
+                            479),
                     List.of(),
                     new GlobalInboundQuota(0, "registrationInFlightMax"));
 
@@ -419,11 +423,11 @@ class RemotingServerTest {
     void closed_connections_leave_no_state() throws IOException {
         try (TestServer server = new TestServer()) {
             for (int i = 0; i < 1000; i++) {
-                try (RawConnection peer = server.connect()) {
+                try (SocketClient peer = server.connect()) {
                     if (i % 3 == 0) {
                         peer.send(new byte[] {0, 0, 0});
                     } else if (i % 3 == 1) {
-                        peer.send(RawConnection.request(LARGE, i));
+                        peer.send(SocketClient.request(LARGE, i));
                         peer.socket.setSoLinger(true, 0);
                     } else {
                         peer.sendAndReceive(ECHO, i);
@@ -440,8 +444,8 @@ class RemotingServerTest {
     @Test
     void stop_answers_received_requests_of_all_versions() throws Exception {
         try (TestServer server = new TestServer();
-                RawConnection peer = server.connect()) {
-            peer.send(RawConnection.request(MANUAL, 1));
+                SocketClient peer = server.connect()) {
+            peer.send(SocketClient.request(MANUAL, 1));
             await().until(() -> server.pendingResponses.size() == 1);
             CompletableFuture<Boolean> stop =
                     CompletableFuture.supplyAsync(() -> server.server.stop(Duration.ofSeconds(20)));
@@ -449,7 +453,7 @@ class RemotingServerTest {
 
             RemotingCommand newer = peer.sendAndReceive(ECHO, 2);
             RemotingCommand older =
-                    peer.send(RawConnection.request(ECHO, 3).withVersion(475)).receive();
+                    peer.send(SocketClient.request(ECHO, 3).withVersion(475)).receive();
             server.pendingResponses.get(0).complete(RemotingCommand.success());
 
             assertThat(newer.code()).isZero();
@@ -463,13 +467,13 @@ class RemotingServerTest {
     @Test
     void stop_rejects_requests_that_are_still_queued_at_the_end() throws Exception {
         try (TestServer server = new TestServer();
-                RawConnection peer = server.connect()) {
+                SocketClient peer = server.connect()) {
             CountDownLatch latch = new CountDownLatch(1);
             for (int i = 0; i < TestServer.THREADS; i++) {
                 server.requestExecutor.execute(() -> awaitUninterruptibly(latch));
             }
-            peer.send(RawConnection.request(LARGE, 1));
-            peer.send(RawConnection.request(ORDERED, 2));
+            peer.send(SocketClient.request(LARGE, 1));
+            peer.send(SocketClient.request(ORDERED, 2));
             await().until(() -> server.server.pending() == 2);
 
             assertThat(server.server.stop(Duration.ofSeconds(1))).isFalse();
@@ -501,7 +505,7 @@ class RemotingServerTest {
     void terminated_thread_is_reported() throws Exception {
         for (int number = 0; number < 1 + new TestOptions().selectorThreads(); number++) {
             try (TestServer server = new TestServer();
-                    RawConnection peer = server.connect()) {
+                    SocketClient peer = server.connect()) {
                 peer.sendAndReceive(ECHO, 1);
                 List<String> failures = new CopyOnWriteArrayList<>();
                 server.server.onFatalError(failures::add);
@@ -519,7 +523,7 @@ class RemotingServerTest {
     void stop_reports_no_terminated_threads() throws Exception {
         List<String> failures = new CopyOnWriteArrayList<>();
         try (TestServer server = new TestServer();
-                RawConnection peer = server.connect()) {
+                SocketClient peer = server.connect()) {
             server.server.onFatalError(failures::add);
             peer.sendAndReceive(ECHO, 1);
 
@@ -536,7 +540,7 @@ class RemotingServerTest {
     @Test
     void connection_keeps_one_attachment_per_class() throws IOException {
         try (TestServer server = new TestServer();
-                RawConnection peer = server.connect()) {
+                SocketClient peer = server.connect()) {
             peer.sendAndReceive(ECHO, 1);
             Connection connection = server.server.connections().iterator().next();
 
@@ -560,12 +564,12 @@ class RemotingServerTest {
     @Test
     void consecutive_large_requests_use_the_same_pooled_array() throws Exception {
         try (TestServer pooling = new TestServer();
-                RawConnection peer = pooling.connect()) {
+                SocketClient peer = pooling.connect()) {
             for (int length : new int[] {900_000, 600_000}) {
                 byte[] body = new byte[length];
                 new Random(length).nextBytes(body);
                 RemotingCommand request =
-                        RawConnection.request(TestServer.POOLED, 1).withBody(body);
+                        SocketClient.request(TestServer.POOLED, 1).withBody(body);
                 peer.send(request.withFlag(RemotingCommand.FLAG_RESPONSE)); // ignored, so it must not occupy the pool
 
                 assertThat(peer.send(request).receive().bodyBytes()).isEqualTo(body);

@@ -26,11 +26,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LeakDetectionExtension.class)
 class SharedLimitsTest {
     /** Opens a connection that sends requests with responses of 300 KB each, and reads none of them. */
-    private static RawConnection nonReadingPeer(TestServer server, int code, int requests) throws IOException {
-        RawConnection peer = new RawConnection(server.address, 4096);
+    private static SocketClient nonReadingPeer(TestServer server, int code, int requests) throws IOException {
+        SocketClient peer = new SocketClient(server.address, 4096);
         byte[][] frames = new byte[requests][];
         for (int i = 0; i < requests; i++) {
-            frames[i] = Frames.encode(RawConnection.request(code, i));
+            frames[i] = Frames.encode(SocketClient.request(code, i));
         }
         peer.send(Frames.join(frames));
         return peer;
@@ -41,9 +41,9 @@ class SharedLimitsTest {
     @Test
     void connection_beyond_the_limit_is_closed_and_others_are_served() throws IOException {
         try (TestServer server = new TestServer(TestOptions.with(options -> options.connectionsMax = 2));
-                RawConnection first = server.connect()) {
-            try (RawConnection second = server.connect();
-                    RawConnection third = server.connect()) {
+                SocketClient first = server.connect()) {
+            try (SocketClient second = server.connect();
+                    SocketClient third = server.connect()) {
                 second.sendAndReceive(ECHO, 1);
 
                 assertThat(third.isClosedByServer()).isTrue();
@@ -51,7 +51,7 @@ class SharedLimitsTest {
                 assertThat(server.server.rejectedConnections()).isOne();
             }
             await().until(() -> server.server.connections().size() == 1);
-            try (RawConnection next = server.connect()) {
+            try (SocketClient next = server.connect()) {
                 assertThat(next.sendAndReceive(ECHO, 6).opaque()).isEqualTo(6);
             }
         }
@@ -60,9 +60,9 @@ class SharedLimitsTest {
     @Test
     void connection_beyond_the_limit_per_address_is_closed() throws IOException {
         try (TestServer server = new TestServer(TestOptions.with(options -> options.connectionsPerIpMax = 1));
-                RawConnection first = server.connect()) {
+                SocketClient first = server.connect()) {
             first.sendAndReceive(ECHO, 1);
-            try (RawConnection second = server.connect()) {
+            try (SocketClient second = server.connect()) {
                 assertThat(second.isClosedByServer()).isTrue();
             }
             assertThat(first.sendAndReceive(ECHO, 5).opaque()).isEqualTo(5);
@@ -75,22 +75,22 @@ class SharedLimitsTest {
                 TestOptions.handshake(Optional.empty(), CidrSet.parse("127.0.0.1"), Duration.ofSeconds(10));
         options.connectionsPerIpMax = 1;
         try (TestServer server = new TestServer(options);
-                RawConnection first = proxied(server, "10.0.0.1");
-                RawConnection second = proxied(server, "10.0.0.2")) {
+                SocketClient first = proxied(server, "10.0.0.1");
+                SocketClient second = proxied(server, "10.0.0.2")) {
             assertThat(first.sendAndReceive(ECHO, 1).opaque()).isEqualTo(1);
             assertThat(second.sendAndReceive(ECHO, 2).opaque()).isEqualTo(2);
-            try (RawConnection again = proxied(server, "10.0.0.1")) {
+            try (SocketClient again = proxied(server, "10.0.0.1")) {
                 assertThat(again.isClosedByServer()).isTrue();
             }
             first.socket.close();
             await().until(() -> server.server.connections().size() == 1);
-            try (RawConnection again = proxied(server, "10.0.0.1")) {
+            try (SocketClient again = proxied(server, "10.0.0.1")) {
                 assertThat(again.sendAndReceive(ECHO, 3).opaque()).isEqualTo(3);
             }
         }
     }
 
-    private static RawConnection proxied(TestServer server, String client) throws IOException {
+    private static SocketClient proxied(TestServer server, String client) throws IOException {
         return server.connect()
                 .send(("PROXY TCP4 " + client + " 127.0.0.1 40000 9876\r\n").getBytes(StandardCharsets.US_ASCII));
     }
@@ -116,9 +116,9 @@ class SharedLimitsTest {
     @Test
     void connection_with_too_many_unsent_bytes_is_closed() throws IOException {
         try (TestServer server = new TestServer(TestOptions.with(options -> options.outboundMax = 1 << 20));
-                RawConnection other = server.connect()) {
+                SocketClient other = server.connect()) {
             other.sendAndReceive(ECHO, 1); // makes sure that this is connection 1
-            try (RawConnection stuckPeer = nonReadingPeer(server, ORDERED_LARGE, 100)) {
+            try (SocketClient stuckPeer = nonReadingPeer(server, ORDERED_LARGE, 100)) {
                 assertThat(stuckPeer.socket.isConnected()).isTrue();
                 await().atMost(Duration.ofSeconds(20)).until(() -> server.events.contains("closed 2 SLOW_READER"));
                 assertThat(other.sendAndReceive(ECHO, 5).opaque()).isEqualTo(5);
@@ -133,9 +133,9 @@ class SharedLimitsTest {
         options.outboundMax = Integer.MAX_VALUE;
         options.outboundTotalMax = 8_000_000;
         try (TestServer server = new TestServer(options);
-                RawConnection reader = server.connect()) {
+                SocketClient reader = server.connect()) {
             reader.sendAndReceive(ECHO, 1);
-            List<RawConnection> stuckPeer = new ArrayList<>();
+            List<SocketClient> stuckPeer = new ArrayList<>();
             try {
                 for (int i = 0; i < 12; i++) {
                     stuckPeer.add(nonReadingPeer(server, LARGE, 20));
@@ -148,7 +148,7 @@ class SharedLimitsTest {
                 assertThat(server.events).noneMatch(event -> event.startsWith("closed 1 "));
                 await().until(() -> server.server.pendingOutboundBytes() <= 8_000_000);
             } finally {
-                for (RawConnection peer : stuckPeer) {
+                for (SocketClient peer : stuckPeer) {
                     peer.close();
                 }
             }
@@ -160,7 +160,7 @@ class SharedLimitsTest {
     void broken_connections_release_their_bytes() throws IOException {
         try (TestServer server = new TestServer()) {
             for (int i = 0; i < 100; i++) {
-                try (RawConnection peer = nonReadingPeer(server, i % 2 == 0 ? LARGE : ORDERED_LARGE, 10)) {
+                try (SocketClient peer = nonReadingPeer(server, i % 2 == 0 ? LARGE : ORDERED_LARGE, 10)) {
                     peer.socket.setSoLinger(true, 0);
                 }
             }

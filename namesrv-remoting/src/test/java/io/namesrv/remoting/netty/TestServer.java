@@ -4,9 +4,9 @@ import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.DeferredResponse;
-import io.namesrv.remoting.Fixtures;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.ProcessorTable;
+import io.namesrv.remoting.RemotingFakes;
 import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.RequestObserver;
@@ -75,7 +75,7 @@ final class TestServer implements AutoCloseable {
 
     /** Starts a server. The listener is called before the listener that records the events. */
     TestServer(TestOptions options, ConnectionListener listener, RequestObserver observer) throws IOException {
-        RequestDispatcher dispatcher = new RequestDispatcher(table(), Fixtures.OPEN_ACCESS, observer, 479);
+        RequestDispatcher dispatcher = new RequestDispatcher(table(), RemotingFakes.OPEN_ACCESS, observer, 479);
         server = new RemotingServer(options, dispatcher, List.of(listener, new Events()), quota);
         address = server.start();
     }
@@ -89,10 +89,10 @@ final class TestServer implements AutoCloseable {
     }
 
     private ProcessorTable table() {
-        RequestExecutor inline = RequestExecutor.inline("inline");
+        RequestExecutor inline = RemotingFakes.inlineExecutor("inline");
         byte[] large = new byte[LARGE_BYTES];
         byte[] huge = new byte[HUGE_BYTES];
-        return new ProcessorTable()
+        return new ProcessorTable(requestExecutor)
                 .register(ECHO, (sender, request) -> RemotingCommand.success(request.bodyBytes()), inline)
                 .register(
                         LARGE,
@@ -128,18 +128,15 @@ final class TestServer implements AutoCloseable {
                             return response;
                         },
                         requestExecutor)
-                .ordered(
-                        ORDERED,
-                        (sender, request) -> {
-                            events.add("request " + request.opaque());
-                            return RemotingCommand.success();
-                        },
-                        requestExecutor)
-                .ordered(ORDERED_LARGE, (sender, request) -> RemotingCommand.success(large), requestExecutor);
+                .ordered(ORDERED, (sender, request) -> {
+                    events.add("request " + request.opaque());
+                    return RemotingCommand.success();
+                })
+                .ordered(ORDERED_LARGE, (sender, request) -> RemotingCommand.success(large));
     }
 
-    RawConnection connect() throws IOException {
-        return new RawConnection(address);
+    SocketClient connect() throws IOException {
+        return new SocketClient(address);
     }
 
     @Override

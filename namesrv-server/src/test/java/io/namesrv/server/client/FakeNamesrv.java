@@ -1,5 +1,6 @@
 package io.namesrv.server.client;
 
+import io.namesrv.core.testing.CallingThreadPool;
 import io.namesrv.remoting.AccessControl;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
@@ -31,8 +32,9 @@ public final class FakeNamesrv implements AutoCloseable {
     private volatile Function<RemotingCommand, CompletableFuture<RemotingCommand>> responder = request -> never();
 
     private FakeNamesrv() throws IOException {
-        ProcessorTable table = new ProcessorTable();
-        RequestExecutor inline = RequestExecutor.inline("inline");
+        RequestExecutor inline =
+                new RequestExecutor("inline", Integer.MAX_VALUE, Duration.ZERO, new CallingThreadPool());
+        ProcessorTable table = new ProcessorTable(inline);
         for (int code : CODES) {
             table.async(code, (sender, request) -> handle(request), inline);
         }

@@ -13,6 +13,7 @@ import io.namesrv.core.data.Registration.TopicTable;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.core.testing.CallingThreadPool;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.DeferredResponse;
 import io.namesrv.remoting.RequestExecutor;
@@ -108,7 +109,11 @@ class RouteVersionPropertyTest {
             RouteEpoch epoch = new RouteEpoch(Clock.fixed(Instant.ofEpochMilli(1), ZoneOffset.UTC));
             queryService = new RouteQueryService(routes, kvConfig, config, epoch, new AddressViews());
             cache = new RouteResponseCache(routes, epoch, queryService, 10_000);
-            watchers = new RouteWatchers(routes, queryService, RequestExecutor.inline("inline"), config.current());
+            watchers = new RouteWatchers(
+                    routes,
+                    queryService,
+                    new RequestExecutor("inline", Integer.MAX_VALUE, Duration.ZERO, new CallingThreadPool()),
+                    config.current());
             publisher = new RouteChangePublisher(
                     Mockito.mock(MinBrokerIdNotifier.class),
                     List.of((change, peer) -> watchers.monitor().onRouteChange(change)));

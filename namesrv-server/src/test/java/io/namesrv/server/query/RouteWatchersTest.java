@@ -13,6 +13,7 @@ import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.core.testing.CallingThreadPool;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.DeferredResponse;
@@ -67,7 +68,10 @@ class RouteWatchersTest {
         queryService = new RouteQueryService(routes, kvConfig, config, epoch, new AddressViews());
         cache = new RouteResponseCache(routes, epoch, queryService, 10_000);
         watchers = new RouteWatchers(
-                routes, queryService, RequestExecutor.inline("inline"), TestConfig.of("routeWaitersMax=" + LIMIT));
+                routes,
+                queryService,
+                new RequestExecutor("inline", Integer.MAX_VALUE, Duration.ZERO, new CallingThreadPool()),
+                TestConfig.of("routeWaitersMax=" + LIMIT));
         setWritable(true);
         Mockito.when(connection.isOpen()).thenReturn(true);
         Mockito.doAnswer(call -> writableCallbacks.add(call.getArgument(0)))

@@ -1,5 +1,6 @@
 package io.namesrv.remoting;
 
+import io.namesrv.core.testing.CallingThreadPool;
 import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.RemotingCommand;
@@ -8,6 +9,7 @@ import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.ResponseCode;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,11 +21,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** Fake connections and callers that need no network. */
-public final class Fixtures {
+/** Fake connections, callers and executors that need no network. */
+public final class RemotingFakes {
     public static final AccessControl OPEN_ACCESS = new FakeAccess(false, false);
 
-    private Fixtures() {}
+    private RemotingFakes() {}
+
+    /** Returns an executor that runs requests on the calling thread. */
+    public static RequestExecutor inlineExecutor(String name) {
+        return new RequestExecutor(name, Integer.MAX_VALUE, Duration.ZERO, new CallingThreadPool());
+    }
 
     /** Denies all requests by their address, by their credentials, or not at all. */
     record FakeAccess(boolean deniesAddress, boolean deniesCredentials) implements AccessControl {

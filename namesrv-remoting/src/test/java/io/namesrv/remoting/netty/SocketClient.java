@@ -17,17 +17,17 @@ import java.util.Arrays;
 import java.util.Map;
 
 /** A client on a plain socket that can send any bytes. */
-final class RawConnection implements AutoCloseable {
+final class SocketClient implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 20_000;
 
     final Socket socket;
     private final DataInputStream in;
 
-    RawConnection(InetSocketAddress server) throws IOException {
+    SocketClient(InetSocketAddress server) throws IOException {
         this(server, 0);
     }
 
-    RawConnection(InetSocketAddress server, int receiveBuffer) throws IOException {
+    SocketClient(InetSocketAddress server, int receiveBuffer) throws IOException {
         socket = new Socket();
         if (receiveBuffer > 0) {
             socket.setReceiveBufferSize(receiveBuffer);
@@ -42,12 +42,12 @@ final class RawConnection implements AutoCloseable {
         return RemotingCommand.request(code, Map.of()).withOpaque(opaque).withVersion(479);
     }
 
-    RawConnection send(byte[] bytes) throws IOException {
+    SocketClient send(byte[] bytes) throws IOException {
         socket.getOutputStream().write(bytes);
         return this;
     }
 
-    RawConnection send(RemotingCommand request) throws IOException {
+    SocketClient send(RemotingCommand request) throws IOException {
         return send(Frames.encode(request));
     }
 
