@@ -2,6 +2,7 @@ package io.namesrv.server.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.FreePorts;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests how the admin server delivers the files of the console. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ConsoleFilesDaemonTest {
-    private static final int PORT = Http.freePort();
+    private static final int PORT = FreePorts.forServer();
 
     /** A reference to another file of the console, in the page or in a module. */
     private static final Pattern REFERENCE = Pattern.compile("(?:(?:href|src)=\"console/|from '\\./)([a-z]+\\.[a-z]+)");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
-import io.namesrv.core.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -25,11 +24,6 @@ public final class Http {
 
     Http(int port) {
         this.port = port;
-    }
-
-    /** Returns a port that was free when this method was called. */
-    public static int freePort() {
-        return FreePorts.forServer();
     }
 
     HttpResponse<String> get(String path, String... headers) throws Exception {
