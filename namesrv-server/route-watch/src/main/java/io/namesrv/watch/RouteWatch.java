@@ -55,7 +55,7 @@ public final class RouteWatch implements Closeable {
         return loop.isActive();
     }
 
-    /** Ends the watch without blocking. The client keeps running. Idempotent. */
+    /** Ends the watch without blocking. Also call it if the client fails to start. Idempotent. */
     @Override
     public void close() {
         loop.stop();

@@ -1,10 +1,8 @@
 package io.namesrv.watch;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +32,9 @@ final class WatchLoop implements Runnable {
 
     /** The route version that the client has for each watched topic. */
     private final Map<String, String> versions = new HashMap<>();
+
+    /** Changed topics whose query the name server may have rejected. They are refreshed once more after a tick. */
+    private final Set<String> retries = new HashSet<>();
 
     private int backoffTicks = 1;
     private volatile boolean active;
@@ -140,6 +141,8 @@ final class WatchLoop implements Runnable {
                 if (hasEnded(client) || updateTopics(client)) {
                     return Optional.empty();
                 }
+                retries.forEach(client::refresh);
+                retries.clear();
             }
         }
         throw new TimeoutException("the client has not completed the request");
@@ -149,18 +152,16 @@ final class WatchLoop implements Runnable {
         return isStopped() || client.state() != ServiceState.RUNNING;
     }
 
-    /** Stores the versions last, so that the name server reports the changes again if the refresh fails. */
+    /** Stores the versions last, so that the name server reports the changes again if a refresh throws. */
     private void apply(WatchedClient client, Map<String, String> changes) {
-        List<String> topics = new ArrayList<>();
         changes.forEach((topic, version) -> {
             // A client that queries a missing topic keeps its previous route and logs a warning.
             if (versions.containsKey(topic) && !version.equals(WatchProtocol.NO_ROUTE)) {
-                topics.add(topic);
+                if (!client.refresh(topic) && !WatchProtocol.UNKNOWN_VERSION.equals(versions.get(topic))) {
+                    retries.add(topic);
+                }
             }
         });
-        if (!topics.isEmpty()) {
-            client.refresh(topics);
-        }
         changes.forEach(versions::replace);
     }
 }

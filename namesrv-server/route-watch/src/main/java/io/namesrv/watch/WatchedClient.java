@@ -2,7 +2,6 @@ package io.namesrv.watch;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.common.ServiceState;
@@ -21,6 +20,6 @@ interface WatchedClient {
      */
     CompletableFuture<Map<String, String>> awaitChanges(Map<String, String> versions, Duration maxWait);
 
-    /** Makes the client query and use the current routes of these topics. */
-    void refresh(List<String> topics);
+    /** Makes the client query and use the route of a topic. Returns false if it is unchanged or the query is rejected. */
+    boolean refresh(String topic);
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,23 +78,39 @@ final class WatchedConsumer implements WatchedClient {
 
     @Override
     public CompletableFuture<Map<String, String>> awaitChanges(Map<String, String> versions, Duration maxWait) {
+        routes.keySet().retainAll(versions.keySet());
         return protocol.send(instance.get(), versions, maxWait);
     }
 
     @Override
-    public void refresh(List<String> topics) {
-        boolean changed = false;
-        for (String topic : topics) {
-            changed |= instance.get().updateTopicRouteInfoFromNameServer(topic);
-            // A poll, or the watch of a client with the same instance, may have stored the new route first.
-            Object route = instance.get().getTopicRouteTable().get(topic);
-            Object previous = routes.put(topic, route);
-            changed |= previous != null && previous != route;
+    public boolean refresh(String topic) {
+        MQClientInstance client = instance.get();
+        Map<String, ?> table = client.getTopicRouteTable(); // the class of the routes depends on the release
+        // A poll, or the watch of a client with the same instance, may have stored the new route already.
+        Object previous = routes.getOrDefault(topic, table.get(topic));
+        boolean updated = client.updateTopicRouteInfoFromNameServer(topic);
+        Object route = table.get(topic);
+        if (route == null) {
+            return updated;
         }
-        if (changed && rebalanceQueued.compareAndSet(false, true)) {
-            // A heartbeat to a dead broker takes seconds, which must not delay the next route change.
-            instance.get().getScheduledExecutorService().execute(this::rebalance);
+        routes.put(topic, route);
+        if (previous == null || !addresses(previous).containsAll(addresses(route))) {
+            if (rebalanceQueued.compareAndSet(false, true)) {
+                // A heartbeat to a dead broker takes seconds, which must not delay the next route change.
+                client.getScheduledExecutorService().execute(this::rebalance);
+            }
+        } else if (route != previous) {
+            client.rebalanceImmediately();
         }
+        return updated;
+    }
+
+    private static Set<Object> addresses(Object route) {
+        Set<Object> addresses = new HashSet<>();
+        for (Object group : (List<?>) call(route, "getBrokerDatas")) {
+            addresses.addAll(((Map<?, ?>) call(group, "getBrokerAddrs")).values());
+        }
+        return addresses;
     }
 
     /** Sends a heartbeat first, because a new broker does not serve a consumer that it does not know. */

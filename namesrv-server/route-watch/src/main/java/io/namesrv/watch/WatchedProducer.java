@@ -2,7 +2,6 @@ package io.namesrv.watch;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.impl.producer.DefaultMQProducerImpl;
@@ -35,7 +34,7 @@ final class WatchedProducer implements WatchedClient {
     }
 
     @Override
-    public void refresh(List<String> topics) {
-        topics.forEach(producer.getmQClientFactory()::updateTopicRouteInfoFromNameServer);
+    public boolean refresh(String topic) {
+        return producer.getmQClientFactory().updateTopicRouteInfoFromNameServer(topic);
     }
 }

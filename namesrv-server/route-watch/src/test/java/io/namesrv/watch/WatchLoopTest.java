@@ -32,7 +32,7 @@ class WatchLoopTest {
     private static final class FakeClient implements WatchedClient {
         final Queue<CompletableFuture<Map<String, String>>> responses = new LinkedBlockingQueue<>();
         final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
-        final List<List<String>> refreshes = new CopyOnWriteArrayList<>();
+        final List<String> refreshes = new CopyOnWriteArrayList<>();
         volatile ServiceState state = ServiceState.RUNNING;
         volatile List<String> topics = List.of("t1");
         volatile boolean refreshFails;
@@ -56,11 +56,12 @@ class WatchLoopTest {
         }
 
         @Override
-        public void refresh(List<String> changed) {
+        public boolean refresh(String changed) {
             refreshes.add(changed);
             if (refreshFails) {
                 throw new IllegalStateException("no name server");
             }
+            return false;
         }
     }
 
@@ -87,7 +88,7 @@ class WatchLoopTest {
 
         assertThat(nextRequest()).isEqualTo(Map.of("t1", "0", "t2", "0", "t3", "0"));
         assertThat(nextRequest()).isEqualTo(Map.of("t1", "e-1", "t2", "none", "t3", "0"));
-        assertThat(client.refreshes).containsExactly(List.of("t1"));
+        assertThat(client.refreshes).containsExactly("t1");
         assertThat(loop.isActive()).isTrue();
     }
 
@@ -112,7 +113,17 @@ class WatchLoopTest {
         thread.start();
 
         assertThat(List.of(nextRequest(), nextRequest())).containsOnly(Map.of("t1", "0"));
-        assertThat(client.refreshes).containsExactly(List.of("t1"));
+        assertThat(client.refreshes).containsExactly("t1");
+    }
+
+    @Test
+    void refresh_without_a_new_route_is_repeated_once() {
+        client.responses.add(CompletableFuture.completedFuture(Map.of("t1", "e-1")));
+        client.responses.add(CompletableFuture.completedFuture(Map.of("t1", "e-2")));
+
+        thread.start();
+
+        await().during(TICK.multipliedBy(4)).until(() -> client.refreshes.equals(List.of("t1", "t1", "t1")));
     }
 
     @Test

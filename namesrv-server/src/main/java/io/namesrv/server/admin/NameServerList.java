@@ -55,6 +55,7 @@ public final class NameServerList implements AutoCloseable {
     private final Map<String, List<String>> addressesByName = new ConcurrentHashMap<>();
     private final LogRateLimiter dnsWarnings = new LogRateLimiter(1, Duration.ofMinutes(1));
     private final JobScheduler scheduler = new JobScheduler("namesrv-nsaddr");
+    private boolean wasOverridden;
 
     /**
      * Reads {@code nsaddrFile}, if it is set.
@@ -126,6 +127,11 @@ public final class NameServerList implements AutoCloseable {
     }
 
     void refresh() {
+        boolean overridden = !config.get(ConfigKeys.NSADDR_LIST).isEmpty();
+        if (overridden && !wasOverridden) {
+            log.warn("nsaddrList overrides nsaddrFile and nsaddrDns servers={}", String.join(";", current()));
+        }
+        wasOverridden = overridden;
         List<String> previous = current();
         if (file != null) {
             file.reload();

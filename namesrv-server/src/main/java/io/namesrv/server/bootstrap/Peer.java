@@ -47,18 +47,18 @@ final class Peer {
     }
 
     /**
-     * Counts the members of a group that have registered at the peer, and that it has not merely loaded. Apache's 4.x
+     * Returns the addresses of the members that have registered at the peer, and were not merely loaded. Apache's 4.x
      * servers do not know this query, but they never load brokers.
      */
-    CompletableFuture<Integer> confirmedMembers(BrokerData group) {
+    CompletableFuture<Collection<String>> confirmedMembers(BrokerData group) {
         return query(
                 RequestCode.GET_BROKER_MEMBER_GROUP,
                 Map.of("clusterName", group.cluster(), "brokerName", group.brokerName()),
                 response -> response.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED
-                        ? group.brokerAddrs().size()
+                        ? group.brokerAddrs().values()
                         : ResponseBodyParser.memberGroup(body(response))
-                                .map(members -> members.brokerAddrs().size())
-                                .orElse(0));
+                                .map(members -> members.brokerAddrs().values())
+                                .orElse(List.of()));
     }
 
     CompletableFuture<List<String>> topics() {

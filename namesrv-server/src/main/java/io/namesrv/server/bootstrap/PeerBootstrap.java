@@ -18,11 +18,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -30,20 +33,28 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Fills the empty tables of a starting server from another name server. The loaded brokers are provisional, like those
- * of a snapshot. All data comes from one peer, because a union would contain every dead broker that any peer still
+ * of a snapshot. All routes come from one peer, because a union would contain every dead broker that any peer still
  * lists. A failed bootstrap never prevents the start.
  */
 public final class PeerBootstrap {
     private static final Logger log = LoggerFactory.getLogger(PeerBootstrap.class);
 
-    /** A peer that has responded, with the numbers of its brokers that have and have not registered there. */
-    private record Candidate(Peer peer, int confirmed, int unconfirmed) {
+    /** After the first peer has listed brokers, the others get this fraction of the timeout: one second by default. */
+    private static final int LATE_PEER_DIVISOR = 20;
+
+    /** A peer that has responded, with the number of its registered brokers and the addresses of its other brokers. */
+    private record Candidate(Peer peer, int confirmed, Set<String> unconfirmed) {
         static final Comparator<Candidate> BEST_FIRST = Comparator.comparing(Candidate::isEmpty)
                 .thenComparing(Candidate::confirmed, Comparator.reverseOrder())
-                .thenComparing(Candidate::unconfirmed);
+                .thenComparing(candidate -> candidate.unconfirmed().size());
 
         boolean isEmpty() {
-            return confirmed + unconfirmed == 0;
+            return confirmed == 0 && unconfirmed.isEmpty();
+        }
+
+        /** If most brokers have not registered, the peer has just started, and they are probably alive. */
+        Set<String> deadBrokers() {
+            return confirmed > unconfirmed.size() ? unconfirmed : Set.of();
         }
     }
 
@@ -81,7 +92,7 @@ public final class PeerBootstrap {
                 tls)) {
             for (Candidate candidate : findCandidates(addresses, client, reader)) {
                 try {
-                    load(candidate.peer(), reader);
+                    load(candidate, reader);
                     saveRoutes(candidate.peer());
                     return;
                 } catch (IOException e) {
@@ -97,21 +108,33 @@ public final class PeerBootstrap {
     }
 
     /** Contacts all peers at the same time, so that their timeouts do not add up. */
-    private static List<Candidate> findCandidates(List<String> addresses, RemotingClient client, PeerReader reader) {
+    private List<Candidate> findCandidates(List<String> addresses, RemotingClient client, PeerReader reader) {
         Map<Peer, CompletableFuture<Collection<BrokerData>>> responses = new LinkedHashMap<>();
         for (String address : addresses) {
             Peer peer = new Peer(client.connection(address));
             responses.put(peer, peer.groups());
         }
+        long lateMillis = config.get(ConfigKeys.BOOTSTRAP_TIMEOUT_SECONDS).toMillis() / LATE_PEER_DIVISOR;
+        Executor later = CompletableFuture.delayedExecutor(lateMillis, TimeUnit.MILLISECONDS, Runnable::run);
+        for (CompletableFuture<Collection<BrokerData>> response : responses.values()) {
+            var ignored = response.thenAccept(groups -> {
+                if (!groups.isEmpty()) {
+                    later.execute(() -> responses
+                            .values()
+                            .forEach(
+                                    other -> other.completeExceptionally(new IOException("slower than another peer"))));
+                }
+            });
+        }
         List<Candidate> candidates = new ArrayList<>();
         responses.forEach((peer, response) -> {
             try {
                 Collection<BrokerData> groups = reader.await(response);
-                int brokers = groups.stream()
-                        .mapToInt(group -> group.brokerAddrs().size())
-                        .sum();
-                int confirmed = reader.confirmedBrokers(peer, groups);
-                candidates.add(new Candidate(peer, confirmed, brokers - confirmed));
+                Set<String> confirmed = reader.confirmedBrokers(peer, groups);
+                Set<String> unconfirmed = new HashSet<>();
+                groups.forEach(group -> unconfirmed.addAll(group.brokerAddrs().values()));
+                unconfirmed.removeAll(confirmed);
+                candidates.add(new Candidate(peer, confirmed.size(), unconfirmed));
             } catch (IOException e) {
                 logSkipped(peer, e);
             }
@@ -120,13 +143,14 @@ public final class PeerBootstrap {
         return candidates;
     }
 
-    /** Changes nothing unless all data of the peer was read. */
-    private void load(Peer peer, PeerReader reader) throws IOException {
+    /** The key/value settings stay if the routes fail, because no registration would bring them later. */
+    private void load(Candidate candidate, PeerReader reader) throws IOException {
+        Peer peer = candidate.peer();
         long start = System.nanoTime();
         // Adding to existing key/value settings could bring back a deleted key.
         Map<String, Map<String, String>> keyValues = kvConfig.all().isEmpty() ? reader.keyValues(peer) : Map.of();
-        RouteSnapshot snapshot = reader.routes(peer);
         long keys = store(keyValues);
+        RouteSnapshot snapshot = reader.routes(peer, candidate.deadBrokers());
         RestoreResult result = routes.restore(
                 snapshot, config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis());
         log.info(

@@ -8,6 +8,7 @@ import io.namesrv.server.config.NamesrvConfig;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** Reads the data of peers on the calling thread, with several queries in flight and one deadline for all of them. */
@@ -40,13 +40,13 @@ final class PeerReader {
                 + config.get(ConfigKeys.BOOTSTRAP_TIMEOUT_SECONDS).toNanos();
     }
 
-    int confirmedBrokers(Peer peer, Collection<BrokerData> groups) throws IOException {
-        AtomicInteger total = new AtomicInteger();
-        queryEach(groups, peer::confirmedMembers, (group, members) -> total.addAndGet(members));
-        return total.get();
+    Set<String> confirmedBrokers(Peer peer, Collection<BrokerData> groups) throws IOException {
+        Set<String> addresses = new HashSet<>();
+        queryEach(groups, peer::confirmedMembers, (group, members) -> addresses.addAll(members));
+        return addresses;
     }
 
-    RouteSnapshot routes(Peer peer) throws IOException {
+    RouteSnapshot routes(Peer peer, Set<String> deadBrokers) throws IOException {
         RouteCollector collector = new RouteCollector(config.routeTableLimits());
         queryEach(await(peer.topics()), peer::route, (topic, route) -> {
             if (route.isPresent()) {
@@ -54,7 +54,7 @@ final class PeerReader {
             }
         });
         // The groups are read last, so that a broker that has died in the meantime is not loaded.
-        return collector.build(await(peer.groups()), config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS));
+        return collector.build(await(peer.groups()), deadBrokers, config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS));
     }
 
     /** Returns the key/value settings by namespace. */

@@ -60,13 +60,13 @@ final class RouteCollector {
      *
      * @param groups the groups with the registered ids; a route shows an acting master with id 0
      */
-    RouteSnapshot build(Collection<BrokerData> groups, Duration brokerTimeout) {
+    RouteSnapshot build(Collection<BrokerData> groups, Set<String> deadBrokers, Duration brokerTimeout) {
         List<RouteSnapshot.Member> members = new ArrayList<>();
         for (BrokerData group : groups) {
             ActingMasterSupport actingMaster =
                     group.enableActingMaster() ? ActingMasterSupport.ENABLED : ActingMasterSupport.DISABLED;
             group.brokerAddrs().forEach((id, address) -> {
-                if (routedAddresses.contains(address)) {
+                if (routedAddresses.contains(address) && !deadBrokers.contains(address)) {
                     Registration.Broker broker = new Registration.Broker(
                             group.cluster(),
                             group.brokerName(),

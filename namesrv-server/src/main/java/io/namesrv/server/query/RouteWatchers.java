@@ -5,6 +5,7 @@ import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.DeferredResponse;
+import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
@@ -19,6 +20,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Defers the responses to route queries until the route changes or the wait time ends, and limits the memory of such
@@ -26,6 +29,11 @@ import java.util.function.Supplier;
  * the latest route. Thread-safe.
  */
 public final class RouteWatchers implements ConnectionListener, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(RouteWatchers.class);
+
+    /** The memory for the watches of one connection. Enough for the largest request. */
+    private static final int CONNECTION_BYTES_MAX = 5 << 20;
+
     /** The maximum total length, in characters, of the topic and the zone name of a deferred query. */
     private static final int TEXT_MAX = 1024;
 
@@ -62,6 +70,8 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
     private final Quota queryCount;
     private final Quota watchBytes;
     private final Map<Long, Map<Object, Watcher>> byConnection = new HashMap<>();
+    private final Map<Long, Integer> costByConnection = new HashMap<>();
+    private final LogRateLimiter limitWarnings = new LogRateLimiter(1, Duration.ofMinutes(1));
     private int count;
     private boolean stopping;
 
@@ -137,12 +147,15 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
 
     private synchronized boolean add(Watcher watcher) {
         Connection connection = watcher.connection();
-        if (stopping
-                || watcher.cost() > watcher.quota().available
-                || !connection.isOpen()
-                || find(connection, watcher.key()).isPresent()) {
+        if (stopping || !connection.isOpen() || find(connection, watcher.key()).isPresent()) {
             return false;
         }
+        if (watcher.cost() > watcher.quota().available
+                || costByConnection.getOrDefault(connection.id(), 0) + watcher.cost() > CONNECTION_BYTES_MAX) {
+            limitWarnings.warn(log, "too many route watchers, responding immediately from={}", connection.remote());
+            return false;
+        }
+        costByConnection.merge(connection.id(), watcher.cost(), Integer::sum);
         byConnection.computeIfAbsent(connection.id(), id -> new HashMap<>(2)).put(watcher.key(), watcher);
         watcher.quota().available -= watcher.cost();
         count++;
@@ -155,7 +168,9 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
         if (watchers == null || !watchers.remove(watcher.key(), watcher)) {
             return false;
         }
+        costByConnection.merge(watcher.connection().id(), -watcher.cost(), Integer::sum);
         if (watchers.isEmpty()) {
+            costByConnection.remove(watcher.connection().id());
             byConnection.remove(watcher.connection().id());
         }
         watcher.quota().available += watcher.cost();

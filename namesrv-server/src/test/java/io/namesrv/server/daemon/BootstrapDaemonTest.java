@@ -37,7 +37,10 @@ final class BootstrapDaemonTest {
     final TestDaemon otherPeer = new TestDaemon().with("routeSnapshotEnable", true);
 
     @RegisterExtension
-    final TestDaemon daemon = new TestDaemon().with("routeSnapshotEnable", true).with("supportActingMaster", true);
+    final TestDaemon daemon = new TestDaemon()
+            .with("bootstrapTimeoutSeconds", 600)
+            .with("routeSnapshotEnable", true)
+            .with("supportActingMaster", true);
 
     private static String address(TestDaemon server) {
         return "127.0.0.1:" + server.port();
@@ -129,6 +132,21 @@ final class BootstrapDaemonTest {
     }
 
     @Test
+    void broker_that_has_not_returned_to_the_only_peer_is_not_loaded() throws Exception {
+        peer.register(master(), slave(), numbered(5));
+        peer.restart();
+        peer.register(master(), slave());
+
+        try (FakeNamesrv silent = FakeNamesrv.unresponsive()) {
+            daemon.with("bootstrapTimeoutSeconds", 20);
+            bootstrapFrom(silent.address(), address(peer));
+        }
+
+        assertThat(peer.brokerGroups()).hasSize(2);
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+    }
+
+    @Test
     void restarted_peer_is_preferred_to_an_empty_peer() throws Exception {
         peer.register(master());
         peer.restart();
@@ -139,7 +157,7 @@ final class BootstrapDaemonTest {
     }
 
     @Test
-    void peer_that_fails_halfway_leaves_nothing_behind() throws Exception {
+    void peer_that_rejects_the_topic_list_provides_only_its_key_values() throws Exception {
         otherPeer.register(master(), numbered(5));
         put(otherPeer, "custom");
         otherPeer.request(Request.of(318).body("enableAllTopicList=false"));
@@ -148,7 +166,7 @@ final class BootstrapDaemonTest {
         bootstrapFrom(address(otherPeer), address(peer));
 
         assertThat(daemon.brokerGroups()).containsExactly("b1");
-        assertThat(daemon.controller().kvConfig().all()).isEmpty();
+        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("custom", Map.of("k", "v")));
     }
 
     @Test

@@ -102,6 +102,20 @@ final class RouteWatchDaemonTest {
     }
 
     @Test
+    void one_connection_cannot_use_all_the_memory() throws Exception {
+        Request large = WATCH.body("t9 none\n".repeat(10_000));
+        try (RawConnection greedy = daemon.connect();
+                RawConnection other = daemon.connect()) {
+            greedy.sendAll(List.of(large.with("routeWatch", 1), large.with("routeWatch", 2)));
+            awaitWatchers(2);
+
+            assertThat(greedy.request(large)).isEqualTo(changes(""));
+            other.send(large);
+            awaitWatchers(3);
+        }
+    }
+
+    @Test
     void invalid_body_is_rejected() throws Exception {
         for (String line : List.of("t2\n", "t2 0", "\n", "t 2 0\n", "t".repeat(256) + " 0\n")) {
             assertThat(daemon.request(WATCH.body("t1 0\n" + line)))
