@@ -32,8 +32,8 @@ class AccessDaemonTest {
             .with("brokerAllowCidrs", "10.2.0.0/16")
             .with("adminAllowCidrs", "2001:db8::/32,10.3.0.1");
 
-    private RawConnection connectFrom(String address) throws IOException {
-        RawConnection peer = daemon.connect();
+    private DaemonConnection connectFrom(String address) throws IOException {
+        DaemonConnection peer = daemon.connect();
         boolean ipv4 = address.indexOf(':') < 0;
         String header = ipv4 ? "PROXY TCP4 " + address + " 10.0.0.1" : "PROXY TCP6 " + address + " 2001:db8::1";
         peer.writeBytes((header + " 40122 9876\r\n").getBytes(US_ASCII));
@@ -41,7 +41,7 @@ class AccessDaemonTest {
     }
 
     private int responseCode(String address, Request request) throws IOException {
-        try (RawConnection peer = connectFrom(address)) {
+        try (DaemonConnection peer = connectFrom(address)) {
             return peer.request(request).code();
         }
     }
@@ -61,7 +61,7 @@ class AccessDaemonTest {
 
     @Test
     void cached_responses_are_sent_only_to_allowed_addresses() throws IOException {
-        try (RawConnection broker = connectFrom(BROKER)) {
+        try (DaemonConnection broker = connectFrom(BROKER)) {
             assertThat(broker.request(TestBroker.master().register()).code()).isZero();
 
             for (int round = 0; round < 3; round++) {
@@ -83,7 +83,7 @@ class AccessDaemonTest {
 
     @Test
     void group_query_from_an_unlisted_address_closes_the_connection() throws IOException {
-        try (RawConnection stranger = connectFrom(STRANGER)) {
+        try (DaemonConnection stranger = connectFrom(STRANGER)) {
             stranger.send(Request.of(901));
 
             assertThat(stranger.isClosedByServer()).isTrue();
@@ -118,7 +118,7 @@ class AccessDaemonTest {
     @ParameterizedTest
     @ValueSource(strings = {"UNKNOWN", "UNKNOWN ffff:f...f:ffff ffff:f...f:ffff 65535 65535"})
     void client_with_unknown_address_behind_a_proxy_is_not_treated_as_local(String client) throws IOException {
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.writeBytes(("PROXY " + client + "\r\n").getBytes(US_ASCII));
 
             assertThat(peer.request(PUT))
@@ -128,7 +128,7 @@ class AccessDaemonTest {
 
     @Test
     void denied_request_gets_a_remark_and_its_connection_stays_open() throws IOException {
-        try (RawConnection stranger = connectFrom(STRANGER)) {
+        try (DaemonConnection stranger = connectFrom(STRANGER)) {
             Reply denied = stranger.request(PUT);
 
             assertThat(denied.remark()).isEqualTo("access denied: this address may not send requests of this type");

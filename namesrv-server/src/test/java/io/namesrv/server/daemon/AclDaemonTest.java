@@ -111,7 +111,7 @@ class AclDaemonTest {
     @Test
     void unsigned_body_is_denied_on_a_verified_connection_too() throws IOException {
         responseCode(TestBroker.master().register(), "broker");
-        try (RawConnection validClient = daemon.connect()) {
+        try (DaemonConnection validClient = daemon.connect()) {
             for (int round = 0; round < 3; round++) {
                 assertThat(validClient.request(QUERY.signed("client", SECRET)).code())
                         .isZero();
@@ -126,10 +126,10 @@ class AclDaemonTest {
     @Test
     void too_many_wrong_signatures_block_the_account_except_on_verified_connections() throws IOException {
         responseCode(TestBroker.master().register(), "broker");
-        try (RawConnection validClient = daemon.connect()) {
+        try (DaemonConnection validClient = daemon.connect()) {
             assertThat(validClient.request(QUERY.signed("client", SECRET)).code())
                     .isZero();
-            try (RawConnection guessingClient = daemon.connect()) {
+            try (DaemonConnection guessingClient = daemon.connect()) {
                 for (int guess = 0; guess < 10; guess++) {
                     guessingClient.request(QUERY.signed("client", "guess" + guess));
                 }
@@ -151,7 +151,7 @@ class AclDaemonTest {
     @Test
     void verified_connection_is_blocked_after_its_own_wrong_signatures() throws IOException {
         responseCode(TestBroker.master().register(), "broker");
-        try (RawConnection validClient = daemon.connect()) {
+        try (DaemonConnection validClient = daemon.connect()) {
             assertThat(validClient.request(QUERY.signed("client", SECRET)).code())
                     .isZero();
             for (int guess = 0; guess < 10; guess++) {

@@ -59,7 +59,7 @@ final class AddressViewsDaemonTest {
 
     /** Sends a request twice as a client, so that the second response can come from the cache. */
     private Reply query(Request request) throws IOException {
-        try (RawConnection client = daemon.connect()) {
+        try (DaemonConnection client = daemon.connect()) {
             Reply reply = client.request(request);
             assertThat(client.request(request)).isEqualTo(reply);
             return reply;
@@ -112,8 +112,8 @@ final class AddressViewsDaemonTest {
                 .restart();
         byte[] header = "PROXY TCP6 2001:db8::7 ::1 40000 9876\r\n".getBytes(StandardCharsets.US_ASCII);
 
-        try (RawConnection broker = daemon.connect();
-                RawConnection client = daemon.connect()) {
+        try (DaemonConnection broker = daemon.connect();
+                DaemonConnection client = daemon.connect()) {
             broker.writeBytes(header);
             TestDaemon.register(broker, master());
             TestDaemon.register(broker, slave());
@@ -162,7 +162,7 @@ final class AddressViewsDaemonTest {
     @Test
     void changed_file_reaches_open_connections_and_waiting_queries() throws Exception {
         start(LOCAL);
-        try (RawConnection client = daemon.connect()) {
+        try (DaemonConnection client = daemon.connect()) {
             String version =
                     client.request(ROUTE.with("routeVersion", "0")).fields().get("routeVersion");
             Request versioned = ROUTE.with("routeVersion", version);
@@ -194,8 +194,8 @@ final class AddressViewsDaemonTest {
         }
         eventually(() -> assertThat(addresses(query(ROUTE))).startsWith(TestBroker.ADDR));
 
-        try (RawConnection client = new RawConnection(port);
-                RawConnection broker = new RawConnection(port)) {
+        try (DaemonConnection client = new DaemonConnection(port);
+                DaemonConnection broker = new DaemonConnection(port)) {
             assertThat(addresses(client.request(ROUTE))).startsWith("nat:1");
             assertThat(http.get("/api/v1/explain?topic=t1&client=127.0.0.1").body())
                     .contains("no address view applies; clients of port " + port + " get view nat");
@@ -205,7 +205,7 @@ final class AddressViewsDaemonTest {
             eventually(() -> assertThat(addresses(query(ROUTE))).startsWith("b1-0.mq:10911"));
 
             assertThat(client.isClosedByServer()).isTrue();
-            assertThatThrownBy(() -> new RawConnection(port)).isInstanceOf(ConnectException.class);
+            assertThatThrownBy(() -> new DaemonConnection(port)).isInstanceOf(ConnectException.class);
             assertThat(addresses(broker.request(CLUSTERS))).contains(numbered(2).addr());
         }
     }

@@ -51,7 +51,7 @@ final class BadRequestsDaemonTest {
     @EnumSource
     void response_has_the_opaque_of_its_request(SerializeType serializeType) throws Exception {
         for (int opaque : new int[] {0, -1, Integer.MIN_VALUE, Integer.MAX_VALUE}) {
-            try (RawConnection peer = daemon.connect()) {
+            try (DaemonConnection peer = daemon.connect()) {
                 peer.sendUnmodified(Request.of(105)
                         .with("topic", "t9")
                         .encodedAs(serializeType)
@@ -180,7 +180,7 @@ final class BadRequestsDaemonTest {
         requests.add(Request.of(105).with("topic", "no-such"));
         requests.add(Request.of(318).body("kvConfigPath=x"));
 
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.sendAll(requests.stream()
                     .map(request -> request.oneway().encodedAs(serializeType))
                     .toList());
@@ -197,7 +197,7 @@ final class BadRequestsDaemonTest {
     @ParameterizedTest
     @EnumSource
     void unexpected_response_frames_are_dropped(SerializeType serializeType) throws Exception {
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.sendAll(List.of(
                     master().register().flag(1).encodedAs(serializeType),
                     Request.of(9999).flag(1).encodedAs(serializeType),
@@ -214,7 +214,7 @@ final class BadRequestsDaemonTest {
     @ParameterizedTest
     @MethodSource("malformedFrames")
     void malformed_frame_closes_only_its_own_connection(String description, byte[] bytes) throws Exception {
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.writeBytes(bytes);
             assertThat(peer.isClosedByServer()).as(description).isTrue();
         }

@@ -24,7 +24,7 @@ final class BrokerExpiryDaemonTest {
 
     @Test
     void broker_is_evicted_after_two_minutes_and_its_connection_is_closed() throws Exception {
-        RawConnection peer = daemon.connect();
+        DaemonConnection peer = daemon.connect();
         TestDaemon.register(peer, master());
 
         scanAfter(120_000);
@@ -92,8 +92,8 @@ final class BrokerExpiryDaemonTest {
 
     @Test
     void previous_connection_of_a_reconnected_broker_is_not_closed() throws Exception {
-        RawConnection previous = daemon.connect();
-        RawConnection current = daemon.connect();
+        DaemonConnection previous = daemon.connect();
+        DaemonConnection current = daemon.connect();
         TestDaemon.register(previous, master());
         TestDaemon.register(current, master());
 
@@ -106,7 +106,7 @@ final class BrokerExpiryDaemonTest {
 
     @Test
     void only_expired_brokers_are_evicted() throws Exception {
-        RawConnection expiring = daemon.connect();
+        DaemonConnection expiring = daemon.connect();
         TestDaemon.register(expiring, master());
         daemon.register(numbered(2));
         clock.advance(119_000);

@@ -96,7 +96,7 @@ class CertificatesDaemonTest {
     }
 
     private List<Integer> responseCodes(@Nullable X509Bundle clientCertificate, Request... requests) throws Exception {
-        try (RawConnection peer = new RawConnection(connect(context(clientCertificate)))) {
+        try (DaemonConnection peer = new DaemonConnection(connect(context(clientCertificate)))) {
             return peer.requestAll(List.of(requests)).stream().map(Reply::code).toList();
         }
     }
@@ -128,7 +128,7 @@ class CertificatesDaemonTest {
         for (int connection = 0; connection < 3; connection++) {
             SSLSocket socket = connect(context);
             socket.setEnabledProtocols(new String[] {protocol});
-            try (RawConnection peer = new RawConnection(socket)) {
+            try (DaemonConnection peer = new DaemonConnection(socket)) {
                 assertThat(peer.request(PUT).code()).isZero();
                 sessions.add(socket.getSession().getCreationTime());
             }

@@ -53,7 +53,7 @@ final class ChecksChaosIT {
                 .with("NAMESRV_CONF_BROKER_EXPIRED_TIME_MILLIS", "3600000");
         ExecutorService thread = Executors.newSingleThreadExecutor();
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv");
-                RawConnection brokers = new RawConnection(daemon.awaitStarted())) {
+                DaemonConnection brokers = new DaemonConnection(daemon.awaitStarted())) {
             registerAll(brokers, brokersPerTopic);
             int port = daemon.awaitStarted();
             assertThat(http.json("/api/v1/status").getIntValue("topics")).isEqualTo(TOPICS);
@@ -90,7 +90,7 @@ final class ChecksChaosIT {
     }
 
     /** Registers all brokers. The first broker has more queues than the others, and 40 brokers are in zone z1. */
-    private static void registerAll(RawConnection connection, int brokersPerTopic) throws IOException {
+    private static void registerAll(DaemonConnection connection, int brokersPerTopic) throws IOException {
         Random random = new Random(1);
         List<List<Topic>> topicsByBroker = new ArrayList<>();
         IntStream.range(0, BROKERS).forEach(i -> topicsByBroker.add(new ArrayList<>()));
@@ -109,7 +109,7 @@ final class ChecksChaosIT {
     }
 
     /** Changes the tables, so that the next analysis must read them again. */
-    private static void deleteTopic(RawConnection connection, int number) throws IOException {
+    private static void deleteTopic(DaemonConnection connection, int number) throws IOException {
         assertThat(connection
                         .request(Request.of(216).with("topic", "t" + number))
                         .code())
@@ -119,7 +119,7 @@ final class ChecksChaosIT {
     /** Queries routes for one phase, and returns the response times in nanoseconds. */
     private static List<Long> queryRoutes(int port) throws IOException {
         List<Long> nanos = new ArrayList<>();
-        try (RawConnection client = new RawConnection(port)) {
+        try (DaemonConnection client = new DaemonConnection(port)) {
             long end = System.nanoTime() + PHASE.toNanos();
             while (System.nanoTime() < end) {
                 Request query = Request.of(105).with("topic", "t" + (1000 + nanos.size() % 1000));

@@ -45,8 +45,8 @@ final class ClockChaosIT {
                 .with("FAKETIME_DONT_FAKE_MONOTONIC", "1")
                 .with("NAMESRV_CONF_SCAN_NOT_ACTIVE_BROKER_INTERVAL", "500");
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv");
-                RawConnection aliveConnection = new RawConnection(daemon.awaitStarted());
-                RawConnection client = new RawConnection(daemon.awaitStarted())) {
+                DaemonConnection aliveConnection = new DaemonConnection(daemon.awaitStarted());
+                DaemonConnection client = new DaemonConnection(daemon.awaitStarted())) {
             TestBroker alive = TestBroker.numbered(0).with("heartbeatTimeoutMillis", TIMEOUT.toMillis());
             TestDaemon.register(aliveConnection, alive);
             int number = 0;
@@ -59,7 +59,7 @@ final class ClockChaosIT {
                     Duration.ofDays(3_650),
                     Duration.ZERO)) {
                 number++;
-                RawConnection expiringConnection = new RawConnection(daemon.awaitStarted());
+                DaemonConnection expiringConnection = new DaemonConnection(daemon.awaitStarted());
                 long start = System.nanoTime();
                 TestBroker expiring = TestBroker.numbered(number).with("heartbeatTimeoutMillis", TIMEOUT.toMillis());
                 TestDaemon.register(expiringConnection, expiring);
@@ -84,7 +84,7 @@ final class ClockChaosIT {
         }
     }
 
-    private static boolean isListed(RawConnection client, int number) throws IOException {
+    private static boolean isListed(DaemonConnection client, int number) throws IOException {
         return client.request(Request.of(106)).body().contains("\"b" + number + "\"");
     }
 

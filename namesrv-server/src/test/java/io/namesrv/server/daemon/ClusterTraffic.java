@@ -162,7 +162,7 @@ final class ClusterTraffic implements AutoCloseable {
         if (random.nextBoolean()) {
             return deadline;
         }
-        try (RawConnection peer = new RawConnection(port)) {
+        try (DaemonConnection peer = new DaemonConnection(port)) {
             while (true) {
                 Reply reply = peer.request(Request.of(105).with("topic", ownTopicName(broker)));
                 long now = System.nanoTime();
@@ -196,7 +196,7 @@ final class ClusterTraffic implements AutoCloseable {
 
         @Override
         public void run() throws IOException, InterruptedException {
-            RawConnection peer = new RawConnection(port);
+            DaemonConnection peer = new DaemonConnection(port);
             try {
                 while (!stopping && number < MAX_QUEUES) {
                     Thread.sleep(random.nextInt(1 + load.pauseMillis()));
@@ -207,11 +207,11 @@ final class ClusterTraffic implements AutoCloseable {
                         case EXPIRE -> {
                             expire(peer);
                             peer.close(); // the server may not have closed it yet
-                            peer = new RawConnection(port);
+                            peer = new DaemonConnection(port);
                         }
                         case DISCONNECT -> {
                             disconnect(peer);
-                            peer = new RawConnection(port);
+                            peer = new DaemonConnection(port);
                         }
                     }
                 }
@@ -220,7 +220,7 @@ final class ClusterTraffic implements AutoCloseable {
             }
         }
 
-        private void disconnect(RawConnection peer) throws IOException, InterruptedException {
+        private void disconnect(DaemonConnection peer) throws IOException, InterruptedException {
             long start = System.nanoTime();
             peer.close();
             long end = start + REMOVAL_LIMIT.toNanos();
@@ -231,7 +231,7 @@ final class ClusterTraffic implements AutoCloseable {
             }
         }
 
-        private void register(RawConnection peer, TestBroker settings) throws IOException {
+        private void register(DaemonConnection peer, TestBroker settings) throws IOException {
             number++;
             TestBroker changed =
                     settings.counter(number).topics(new Topic(SHARED).queues(number), ownTopic.queues(number));
@@ -239,7 +239,7 @@ final class ClusterTraffic implements AutoCloseable {
         }
 
         /** Sends a request that must succeed under any load, and records the broker's new state. */
-        private void requestAndRecord(RawConnection peer, Request request, int state) throws IOException {
+        private void requestAndRecord(DaemonConnection peer, Request request, int state) throws IOException {
             long start = System.nanoTime();
             Reply reply;
             try {
@@ -252,7 +252,7 @@ final class ClusterTraffic implements AutoCloseable {
             history.recordChange(name, state, start, System.nanoTime());
         }
 
-        private void expire(RawConnection peer) throws IOException, InterruptedException {
+        private void expire(DaemonConnection peer) throws IOException, InterruptedException {
             long start = System.nanoTime();
             register(peer, broker.with("heartbeatTimeoutMillis", TIMEOUT.toMillis()));
             long end = System.nanoTime() + TIMEOUT.plus(REMOVAL_LIMIT).toNanos();
@@ -274,7 +274,7 @@ final class ClusterTraffic implements AutoCloseable {
 
         @Override
         public void run() throws IOException, InterruptedException {
-            try (RawConnection peer = new RawConnection(port)) {
+            try (DaemonConnection peer = new DaemonConnection(port)) {
                 while (!stopping) {
                     Thread.sleep(random.nextInt(1 + load.pauseMillis() / 10));
                     switch (random.nextInt(3)) {
@@ -286,7 +286,7 @@ final class ClusterTraffic implements AutoCloseable {
             }
         }
 
-        private void querySharedTopic(RawConnection peer) throws IOException {
+        private void querySharedTopic(DaemonConnection peer) throws IOException {
             Map<String, Integer> all = new HashMap<>();
             for (int i = 0; i < load.brokers(); i++) {
                 all.put("h" + i, History.ABSENT);
@@ -294,11 +294,12 @@ final class ClusterTraffic implements AutoCloseable {
             queryRoute(peer, SHARED, all);
         }
 
-        private void queryOwnTopic(RawConnection peer, int broker) throws IOException {
+        private void queryOwnTopic(DaemonConnection peer, int broker) throws IOException {
             queryRoute(peer, ownTopicName(broker), Map.of("h" + broker, History.ABSENT));
         }
 
-        private void queryRoute(RawConnection peer, String topic, Map<String, Integer> allAbsent) throws IOException {
+        private void queryRoute(DaemonConnection peer, String topic, Map<String, Integer> allAbsent)
+                throws IOException {
             long start = System.nanoTime();
             Reply reply = peer.request(Request.of(105).with("topic", topic));
             long end = System.nanoTime();
@@ -318,7 +319,7 @@ final class ClusterTraffic implements AutoCloseable {
             history.recordResponse("the route of " + topic, start, end, states);
         }
 
-        private void queryClusters(RawConnection peer) throws IOException {
+        private void queryClusters(DaemonConnection peer) throws IOException {
             long start = System.nanoTime();
             Reply reply = peer.request(Request.of(106));
             long end = System.nanoTime();

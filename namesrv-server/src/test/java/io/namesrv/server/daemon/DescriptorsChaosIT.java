@@ -29,11 +29,11 @@ final class DescriptorsChaosIT {
         Scripts scripts = new Scripts(home);
         try (DaemonProcess daemon = scripts.start("sh", "-c", "ulimit -n 96 && exec sh mqnamesrv")) {
             int port = daemon.awaitStarted();
-            List<RawConnection> others = new ArrayList<>();
-            try (RawConnection first = new RawConnection(port)) {
+            List<DaemonConnection> others = new ArrayList<>();
+            try (DaemonConnection first = new DaemonConnection(port)) {
                 TestDaemon.register(first, BROKER);
                 for (int i = 0; i < 200; i++) {
-                    others.add(new RawConnection(port));
+                    others.add(new DaemonConnection(port));
                 }
                 assertServed(first);
 
@@ -51,7 +51,7 @@ final class DescriptorsChaosIT {
                         .as("files can still be opened")
                         .isEqualTo(Reply.SUCCESS);
             } finally {
-                for (RawConnection peer : others) {
+                for (DaemonConnection peer : others) {
                     peer.close();
                 }
             }
@@ -59,13 +59,13 @@ final class DescriptorsChaosIT {
         }
     }
 
-    private static void assertServed(RawConnection peer) throws IOException {
+    private static void assertServed(DaemonConnection peer) throws IOException {
         assertThat(peer.request(BROKER.heartbeat())).isEqualTo(Reply.SUCCESS);
         assertThat(peer.request(Request.of(105).with("topic", "t1a")).code()).isZero();
     }
 
     private static boolean isServed(int port) {
-        try (RawConnection peer = new RawConnection(port)) {
+        try (DaemonConnection peer = new DaemonConnection(port)) {
             return peer.request(Request.of(106)).code() == 0;
         } catch (IOException ignored) {
             return false;

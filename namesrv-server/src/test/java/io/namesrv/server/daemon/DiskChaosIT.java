@@ -59,7 +59,7 @@ final class DiskChaosIT {
         command.add(data.toString());
         scripts.assumeCommandWorks("unshare", "-rm", "mount", "-t", "tmpfs", "tmpfs", data.toString());
         try (DaemonProcess daemon = scripts.start(command.toArray(String[]::new));
-                RawConnection peer = new RawConnection(daemon.awaitStarted())) {
+                DaemonConnection peer = new DaemonConnection(daemon.awaitStarted())) {
             Path disk = Path.of("/proc/" + daemon.pid() + "/root" + data);
             Path filler = disk.resolve("filler");
 
@@ -86,7 +86,7 @@ final class DiskChaosIT {
         command.addAll(List.of("sh", "mqnamesrv"));
         scripts.assumeCommandWorks("unshare", "--user", "--map-user=12345", "--map-group=12345", "true");
         try (DaemonProcess daemon = scripts.start(command.toArray(String[]::new));
-                RawConnection peer = new RawConnection(daemon.awaitStarted())) {
+                DaemonConnection peer = new DaemonConnection(daemon.awaitStarted())) {
             assertNothingLost(
                     peer,
                     data,
@@ -102,7 +102,7 @@ final class DiskChaosIT {
     }
 
     private static void assertNothingLost(
-            RawConnection peer, Path disk, String reason, Action breakDisk, Action repairDisk) throws Exception {
+            DaemonConnection peer, Path disk, String reason, Action breakDisk, Action repairDisk) throws Exception {
         TestDaemon.register(peer, TestBroker.numbered(1));
         assertThat(peer.request(put("before"))).isEqualTo(Reply.SUCCESS);
         assertThat(peer.request(changeSetting(true))).isEqualTo(Reply.SUCCESS);

@@ -29,7 +29,7 @@ final class EventFileIT {
     void event_file_names_the_client_that_removed_a_broker_after_a_restart() throws Exception {
         String removingClient;
         try (DaemonProcess first = new Scripts(home).start("sh", "mqnamesrv")) {
-            try (RawConnection broker = new RawConnection(first.awaitStarted())) {
+            try (DaemonConnection broker = new DaemonConnection(first.awaitStarted())) {
                 TestDaemon.register(broker, TestBroker.master());
                 broker.request(TestBroker.master().unregister());
                 removingClient = "127.0.0.1:" + broker.localPort();

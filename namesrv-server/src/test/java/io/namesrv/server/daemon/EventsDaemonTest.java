@@ -60,7 +60,7 @@ class EventsDaemonTest {
     @Test
     void registration_and_disconnection_record_the_broker_and_its_topics() throws Exception {
         String peer;
-        try (RawConnection broker = daemon.connect()) {
+        try (DaemonConnection broker = daemon.connect()) {
             TestDaemon.register(broker, master());
             peer = singleEvent("&kind=broker_registered").getString("peer");
         }
@@ -212,7 +212,7 @@ class EventsDaemonTest {
 
     @Test
     void connection_above_the_limit_is_recorded_and_counted() throws Exception {
-        List<RawConnection> peers = new ArrayList<>();
+        List<DaemonConnection> peers = new ArrayList<>();
         try {
             for (int i = 0; i <= CONNECTIONS; i++) {
                 peers.add(daemon.connect());
@@ -228,7 +228,7 @@ class EventsDaemonTest {
             assertThat(health.getJSONArray("checks").toString())
                     .contains("rejected in the last minute, see connectionsMax and connectionsPerIpMax");
         } finally {
-            for (RawConnection peer : peers) {
+            for (DaemonConnection peer : peers) {
                 peer.close();
             }
         }

@@ -64,7 +64,7 @@ final class FastPathDaemonTest {
             replies.add(expected.get(kind));
         }
 
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             assertThat(peer.requestAll(burst)).isEqualTo(replies);
         }
     }
@@ -74,7 +74,7 @@ final class FastPathDaemonTest {
         daemon.register(master().topics(new Topic("t1"), new Topic("t2")));
         Reply route = daemon.request(ROUTE);
 
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.send(ROUTE.oneway());
             peer.send(ROUTE.flag(1));
             assertThat(peer.request(ROUTE)).isEqualTo(route);
@@ -86,7 +86,7 @@ final class FastPathDaemonTest {
         daemon.register(master().topics(new Topic("t1"), new Topic("t2")));
         Reply route = daemon.request(ROUTE);
 
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             byte[] frame = ROUTE.frame();
             peer.expectResponse(ROUTE);
             for (byte value : frame) {
@@ -105,7 +105,7 @@ final class FastPathDaemonTest {
             burst.add(ROUTE);
         }
 
-        try (RawConnection notReading = daemon.connect()) {
+        try (DaemonConnection notReading = daemon.connect()) {
             Thread sender = new Thread(() -> {
                 try {
                     notReading.sendAll(burst);

@@ -123,7 +123,7 @@ final class KVConfigDaemonTest {
         for (int i = 0; i < 50; i++) {
             puts.add(put("ns", "k" + i, "v" + i));
         }
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             assertThat(peer.requestAll(puts)).containsOnly(Reply.SUCCESS);
         }
         Reply listBefore = daemon.request(LIST);

@@ -63,7 +63,7 @@ final class KillChaosIT {
                 int port = daemon.awaitStarted();
                 starts.add(Duration.ofNanos(System.nanoTime() - start));
                 // Closed only after the kill, because closing it earlier would remove the broker.
-                RawConnection steady = new RawConnection(port);
+                DaemonConnection steady = new DaemonConnection(port);
                 checkRoutes(steady, i == 0);
                 for (Operator operator : operators) {
                     operator.check(port);
@@ -96,7 +96,7 @@ final class KillChaosIT {
      * Checks that the first query after a restart finds the route of the steady broker, and registers it again. Then
      * unregisters the brokers of the previous round, because the next history must start without them.
      */
-    private void checkRoutes(RawConnection peer, boolean first) throws IOException {
+    private void checkRoutes(DaemonConnection peer, boolean first) throws IOException {
         assertThat(peer.request(Request.of(105).with("topic", "t500a")).code()).isEqualTo(first ? 17 : 0);
         TestDaemon.register(peer, STEADY_BROKER);
         for (int broker = 0; broker < LOAD.brokers(); broker++) {
@@ -132,7 +132,7 @@ final class KillChaosIT {
         }
 
         private void write(int port) {
-            try (RawConnection peer = new RawConnection(port)) {
+            try (DaemonConnection peer = new DaemonConnection(port)) {
                 while (true) {
                     lastRequested++;
                     assertThat(peer.request(key.with("value", lastRequested))).isEqualTo(Reply.SUCCESS);
@@ -146,7 +146,7 @@ final class KillChaosIT {
         }
 
         void check(int port) throws IOException {
-            try (RawConnection peer = new RawConnection(port)) {
+            try (DaemonConnection peer = new DaemonConnection(port)) {
                 Reply reply = peer.request(Request.of(101)
                         .with("namespace", "chaos")
                         .with("key", key.fields().get("key")));

@@ -33,28 +33,28 @@ class LargeRegistrationsDaemonTest {
         daemon.register(unchanged);
         CountDownLatch released = new CountDownLatch(1);
         daemon.internals().onRouteChange(() -> awaitUninterruptibly(released));
-        List<RawConnection> connections = new ArrayList<>();
+        List<DaemonConnection> connections = new ArrayList<>();
         try {
             for (int number = 2; number < BROKERS + 2; number++) {
-                RawConnection connection = daemon.connect();
+                DaemonConnection connection = daemon.connect();
                 connections.add(connection);
                 connection.send(numbered(number).topics(TOPICS).register());
             }
 
             assertThat(daemon.request(unchanged.heartbeat()).code()).isZero();
             daemon.register(unchanged);
-            for (RawConnection connection : connections) {
+            for (DaemonConnection connection : connections) {
                 assertThat(connection.request(unchanged.heartbeat()).code()).isZero();
             }
 
             released.countDown();
-            for (RawConnection connection : connections) {
+            for (DaemonConnection connection : connections) {
                 assertThat(connection.nextReply().code()).isZero();
             }
             assertThat(daemon.routes().sizes().brokers()).isEqualTo(BROKERS + 1);
         } finally {
             released.countDown();
-            for (RawConnection connection : connections) {
+            for (DaemonConnection connection : connections) {
                 connection.close();
             }
         }

@@ -40,7 +40,7 @@ final class LifecycleDaemonTest {
                     Request.of(100).with("namespace", "ns").with("key", "k" + i).with("value", "v"));
         }
         requests.add(NO_ROUTE);
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.sendAll(requests);
             List<Reply> replies = new ArrayList<>();
             // The last request is not delayed by disk writes. Once it is answered, the server has received all
@@ -61,7 +61,7 @@ final class LifecycleDaemonTest {
 
     @Test
     void stop_does_not_unregister_brokers() throws Exception {
-        List<RawConnection> peers = new ArrayList<>();
+        List<DaemonConnection> peers = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
             peers.add(daemon.connect());
             TestDaemon.register(peers.get(i), numbered(i));
@@ -70,7 +70,7 @@ final class LifecycleDaemonTest {
 
         daemon.stop();
 
-        for (RawConnection peer : peers) {
+        for (DaemonConnection peer : peers) {
             assertThat(peer.isClosedByServer()).isTrue();
         }
         assertThat(daemon.dumpTables()).isEqualTo(tablesBefore);
@@ -146,13 +146,13 @@ final class LifecycleDaemonTest {
                 .with("shutdownWaitTimeSeconds", 1)
                 .restart();
         daemon.register(TestBroker.master());
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             Thread stop = new Thread(daemon.controller()::close, "stop");
             stop.start();
             await().until(() -> !daemon.internals().isReady());
 
             assertThat(peer.request(NO_ROUTE.version(version)).code()).isEqualTo(17);
-            try (RawConnection newPeer = daemon.connect()) {
+            try (DaemonConnection newPeer = daemon.connect()) {
                 assertThat(newPeer.request(NO_ROUTE.version(version)).code()).isEqualTo(17);
             }
             assertThat(peer.remainingReplies()).isEmpty();
@@ -165,8 +165,8 @@ final class LifecycleDaemonTest {
         daemon.with("enableShutdownGracefully", true)
                 .with("shutdownWaitTimeSeconds", 3)
                 .restart();
-        try (RawConnection client = daemon.connect()) {
-            RawConnection broker = daemon.connect();
+        try (DaemonConnection client = daemon.connect()) {
+            DaemonConnection broker = daemon.connect();
             TestDaemon.register(broker, TestBroker.master());
             Thread stop = new Thread(daemon.controller()::close, "stop");
             stop.start();

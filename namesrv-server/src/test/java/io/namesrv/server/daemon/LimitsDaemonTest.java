@@ -59,7 +59,7 @@ final class LimitsDaemonTest {
     private void assertRejected(TestBroker broker, String limit, int maximum) throws Exception {
         Reply rejection =
                 Reply.error(ERROR, "register broker failed, " + limit + ": the limit of " + maximum + " is reached");
-        try (RawConnection other = daemon.connect()) {
+        try (DaemonConnection other = daemon.connect()) {
             assertThat(other.request(broker.register())).isEqualTo(rejection);
         }
         assertThat(daemon.brokerGroups()).doesNotContain(broker.name());
@@ -108,7 +108,7 @@ final class LimitsDaemonTest {
     @Test
     void broker_above_the_limit_is_rejected_until_another_is_removed() throws Exception {
         daemon.register(master());
-        try (RawConnection container = daemon.connect()) {
+        try (DaemonConnection container = daemon.connect()) {
             for (int i = 2; i <= 4; i++) {
                 TestDaemon.register(container, brokerWithoutTopics(i));
             }
@@ -129,7 +129,7 @@ final class LimitsDaemonTest {
                 .isEqualTo(
                         Reply.error(ERROR, "register broker failed, brokersPerChannelMax: the limit of 3 is reached"));
         daemon.register(brokerWithoutTopics(2).counter(2));
-        try (RawConnection other = daemon.connect()) {
+        try (DaemonConnection other = daemon.connect()) {
             TestDaemon.register(other, brokerWithoutTopics(4));
         }
     }
@@ -232,24 +232,24 @@ final class LimitsDaemonTest {
     @Test
     void registrations_above_the_memory_limit_wait_without_a_thread_and_get_system_busy() throws Exception {
         byte[] large = DeflatedBodies.of("t".repeat(450_000));
-        List<RawConnection> waiting = new ArrayList<>();
+        List<DaemonConnection> waiting = new ArrayList<>();
         try {
             for (int i = 0; i < 8; i++) {
-                RawConnection peer = daemon.connect();
+                DaemonConnection peer = daemon.connect();
                 waiting.add(peer);
                 peer.send(numbered(i).register().body(large));
             }
             daemon.register(master());
             daemon.register(master().counter(2));
 
-            for (RawConnection peer : waiting) {
+            for (DaemonConnection peer : waiting) {
                 Reply reply = peer.nextReply();
                 assertThat(reply.code()).isEqualTo(BUSY);
                 assertThat(reply.remark()).contains("registrationInFlightMax");
             }
             assertThat(daemon.brokerGroups()).containsExactly("b1");
         } finally {
-            for (RawConnection peer : waiting) {
+            for (DaemonConnection peer : waiting) {
                 peer.close();
             }
         }
@@ -257,8 +257,8 @@ final class LimitsDaemonTest {
 
     @Test
     void connection_with_the_most_incomplete_bytes_is_closed() throws Exception {
-        try (RawConnection first = daemon.connect();
-                RawConnection second = daemon.connect()) {
+        try (DaemonConnection first = daemon.connect();
+                DaemonConnection second = daemon.connect()) {
             first.writeBytes(partial(300_000));
             second.writeBytes(partial(150_000));
             assertThat(first.isClosedByServer()).isTrue();
@@ -277,20 +277,20 @@ final class LimitsDaemonTest {
 
     @Test
     void connection_above_the_limit_is_closed_and_others_stay_open() throws Exception {
-        List<RawConnection> peers = new ArrayList<>();
+        List<DaemonConnection> peers = new ArrayList<>();
         try {
             for (int i = 0; i < 11; i++) {
-                RawConnection peer = daemon.connect();
+                DaemonConnection peer = daemon.connect();
                 peers.add(peer);
                 assertThat(peer.request(Request.of(106)).code()).isZero();
             }
-            try (RawConnection excess = daemon.connect()) {
+            try (DaemonConnection excess = daemon.connect()) {
                 assertThat(excess.isClosedByServer()).isTrue();
             }
             daemon.register(master());
             assertThat(peers.get(10).request(Request.of(106)).code()).isZero();
         } finally {
-            for (RawConnection peer : peers) {
+            for (DaemonConnection peer : peers) {
                 peer.close();
             }
         }

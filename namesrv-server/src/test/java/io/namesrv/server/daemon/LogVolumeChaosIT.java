@@ -40,7 +40,7 @@ final class LogVolumeChaosIT {
     private void sendBadFrames(int frames, long maxLogBytes) throws Exception {
         Scripts scripts = new Scripts(home);
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv");
-                RawConnection validClient = new RawConnection(daemon.awaitStarted())) {
+                DaemonConnection validClient = new DaemonConnection(daemon.awaitStarted())) {
             int port = daemon.awaitStarted();
             ExecutorService threads = Executors.newFixedThreadPool(4);
             try {

@@ -54,7 +54,7 @@ final class LongRunChaosIT {
                 .with("NAMESRV_CONF_SCAN_NOT_ACTIVE_BROKER_INTERVAL", "100");
         List<Long> resident = new ArrayList<>();
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv");
-                RawConnection steady = new RawConnection(daemon.awaitStarted())) {
+                DaemonConnection steady = new DaemonConnection(daemon.awaitStarted())) {
             int port = daemon.awaitStarted();
             TestDaemon.register(steady, steadyBroker());
             long start = System.nanoTime();
@@ -80,7 +80,7 @@ final class LongRunChaosIT {
     }
 
     /** Runs one round of traffic with checked responses, while a thread sends each kind of invalid input in turn. */
-    private void round(int port, RawConnection steady, Random random) throws Exception {
+    private void round(int port, DaemonConnection steady, Random random) throws Exception {
         stopping = false;
         Thread invalidInput = new Thread(
                 () -> {

@@ -53,7 +53,7 @@ final class ManyRouteWaitsDaemonTest {
      * Reads {@code number} responses on a new thread. Each must contain a route. Returns the arrival time of the last
      * one.
      */
-    private static CompletableFuture<Long> readAll(RawConnection peer, int number) {
+    private static CompletableFuture<Long> readAll(DaemonConnection peer, int number) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
@@ -86,7 +86,7 @@ final class ManyRouteWaitsDaemonTest {
      * Adds watchers until there are {@code number} of them. Waits after each batch, because the server rejects queries
      * when its queue is full.
      */
-    private void addWatchers(List<RawConnection> peers, Request request, int number) throws IOException {
+    private void addWatchers(List<DaemonConnection> peers, Request request, int number) throws IOException {
         int count = daemon.controller().routeWatchers().watcherCount();
         for (int turn = 0; count < number; turn++) {
             int batchSize = Math.min(BATCH, number - count);
@@ -100,9 +100,9 @@ final class ManyRouteWaitsDaemonTest {
     void ten_thousand_watchers_use_no_threads_and_little_memory_and_do_not_block_their_connections() throws Exception {
         daemon.register(master());
         Request padded = watchRequest().with("padding", PADDING);
-        try (RawConnection first = daemon.connect();
-                RawConnection second = daemon.connect()) {
-            List<RawConnection> peers = List.of(first, second);
+        try (DaemonConnection first = daemon.connect();
+                DaemonConnection second = daemon.connect()) {
+            List<DaemonConnection> peers = List.of(first, second);
             addWatchers(peers, padded, 2 * BATCH);
             long threadsBefore = threads();
             long heapBefore = usedHeap();
@@ -122,9 +122,9 @@ final class ManyRouteWaitsDaemonTest {
     @Test
     void ten_thousand_watchers_are_notified_within_a_second() throws Exception {
         daemon.register(master());
-        try (RawConnection first = daemon.connect();
-                RawConnection second = daemon.connect()) {
-            List<RawConnection> peers = List.of(first, second);
+        try (DaemonConnection first = daemon.connect();
+                DaemonConnection second = daemon.connect()) {
+            List<DaemonConnection> peers = List.of(first, second);
             long best = Long.MAX_VALUE;
             for (int round = 2; round < 16; round++) {
                 addWatchers(peers, watchRequest(), WATCHERS);
@@ -153,7 +153,7 @@ final class ManyRouteWaitsDaemonTest {
         }
         Request current = watchRequest();
         int number = 2500;
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             addWatchers(List.of(peer), current, number);
 
             // Each response has about 9 KB. Together they exceed channelOutboundMax, which would close the connection.
@@ -193,7 +193,7 @@ final class ManyRouteWaitsDaemonTest {
      * previous one.
      */
     private void waitFor(int queues) {
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             Request query = ROUTE.with("routeVersion", "0").with("routeWaitMillis", "30000");
             int previous = 0;
             while (previous < queues) {

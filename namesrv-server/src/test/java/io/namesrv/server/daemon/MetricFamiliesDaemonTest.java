@@ -205,7 +205,7 @@ class MetricFamiliesDaemonTest {
         String version =
                 daemon.request(route.with("routeVersion", "0")).fields().get("routeVersion");
 
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.send(route.with("routeVersion", version).with("routeWaitMillis", "30000"));
 
             await().untilAsserted(() -> assertThat(samples())

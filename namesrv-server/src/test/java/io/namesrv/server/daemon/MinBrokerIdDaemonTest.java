@@ -65,7 +65,7 @@ final class MinBrokerIdDaemonTest {
         daemon.register(broker2, broker1);
         assertThat(listener2.nextFrame()).isEqualTo(joined(1, broker1));
 
-        RawConnection connection = daemon.connect();
+        DaemonConnection connection = daemon.connect();
         TestDaemon.register(connection, broker0);
         assertThat(listener2.nextFrame()).isEqualTo(joined(0, broker0));
         assertThat(listener1.nextFrame()).isEqualTo(joined(0, broker0));

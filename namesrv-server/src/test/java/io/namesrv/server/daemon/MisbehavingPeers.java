@@ -24,7 +24,7 @@ enum MisbehavingPeers {
                     new byte[] {0, 0, 0, 8, 0, 0, 0, 4, '{', '{', '{', '{'},
                     new byte[] {0, 0, 0, 8, 9, 0, 0, 4, 1, 2, 3, 4},
                     "GET / HTTP/1.1\r\n\r\n".getBytes(US_ASCII))) {
-                try (RawConnection peer = new RawConnection(port)) {
+                try (DaemonConnection peer = new DaemonConnection(port)) {
                     peer.writeBytes(frame);
                     peer.isClosedByServer();
                 }
@@ -37,7 +37,7 @@ enum MisbehavingPeers {
         @Override
         void run(int port, Random random) throws IOException {
             TestBroker broker = TestBroker.master().name("evil\n2026-01-01 ERROR forged");
-            try (RawConnection peer = new RawConnection(port)) {
+            try (DaemonConnection peer = new DaemonConnection(port)) {
                 for (Request request : List.of(
                         broker.register(),
                         TestBroker.master().register().body("{\"topicConfigSerializeWrapper\":" + "[".repeat(1000)),
@@ -60,7 +60,7 @@ enum MisbehavingPeers {
                     .register()
                     .body(BOMB);
             for (int i = 0; i < 4; i++) {
-                try (RawConnection peer = new RawConnection(port)) {
+                try (DaemonConnection peer = new DaemonConnection(port)) {
                     peer.sendAll(Collections.nCopies(4, request));
                     peer.nextReply();
                 }
@@ -76,9 +76,9 @@ enum MisbehavingPeers {
                     .cluster("hogs")
                     .register()
                     .body("{\"nothing\":\"" + "x".repeat(1 << 20) + "\"}");
-            try (RawConnection first = new RawConnection(port);
-                    RawConnection second = new RawConnection(port)) {
-                for (RawConnection peer : List.of(first, second)) {
+            try (DaemonConnection first = new DaemonConnection(port);
+                    DaemonConnection second = new DaemonConnection(port)) {
+                for (DaemonConnection peer : List.of(first, second)) {
                     peer.sendAll(Collections.nCopies(8, request));
                 }
                 first.nextReply();
@@ -91,10 +91,10 @@ enum MisbehavingPeers {
     INCOMPLETE_FRAMES {
         @Override
         void run(int port, Random random) throws IOException {
-            List<RawConnection> peers = new ArrayList<>();
+            List<DaemonConnection> peers = new ArrayList<>();
             try {
                 for (int i = 0; i < 40; i++) {
-                    RawConnection peer = new RawConnection(port);
+                    DaemonConnection peer = new DaemonConnection(port);
                     peers.add(peer);
                     peer.writeBytes(new byte[] {0, (byte) 0xF0, 0, 0, 0, 0, 0, 100, '{'});
                     peer.writeBytes(new byte[random.nextInt(60_000)]);
@@ -109,10 +109,10 @@ enum MisbehavingPeers {
     SLOW_READERS {
         @Override
         void run(int port, Random random) throws IOException {
-            List<RawConnection> peers = new ArrayList<>();
+            List<DaemonConnection> peers = new ArrayList<>();
             try {
                 for (int i = 0; i < 20; i++) {
-                    RawConnection peer = new RawConnection(port);
+                    DaemonConnection peer = new DaemonConnection(port);
                     peers.add(peer);
                     peer.sendAll(Collections.nCopies(500, Request.of(random.nextBoolean() ? 206 : 106)));
                 }
@@ -128,8 +128,8 @@ enum MisbehavingPeers {
     /** Sends the input once. Can throw if the server closes a connection early. */
     abstract void run(int port, Random random) throws IOException;
 
-    private static void closeAll(List<RawConnection> peers) throws IOException {
-        for (RawConnection peer : peers) {
+    private static void closeAll(List<DaemonConnection> peers) throws IOException {
+        for (DaemonConnection peer : peers) {
             peer.reset();
         }
     }

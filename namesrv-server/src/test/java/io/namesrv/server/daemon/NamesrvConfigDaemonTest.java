@@ -218,7 +218,7 @@ final class NamesrvConfigDaemonTest {
         Request members = Request.of(105).with("topic", "rmq_sys_SYNC_BROKER_MEMBER_b1");
         change("needWaitForService=true\nwaitSecondsForService=10");
 
-        try (RawConnection broker = daemon.connect()) {
+        try (DaemonConnection broker = daemon.connect()) {
             broker.send(members);
             assertThat(broker.isClosedByServer()).isTrue();
         }

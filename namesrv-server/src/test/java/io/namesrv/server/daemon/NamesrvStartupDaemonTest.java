@@ -192,7 +192,7 @@ final class NamesrvStartupDaemonTest {
         Path file = file("bindAddress=127.0.0.1\nlistenPort=" + port);
         try (DaemonProcess daemon = launch("-n", "localhost:1", "-configFile", file.toString())) {
             daemon.awaitStarted();
-            try (RawConnection peer = new RawConnection(port)) {
+            try (DaemonConnection peer = new DaemonConnection(port)) {
                 TestDaemon.register(peer, TestBroker.master());
                 assertThat(home.resolve("namesrv/namesrv.pid")).hasContent(Long.toString(daemon.pid()));
 
@@ -266,7 +266,7 @@ final class NamesrvStartupDaemonTest {
         Request put = Request.of(100).with("namespace", "ns").with("key", "k").with("value", "v");
         try (DaemonProcess first = launch("-c", file)) {
             first.awaitStarted();
-            try (RawConnection peer = new RawConnection(port)) {
+            try (DaemonConnection peer = new DaemonConnection(port)) {
                 assertThat(peer.request(put)).isEqualTo(Reply.SUCCESS);
                 assertThat(peer.request(Request.of(318).body("orderMessageEnable=true")))
                         .isEqualTo(Reply.SUCCESS);
@@ -277,7 +277,7 @@ final class NamesrvStartupDaemonTest {
 
         try (DaemonProcess second = launch("-c", file)) {
             second.awaitStarted();
-            try (RawConnection peer = new RawConnection(port)) {
+            try (DaemonConnection peer = new DaemonConnection(port)) {
                 assertThat(peer.request(Request.of(219).with("namespace", "ns")))
                         .isEqualTo(Reply.json("{\"table\":{\"k\":\"v\"}}"));
                 assertThat(peer.request(Request.of(319)).body()).contains("\norderMessageEnable=true\n");

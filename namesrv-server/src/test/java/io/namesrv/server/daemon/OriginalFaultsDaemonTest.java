@@ -43,7 +43,7 @@ final class OriginalFaultsDaemonTest {
 
     @Test
     void fault_01_previous_address_of_a_broker_is_forgotten() throws Exception {
-        RawConnection previous = daemon.connect();
+        DaemonConnection previous = daemon.connect();
         TestDaemon.register(previous, master().filterServers("10.0.0.9:1"));
         daemon.register(master().addr("10.0.0.5:10911"));
         RouteTableDump moved = daemon.dumpTables();
@@ -69,7 +69,7 @@ final class OriginalFaultsDaemonTest {
 
     @Test
     void fault_03_broker_of_a_renamed_cluster_is_listed_once_and_removed_with_its_connection() throws Exception {
-        RawConnection peer = daemon.connect();
+        DaemonConnection peer = daemon.connect();
         TestDaemon.register(peer, master());
         TestDaemon.register(peer, master().cluster("c2"));
 
@@ -113,7 +113,7 @@ final class OriginalFaultsDaemonTest {
     void fault_05_all_brokers_of_a_connection_are_removed_with_it() throws Exception {
         daemon.register(master());
         RouteTableDump before = daemon.dumpTables();
-        RawConnection container = daemon.connect();
+        DaemonConnection container = daemon.connect();
         for (int i = 2; i < 22; i++) {
             TestDaemon.register(container, numbered(i));
         }
@@ -133,7 +133,7 @@ final class OriginalFaultsDaemonTest {
             requests.add(numbered(i).unregister().without("brokerId"));
         }
 
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             List<Reply> replies = peer.requestAll(requests);
             for (int i = 0; i < 20; i++) {
                 assertThat(replies.get(2 * i)).isEqualTo(Reply.SUCCESS);
@@ -231,7 +231,7 @@ final class OriginalFaultsDaemonTest {
 
     @Test
     void fault_19_expired_broker_does_not_close_the_connection_of_another_broker() throws Exception {
-        RawConnection container = daemon.connect();
+        DaemonConnection container = daemon.connect();
         TestDaemon.register(container, master());
         TestDaemon.register(container, numbered(2));
         ticker.advance(119_000);
@@ -248,7 +248,7 @@ final class OriginalFaultsDaemonTest {
 
     @Test
     void fault_19_connection_is_closed_with_the_last_of_its_brokers() throws Exception {
-        RawConnection container = daemon.connect();
+        DaemonConnection container = daemon.connect();
         TestDaemon.register(container, master());
         TestDaemon.register(container, numbered(2));
         ticker.advance(121_000);

@@ -49,13 +49,13 @@ final class OriginalRacesDaemonTest {
 
     @Test
     void fault_06_late_close_does_not_remove_a_new_registration() throws Exception {
-        RawConnection current = daemon.connect();
+        DaemonConnection current = daemon.connect();
         TestDaemon.register(current, master());
 
         for (int round = 0; round < ROUNDS; round++) {
             TestBroker witness = numbered(round + 2);
             TestDaemon.register(current, witness);
-            RawConnection next = daemon.connect();
+            DaemonConnection next = daemon.connect();
             closeOrReset(current, round);
             TestDaemon.register(next, master());
             daemon.awaitGroupRemoved(witness.name());
@@ -68,10 +68,10 @@ final class OriginalRacesDaemonTest {
 
     @Test
     void fault_06_late_closes_do_not_remove_eight_concurrent_registrations() throws Exception {
-        List<RawConnection> peers = connectAndRegister(8);
+        List<DaemonConnection> peers = connectAndRegister(8);
 
         for (int round = 0; round < ROUNDS / 6; round++) {
-            List<RawConnection> previous = peers;
+            List<DaemonConnection> previous = peers;
             List<TestBroker> witnesses = new ArrayList<>();
             for (int i = 0; i < 8; i++) {
                 witnesses.add(numbered(100 + 8 * round + i));
@@ -82,7 +82,7 @@ final class OriginalRacesDaemonTest {
                 closeOrReset(previous.get(i), round);
                 peers.get(i).send(numbered(i).register());
             }
-            for (RawConnection peer : peers) {
+            for (DaemonConnection peer : peers) {
                 assertThat(peer.nextReply()).isEqualTo(Reply.SUCCESS);
             }
             for (TestBroker witness : witnesses) {
@@ -103,9 +103,9 @@ final class OriginalRacesDaemonTest {
             brokers.add(numbered(i).with("heartbeatTimeoutMillis", 1000));
             queries.add(brokers.get(i).queryDataVersion());
         }
-        try (RawConnection heartbeats = daemon.connect()) {
+        try (DaemonConnection heartbeats = daemon.connect()) {
             for (int round = 0; round < ROUNDS; round++) {
-                RawConnection container = daemon.connect();
+                DaemonConnection container = daemon.connect();
                 for (TestBroker broker : brokers) {
                     TestDaemon.register(container, broker);
                 }
@@ -133,7 +133,7 @@ final class OriginalRacesDaemonTest {
 
     @Test
     void fault_08_unregistration_followed_by_registration_leaves_the_broker_registered() throws Exception {
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             TestDaemon.register(peer, master());
             for (int round = 0; round < ROUNDS; round++) {
                 List<Reply> replies = peer.requestAll(List.of(master().unregister(), master().register()));
@@ -146,7 +146,7 @@ final class OriginalRacesDaemonTest {
 
     @Test
     void fault_08_registration_followed_by_unregistration_leaves_nothing() throws Exception {
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             for (int round = 0; round < ROUNDS; round++) {
                 List<Reply> replies = peer.requestAll(List.of(master().register(), master().unregister()));
 
@@ -163,7 +163,7 @@ final class OriginalRacesDaemonTest {
             requests.add(master().unregister().oneway());
             requests.add(master().counter(i).register().oneway());
         }
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             for (int round = 0; round < 6; round++) {
                 peer.sendAll(requests);
                 Reply last = peer.request(master().counter(49).queryDataVersion());
@@ -176,12 +176,12 @@ final class OriginalRacesDaemonTest {
     @Test
     void fault_08_connection_reset_after_its_registration_leaves_nothing() throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
-            RawConnection peer = daemon.connect();
+            DaemonConnection peer = daemon.connect();
             peer.sendAll(List.of(numbered(round).register(), numbered(round).queryDataVersion()));
             closeOrReset(peer, round);
         }
         // Connections are accepted in order, so this one is served after all others.
-        try (RawConnection last = daemon.connect()) {
+        try (DaemonConnection last = daemon.connect()) {
             last.request(Request.of(106));
         }
 
@@ -209,7 +209,7 @@ final class OriginalRacesDaemonTest {
     }
 
     private void registerAndUnregister(int firstNumber) throws IOException {
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             for (int i = firstNumber; i < firstNumber + ROUNDS; i++) {
                 TestDaemon.register(peer, numbered(i));
                 if (i % 3 == 0) {
@@ -257,7 +257,7 @@ final class OriginalRacesDaemonTest {
 
     private Set<Reply> responsesWhileSwitching(Request change, Request undo, Request query) throws Exception {
         Future<?> switching = second.submit(() -> {
-            try (RawConnection peer = daemon.connect()) {
+            try (DaemonConnection peer = daemon.connect()) {
                 for (int round = 0; round < ROUNDS; round++) {
                     peer.request(change);
                     peer.request(undo);
@@ -277,7 +277,7 @@ final class OriginalRacesDaemonTest {
     void fault_18_no_close_is_missed_when_six_hundred_connections_close_at_once() throws Exception {
         daemon.register(numbered(5000));
         RouteTableSizes before = daemon.routes().sizes();
-        List<RawConnection> peers = connectAndRegister(600);
+        List<DaemonConnection> peers = connectAndRegister(600);
         assertThat(daemon.routes().sizes().brokers()).isEqualTo(601);
 
         for (int i = 0; i < peers.size(); i++) {
@@ -288,33 +288,33 @@ final class OriginalRacesDaemonTest {
         assertThat(daemon.brokerGroups()).containsExactly("b5000");
     }
 
-    private List<RawConnection> connectAndRegister(int count) throws IOException {
-        List<RawConnection> peers = connect(count);
+    private List<DaemonConnection> connectAndRegister(int count) throws IOException {
+        List<DaemonConnection> peers = connect(count);
         for (int i = 0; i < count; i++) {
             peers.get(i).send(numbered(i).register());
         }
-        for (RawConnection peer : peers) {
+        for (DaemonConnection peer : peers) {
             assertThat(peer.nextReply()).isEqualTo(Reply.SUCCESS);
         }
         return peers;
     }
 
-    private List<RawConnection> connect(int count) throws IOException {
-        List<RawConnection> peers = new ArrayList<>();
+    private List<DaemonConnection> connect(int count) throws IOException {
+        List<DaemonConnection> peers = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             peers.add(daemon.connect());
         }
         return peers;
     }
 
-    private static void close(List<RawConnection> peers) throws IOException {
-        for (RawConnection peer : peers) {
+    private static void close(List<DaemonConnection> peers) throws IOException {
+        for (DaemonConnection peer : peers) {
             peer.close();
         }
     }
 
     /** Closes a connection normally in even rounds and resets it in odd rounds. */
-    private static void closeOrReset(RawConnection peer, int round) throws IOException {
+    private static void closeOrReset(DaemonConnection peer, int round) throws IOException {
         if (round % 2 == 0) {
             peer.close();
         } else {

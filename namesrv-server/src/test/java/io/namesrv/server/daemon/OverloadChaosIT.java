@@ -50,7 +50,7 @@ final class OverloadChaosIT {
     private void flood(Duration time) throws Exception {
         Scripts scripts = new Scripts(home).with("JAVA_OPT", "-Duser.home=" + home);
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv");
-                RawConnection honest = new RawConnection(daemon.awaitStarted())) {
+                DaemonConnection honest = new DaemonConnection(daemon.awaitStarted())) {
             int port = daemon.awaitStarted();
             TestDaemon.register(honest, TestBroker.numbered(1));
             TestDaemon.register(honest, large());
@@ -98,7 +98,7 @@ final class OverloadChaosIT {
     /**
      * Returns the 90th percentile of the response times of sequential queries. Code 2 (busy) is accepted as a response.
      */
-    private static Duration ninetiethPercentile(RawConnection peer, int queries) throws IOException {
+    private static Duration ninetiethPercentile(DaemonConnection peer, int queries) throws IOException {
         long[] nanos = new long[queries];
         for (int i = 0; i < queries; i++) {
             long begin = System.nanoTime();

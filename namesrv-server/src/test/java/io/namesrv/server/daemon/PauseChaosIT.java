@@ -34,14 +34,14 @@ final class PauseChaosIT {
     void suspended_daemon_keeps_live_brokers_and_removes_dead_ones() throws Exception {
         try (DaemonProcess daemon = new Scripts(home).start("sh", "mqnamesrv")) {
             int port = daemon.awaitStarted();
-            List<RawConnection> liveBrokers = new ArrayList<>();
-            try (RawConnection dead = new RawConnection(port)) {
+            List<DaemonConnection> liveBrokers = new ArrayList<>();
+            try (DaemonConnection dead = new DaemonConnection(port)) {
                 TestDaemon.register(dead, broker(0));
                 for (int i = 1; i <= LIVE_BROKERS; i++) {
-                    liveBrokers.add(new RawConnection(port));
+                    liveBrokers.add(new DaemonConnection(port));
                     TestDaemon.register(liveBrokers.get(i - 1), broker(i));
                 }
-                RawConnection reconnecting = new RawConnection(port);
+                DaemonConnection reconnecting = new DaemonConnection(port);
                 TestDaemon.register(reconnecting, broker(LIVE_BROKERS + 1));
 
                 daemon.signal("STOP");
@@ -58,7 +58,7 @@ final class PauseChaosIT {
                 daemon.signal("CONT");
                 long resumedAt = System.nanoTime();
 
-                try (RawConnection client = new RawConnection(port)) {
+                try (DaemonConnection client = new DaemonConnection(port)) {
                     awaitResponses(liveBrokers, heartbeats);
                     boolean reconnected = false;
                     while (since(resumedAt).compareTo(GRACE.plusSeconds(15)) < 0) {
@@ -66,7 +66,7 @@ final class PauseChaosIT {
                             assertThat(isInRoute(client, i)).as("broker " + i).isTrue();
                         }
                         if (!reconnected && since(resumedAt).compareTo(GRACE.dividedBy(2)) > 0) {
-                            reconnecting = new RawConnection(port);
+                            reconnecting = new DaemonConnection(port);
                             TestDaemon.register(reconnecting, broker(LIVE_BROKERS + 1));
                             reconnected = true;
                         }
@@ -85,7 +85,7 @@ final class PauseChaosIT {
                     }
                 }
             } finally {
-                for (RawConnection peer : liveBrokers) {
+                for (DaemonConnection peer : liveBrokers) {
                     peer.close();
                 }
             }
@@ -100,21 +100,21 @@ final class PauseChaosIT {
         return TestBroker.numbered(number);
     }
 
-    private static void awaitResponses(List<RawConnection> liveBrokers, int heartbeats) throws IOException {
-        for (RawConnection peer : liveBrokers) {
+    private static void awaitResponses(List<DaemonConnection> liveBrokers, int heartbeats) throws IOException {
+        for (DaemonConnection peer : liveBrokers) {
             for (int sent = 0; sent < heartbeats; sent++) {
                 assertThat(peer.nextReply()).isEqualTo(Reply.SUCCESS);
             }
         }
     }
 
-    private static void heartbeats(List<RawConnection> liveBrokers) throws IOException {
+    private static void heartbeats(List<DaemonConnection> liveBrokers) throws IOException {
         for (int i = 1; i <= LIVE_BROKERS; i++) {
             assertThat(liveBrokers.get(i - 1).request(broker(i).heartbeat())).isEqualTo(Reply.SUCCESS);
         }
     }
 
-    private static boolean isInRoute(RawConnection client, int number) throws IOException {
+    private static boolean isInRoute(DaemonConnection client, int number) throws IOException {
         Reply route = client.request(Request.of(105).with("topic", "t" + number + "a"));
         return route.code() == 0 && route.body().contains("\"b" + number + "\"");
     }

@@ -46,8 +46,8 @@ final class PauseDaemonTest {
 
     @Test
     void broker_that_disconnects_during_a_pause_stays_until_the_grace_period_ends() throws Exception {
-        RawConnection lost = daemon.connect();
-        RawConnection returning = daemon.connect();
+        DaemonConnection lost = daemon.connect();
+        DaemonConnection returning = daemon.connect();
         TestDaemon.register(lost, numbered(1));
         TestDaemon.register(returning, numbered(2));
         ticker.pause(10_000);
@@ -69,7 +69,7 @@ final class PauseDaemonTest {
 
     @Test
     void broker_is_removed_with_its_connection_after_the_grace_period() throws Exception {
-        RawConnection peer = daemon.connect();
+        DaemonConnection peer = daemon.connect();
         TestDaemon.register(peer, master());
         ticker.pause(10_000);
         daemon.internals().tick();

@@ -39,10 +39,10 @@ final class ProcessDaemonTest {
     @Test
     void second_daemon_with_the_same_home_serves_routes_and_writes_nothing() throws Exception {
         try (DaemonProcess first = launch();
-                RawConnection atFirst = new RawConnection(first.awaitStarted())) {
+                DaemonConnection atFirst = new DaemonConnection(first.awaitStarted())) {
             assertThat(atFirst.request(PUT)).isEqualTo(Reply.SUCCESS);
             try (DaemonProcess second = launch();
-                    RawConnection atSecond = new RawConnection(second.awaitStarted())) {
+                    DaemonConnection atSecond = new DaemonConnection(second.awaitStarted())) {
                 TestDaemon.register(atSecond, numbered(1));
                 assertThat(atSecond.request(Request.of(105).with("topic", "t1a"))
                                 .code())
@@ -63,7 +63,7 @@ final class ProcessDaemonTest {
         }
 
         try (DaemonProcess third = launch();
-                RawConnection peer = new RawConnection(third.awaitStarted())) {
+                DaemonConnection peer = new DaemonConnection(third.awaitStarted())) {
             assertThat(peer.request(GET)).isEqualTo(Reply.SUCCESS.with("value", "w"));
             assertThat(peer.request(Request.of(319)).body()).contains("\norderMessageEnable=true\n");
             assertThat(peer.requestAll(List.of(DELETE, CHANGE))).containsOnly(Reply.SUCCESS);
@@ -74,9 +74,9 @@ final class ProcessDaemonTest {
     void suspended_daemon_loses_no_broker() throws Exception {
         try (DaemonProcess daemon = launch("scanNotActiveBrokerInterval", "50")) {
             int port = daemon.awaitStarted();
-            RawConnection disconnecting = new RawConnection(port);
-            try (RawConnection inactive = new RawConnection(port);
-                    RawConnection other = new RawConnection(port)) {
+            DaemonConnection disconnecting = new DaemonConnection(port);
+            try (DaemonConnection inactive = new DaemonConnection(port);
+                    DaemonConnection other = new DaemonConnection(port)) {
                 TestDaemon.register(inactive, numbered(1).with("heartbeatTimeoutMillis", 3_000));
                 TestDaemon.register(disconnecting, numbered(2));
 
@@ -100,7 +100,7 @@ final class ProcessDaemonTest {
     void suspended_daemon_reads_waiting_heartbeats_before_it_checks_for_idle_connections() throws Exception {
         try (DaemonProcess daemon = launch("serverChannelMaxIdleTimeSeconds", "1")) {
             int port = daemon.awaitStarted();
-            try (RawConnection broker = new RawConnection(port)) {
+            try (DaemonConnection broker = new DaemonConnection(port)) {
                 TestDaemon.register(broker, numbered(1));
 
                 daemon.signal("STOP");
@@ -120,7 +120,7 @@ final class ProcessDaemonTest {
     @Test
     void client_that_does_not_read_responses_does_not_delay_a_stop() throws Exception {
         try (DaemonProcess daemon = launch();
-                RawConnection peer = new RawConnection(daemon.awaitStarted())) {
+                DaemonConnection peer = new DaemonConnection(daemon.awaitStarted())) {
             peer.sendAll(Collections.nCopies(2_000, Request.of(319)));
             assertThat(peer.nextReply().code()).isZero();
 
@@ -138,7 +138,7 @@ final class ProcessDaemonTest {
     void second_signal_ends_a_stop_immediately(String signal, int exitCode) throws Exception {
         assumeFalse(signal.equals("INT") && DaemonProcess.isSigintIgnored(), "child processes of this JVM ignore INT");
         try (DaemonProcess daemon = launch("enableShutdownGracefully", "true", "shutdownWaitTimeSeconds", "30");
-                RawConnection client = new RawConnection(daemon.awaitStarted())) {
+                DaemonConnection client = new DaemonConnection(daemon.awaitStarted())) {
             Request query = Request.of(105).with("topic", "no-such").with("routeVersion", "");
             String version = client.request(query).fields().get("routeVersion");
             client.send(query.with("routeVersion", version).with("routeWaitMillis", 30_000));

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The parts of a response that depend on the request. {@link RawConnection} has checked the rest of the header.
+ * The parts of a response that depend on the request. {@link DaemonConnection} has checked the rest of the header.
  *
  * @param remark the remark; empty if the response has none
  * @param body the body; empty if the response has none. JSON is {@linkplain Json#sorted sorted}

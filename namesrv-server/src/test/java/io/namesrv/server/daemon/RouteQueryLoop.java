@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class RouteQueryLoop {
     private static final Duration MAX_RESPONSE_TIME = Duration.ofSeconds(3);
 
-    private final RawConnection peer;
+    private final DaemonConnection peer;
     private final Request request;
     private final AtomicLong responses = new AtomicLong();
     private final AtomicLong slowestNanos = new AtomicLong();

@@ -48,7 +48,7 @@ final class RouteWaitDaemonTest {
     /** Returns the response that a waiting query gets after a change. */
     private Reply responseAfter(Request route, Change change) throws Exception {
         Request waiting = watchRequest(route);
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.send(waiting);
             awaitWatchers(1);
 
@@ -106,7 +106,7 @@ final class RouteWaitDaemonTest {
         assertNotifiedAfter(
                 "the topic is deleted", () -> daemon.request(Request.of(216).with("topic", "t1")));
         daemon.register(master().counter(9));
-        try (RawConnection broker = daemon.connect()) {
+        try (DaemonConnection broker = daemon.connect()) {
             TestDaemon.register(broker, slave());
             assertNotifiedAfter("a connection ends", () -> {
                 broker.reset();
@@ -121,7 +121,7 @@ final class RouteWaitDaemonTest {
         daemon.register(master());
         Request known = watchRequest(ROUTE);
         Request unknown = watchRequest(UNKNOWN);
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.sendAll(List.of(known, unknown));
             awaitWatchers(2);
 
@@ -174,7 +174,7 @@ final class RouteWaitDaemonTest {
     void one_way_query_does_not_wait() throws Exception {
         daemon.register(master());
         Request current = watchRequest(ROUTE);
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.send(current.oneway());
             peer.send(current);
 
@@ -188,7 +188,7 @@ final class RouteWaitDaemonTest {
     void disabling_the_feature_ends_waits_with_a_plain_response() throws Exception {
         daemon.register(master());
         Request current = watchRequest(ROUTE);
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.send(current);
             awaitWatchers(1);
 
@@ -203,8 +203,8 @@ final class RouteWaitDaemonTest {
         daemon.register(master());
         Request current = watchRequest(ROUTE);
         Request unknown = watchRequest(UNKNOWN);
-        RawConnection leaving = daemon.connect();
-        try (RawConnection staying = daemon.connect()) {
+        DaemonConnection leaving = daemon.connect();
+        try (DaemonConnection staying = daemon.connect()) {
             leaving.sendAll(List.of(current, unknown, current));
             staying.send(current);
             awaitWatchers(4);
@@ -222,7 +222,7 @@ final class RouteWaitDaemonTest {
         daemon.with("routeWaitersMax", 2).restart();
         daemon.register(master());
         Request current = watchRequest(ROUTE);
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.sendAll(List.of(current, current));
             awaitWatchers(2);
 
@@ -242,7 +242,7 @@ final class RouteWaitDaemonTest {
         daemon.register(master());
         Request current = watchRequest(ROUTE);
         Request unknown = watchRequest(UNKNOWN);
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             for (int i = 0; i < 100; i++) {
                 peer.sendAll(List.of(current, unknown));
             }
@@ -265,7 +265,7 @@ final class RouteWaitDaemonTest {
                 .restart();
         daemon.register(master());
         Request current = watchRequest(ROUTE);
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.send(current);
             awaitWatchers(1);
             Thread stop = new Thread(daemon.controller()::close, "stop");

@@ -51,7 +51,7 @@ final class RouteWatchDaemonTest {
     @Test
     void deferred_response_lists_changed_and_created_topics() throws Exception {
         daemon.register(master());
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.send(WATCH.body(currentLine("t1") + currentLine("t2") + "t8 none\nt9 none\n"));
             awaitWatchers(1);
 
@@ -70,7 +70,7 @@ final class RouteWatchDaemonTest {
 
     @Test
     void request_ends_only_the_previous_request_of_the_same_watch() throws Exception {
-        try (RawConnection peer = daemon.connect()) {
+        try (DaemonConnection peer = daemon.connect()) {
             peer.send(WATCH.body("t8 none\n"));
             peer.send(WATCH.with("routeWatch", 8).body("t8 none\n"));
             awaitWatchers(2);
@@ -89,7 +89,7 @@ final class RouteWatchDaemonTest {
         daemon.with("routeWatchMemoryMax", 2000).restart();
         Request watch = WATCH.body("t1 none\n");
         for (int round = 0; round < 2; round++) {
-            try (RawConnection peer = daemon.connect()) {
+            try (DaemonConnection peer = daemon.connect()) {
                 peer.send(watch);
                 awaitWatchers(1);
 
@@ -104,8 +104,8 @@ final class RouteWatchDaemonTest {
     @Test
     void one_connection_cannot_use_all_the_memory() throws Exception {
         Request large = WATCH.body("t9 none\n".repeat(10_000));
-        try (RawConnection greedy = daemon.connect();
-                RawConnection other = daemon.connect()) {
+        try (DaemonConnection greedy = daemon.connect();
+                DaemonConnection other = daemon.connect()) {
             greedy.sendAll(List.of(large.with("routeWatch", 1), large.with("routeWatch", 2)));
             awaitWatchers(2);
 

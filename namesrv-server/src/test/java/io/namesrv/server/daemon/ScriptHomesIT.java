@@ -44,7 +44,7 @@ final class ScriptHomesIT {
         try (DaemonProcess daemon =
                 scripts.with("ROCKETMQ_HOME", apaches.toString()).start("sh", "mqnamesrv")) {
             int port = daemon.awaitStarted();
-            try (RawConnection peer = new RawConnection(port)) {
+            try (DaemonConnection peer = new DaemonConnection(port)) {
                 assertThat(peer.request(Request.of(319)).body()).contains("\nrocketmqHome=" + apaches + "\n");
             }
             daemon.terminate();
@@ -87,7 +87,7 @@ final class ScriptHomesIT {
 
         try (DaemonProcess daemon = scripts.start(asUnknownUser("sh", "mqnamesrv", "-c", "../conf/namesrv.p"))) {
             int port = daemon.awaitStarted();
-            try (RawConnection peer = new RawConnection(port)) {
+            try (DaemonConnection peer = new DaemonConnection(port)) {
                 assertThat(peer.request(Request.of(318).body("orderMessageEnable=true")))
                         .isEqualTo(Reply.error(
                                 1,

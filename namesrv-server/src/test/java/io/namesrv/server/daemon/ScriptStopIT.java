@@ -158,7 +158,7 @@ final class ScriptStopIT {
     }
 
     private static void assertServes(int port) throws IOException {
-        try (RawConnection peer = new RawConnection(port)) {
+        try (DaemonConnection peer = new DaemonConnection(port)) {
             assertThat(peer.request(CLUSTERS))
                     .isEqualTo(Reply.json("{\"brokerAddrTable\":{},\"clusterAddrTable\":{}}"));
         }

@@ -133,7 +133,7 @@ final class SmallMemoryChaosIT {
     }
 
     private static boolean isResponding(int port) {
-        try (RawConnection peer = new RawConnection(port)) {
+        try (DaemonConnection peer = new DaemonConnection(port)) {
             return peer.request(TestBroker.numbered(1).heartbeat()).code() == 0;
         } catch (IOException ignored) {
             return false;
@@ -145,7 +145,7 @@ final class SmallMemoryChaosIT {
         TestBroker.Topic[] topics = new TestBroker.Topic[TOPICS];
         Arrays.setAll(topics, i -> new TestBroker.Topic("topic-" + i));
         TestBroker broker = TestBroker.numbered(1).topics(topics);
-        try (RawConnection peer = new RawConnection(port)) {
+        try (DaemonConnection peer = new DaemonConnection(port)) {
             return peer.request(broker.register()).code() == 0
                     && peer.request(Request.of(105).with("topic", "topic-7")).code() == 0;
         } catch (IOException ignored) {

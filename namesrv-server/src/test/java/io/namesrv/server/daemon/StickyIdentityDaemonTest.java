@@ -19,7 +19,7 @@ class StickyIdentityDaemonTest {
     void claim_is_rejected_with_the_owner_in_the_remark_and_changes_nothing() throws IOException {
         daemon.register(master());
         RouteTableDump before = daemon.dumpTables();
-        try (RawConnection other = daemon.connect()) {
+        try (DaemonConnection other = daemon.connect()) {
             Reply response = other.request(master().addr(TestBroker.SLAVE_ADDR).register());
 
             assertThat(response.code()).isEqualTo(16);

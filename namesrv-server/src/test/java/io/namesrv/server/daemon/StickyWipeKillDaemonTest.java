@@ -115,7 +115,7 @@ final class StickyWipeKillDaemonTest {
 
     /** Registers with changing data versions and topics, and unregisters now and then. */
     private static void register(int number, int port, Random random) throws IOException {
-        try (RawConnection peer = new RawConnection(port)) {
+        try (DaemonConnection peer = new DaemonConnection(port)) {
             for (int counter = 2; true; counter++) {
                 Topic changing = new Topic("t" + number + "c").queues(1 + random.nextInt(8));
                 TestBroker changed = broker(number)
@@ -130,7 +130,7 @@ final class StickyWipeKillDaemonTest {
     }
 
     /** Returns the permissions of a broker's topics as clients see them; empty while the broker is not registered. */
-    private static List<Integer> perms(int number, RawConnection client) throws IOException {
+    private static List<Integer> perms(int number, DaemonConnection client) throws IOException {
         List<Integer> perms = new ArrayList<>();
         for (String topic : List.of("a", "b", "c")) {
             Matcher perm = PERM.matcher(client.request(Request.of(105).with("topic", "t" + number + topic))
@@ -158,8 +158,8 @@ final class StickyWipeKillDaemonTest {
         }
 
         void wipeAndAdd(int port) throws IOException {
-            try (RawConnection peer = new RawConnection(port);
-                    RawConnection client = new RawConnection(port)) {
+            try (DaemonConnection peer = new DaemonConnection(port);
+                    DaemonConnection client = new DaemonConnection(port)) {
                 while (true) {
                     boolean wipe = !wiped;
                     pending = Optional.of(wipe);
@@ -173,7 +173,7 @@ final class StickyWipeKillDaemonTest {
             }
         }
 
-        private void checkRoutes(RawConnection client) throws IOException {
+        private void checkRoutes(DaemonConnection client) throws IOException {
             for (int i = 0; i < 10; i++) {
                 List<Integer> perms = perms(number, client);
                 assertThat(perms).allMatch(perm -> perm == (wiped ? 4 : 6));
@@ -183,7 +183,7 @@ final class StickyWipeKillDaemonTest {
 
         /** Checks after a start that the last acknowledged change is in effect, or the pending one. */
         void check(int port) throws IOException {
-            try (RawConnection peer = new RawConnection(port)) {
+            try (DaemonConnection peer = new DaemonConnection(port)) {
                 TestDaemon.register(peer, broker(number).counter(1));
                 List<Integer> perms = perms(number, peer);
                 boolean observed = perms.contains(4);

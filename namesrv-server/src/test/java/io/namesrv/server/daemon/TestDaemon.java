@@ -51,7 +51,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     private final List<String> fatalErrors = new CopyOnWriteArrayList<>();
     private Path home = Path.of("");
     private NamesrvController controller;
-    private RawConnection connection;
+    private DaemonConnection connection;
 
     /** Adds a setting. It takes effect at the next start. */
     public TestDaemon with(String key, Object value) {
@@ -138,7 +138,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
      */
     void restartAfterKill() throws Exception {
         NamesrvController previous = controller;
-        RawConnection previousConnection = connection;
+        DaemonConnection previousConnection = connection;
         start();
         previous.close();
         previousConnection.close();
@@ -199,8 +199,8 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
         return controller.port();
     }
 
-    RawConnection connect() throws IOException {
-        return new RawConnection(port());
+    DaemonConnection connect() throws IOException {
+        return new DaemonConnection(port());
     }
 
     /** Sends a request over the connection that is open for the whole test, and returns the response. */
@@ -216,7 +216,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     }
 
     /** Registers a broker over this connection and asserts that it succeeds. */
-    public static void register(RawConnection connection, TestBroker broker) throws IOException {
+    public static void register(DaemonConnection connection, TestBroker broker) throws IOException {
         Reply reply = connection.request(broker.register());
         assertThat(List.of(reply.code(), reply.remark())).isEqualTo(List.of(0, ""));
     }

@@ -97,7 +97,7 @@ final class ToolsDaemonTest {
     void drained_and_offline_brokers_are_marked() throws Exception {
         daemon.register(master());
         daemon.request(Request.of(205).with("brokerName", "b1"));
-        try (RawConnection connection = daemon.connect()) {
+        try (DaemonConnection connection = daemon.connect()) {
             TestDaemon.register(connection, numbered(2));
         }
         daemon.awaitGroupRemoved("b2");

@@ -19,7 +19,7 @@ import java.util.Map;
  *
  * <p>Each received frame must be the response to a request sent before. Reads fail after 10 seconds. Not thread-safe.
  */
-final class RawConnection implements AutoCloseable {
+final class DaemonConnection implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int RESPONSE_FLAG = 1;
 
@@ -28,12 +28,12 @@ final class RawConnection implements AutoCloseable {
     private final Map<Integer, Request> unanswered = new HashMap<>();
     private int lastOpaque = 1000;
 
-    RawConnection(int port) throws IOException {
+    DaemonConnection(int port) throws IOException {
         this(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
     /** Uses a connected socket, which this object closes. */
-    RawConnection(Socket connected) throws IOException {
+    DaemonConnection(Socket connected) throws IOException {
         socket = connected;
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(TIMEOUT_MILLIS);
