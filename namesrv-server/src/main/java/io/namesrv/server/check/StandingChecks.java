@@ -19,8 +19,7 @@ public final class StandingChecks {
     private final KVConfigManager kvConfig;
     private final List<StandingCheck> checks;
 
-    private record VersionedLayout(
-            long routeVersion, Map<String, ?> keyValues, ClusterLayout layout, List<Cluster> clusters) {}
+    private record VersionedLayout(long routeVersion, Map<String, ?> keyValues, ClusterLayout layout) {}
 
     private @Nullable VersionedLayout cached;
 
@@ -47,26 +46,21 @@ public final class StandingChecks {
     }
 
     List<CheckResult> run(NamesrvConfig config, int port, Instant now) {
-        VersionedLayout current = refresh();
-        Inspection inspection =
-                new Inspection(current.layout(), current.clusters(), config, Mqadmin.of(config, port), now);
+        ClusterLayout layout = layout();
+        Inspection inspection = new Inspection(layout, Cluster.allOf(layout), config, Mqadmin.of(config, port), now);
         return checks.stream().map(check -> check.run(inspection)).toList();
     }
 
+    /** Returns the current layout. Reads the tables only if they have changed. */
     ClusterLayout layout() {
-        return refresh().layout();
-    }
-
-    /** Reads the tables again if they have changed. */
-    private VersionedLayout refresh() {
         long version = routes.publishedVersion();
         Map<String, ?> keyValues = kvConfig.all();
         if (cached == null
                 || cached.routeVersion() != version
                 || !cached.keyValues().equals(keyValues)) {
             ClusterLayout layout = ClusterLayout.of(routes, kvConfig);
-            cached = new VersionedLayout(version, keyValues, layout, Cluster.allOf(layout));
+            cached = new VersionedLayout(version, keyValues, layout);
         }
-        return cached;
+        return cached.layout();
     }
 }
