@@ -396,15 +396,15 @@ public final class FastHeaderParser implements RequestHeader {
     /** Skips a plain string and returns the index of its closing quote. */
     private int skipString() {
         expect('"');
-        while (position < end) {
-            byte b = bytes[position];
+        for (int i = position; i < end; i++) {
+            byte b = bytes[i];
             if (b == '"') {
-                return position++;
+                position = i + 1;
+                return i;
             }
             if (b == '\\' || b < 0) {
                 break;
             }
-            position++;
         }
         supported = false;
         return position;
@@ -430,6 +430,7 @@ public final class FastHeaderParser implements RequestHeader {
 
     private void skipBlanks() {
         while (position < end
+                && bytes[position] <= ' '
                 && (bytes[position] == ' '
                         || bytes[position] == '\n'
                         || bytes[position] == '\r'

@@ -1,5 +1,7 @@
 package io.namesrv.server.query;
 
+import com.dynatrace.hash4j.hashing.Hasher64;
+import com.dynatrace.hash4j.hashing.Hashing;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.view.AddressView;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * choose names with colliding hashes.
  */
 final class ResponseKey {
-    private static final int SEED = ThreadLocalRandom.current().nextInt();
+    private static final Hasher64 HASHER =
+            Hashing.komihash5_0(ThreadLocalRandom.current().nextLong());
 
     private final byte[] bytes;
     private final int start;
@@ -29,7 +32,7 @@ final class ResponseKey {
         this.start = start;
         this.end = end;
         this.variant = variant;
-        this.hash = hash(bytes, start, end) + variant;
+        this.hash = HASHER.hashBytesToInt(bytes, start, end - start) + variant;
     }
 
     /** Creates a key for a lookup. The bytes are not copied. */
@@ -48,15 +51,6 @@ final class ResponseKey {
 
     private static int variant(AddressView view, Dialect dialect) {
         return 2 * view.id() + (dialect == Dialect.STANDARD ? 1 : 0);
-    }
-
-    private static int hash(byte[] bytes, int start, int end) {
-        int hash = SEED;
-        for (int i = start; i < end; i++) {
-            hash = (hash ^ bytes[i]) * 0x9E3779B1;
-            hash ^= hash >>> 15;
-        }
-        return hash;
     }
 
     int length() {
