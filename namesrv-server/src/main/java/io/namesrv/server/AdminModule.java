@@ -101,11 +101,17 @@ final class AdminModule {
                 state.damagedFiles(),
                 remoting.viewsLoader());
         peerComparison = createPeerComparison(config, tls);
+        nameServers = new NameServerList(context.dynamicConfig(), InetAddress::getAllByName);
         StandingChecks checks = new StandingChecks(
-                state.routes(), state.kvConfig(), peerComparison, tls, connections, routeModule.watchers());
+                state.routes(),
+                state.kvConfig(),
+                peerComparison,
+                tls,
+                connections,
+                routeModule.watchers(),
+                nameServers::current);
         inspector = new Inspector(
                 checks, context.dynamicConfig(), phase, context.schedulers().checks(), Clock.systemUTC());
-        nameServers = new NameServerList(context.dynamicConfig(), InetAddress::getAllByName);
         adminService = new AdminService(config, context.eventLog(), context.metrics());
         registerMetrics(tableStats, monitors);
         adminService.metricsRouter().ifPresent(this::addCommonEndpoints);

@@ -77,6 +77,11 @@ record AdminRequest(
         return index.map(values::get);
     }
 
+    /** Returns whether the query has no other parameters than these. */
+    boolean hasOnly(String... names) {
+        return List.of(names).containsAll(query.parameters().keySet());
+    }
+
     /** Returns whether a query parameter is present, with or without a value. */
     boolean has(String name) {
         return query.parameters().containsKey(name);

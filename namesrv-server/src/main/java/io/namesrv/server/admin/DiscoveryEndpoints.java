@@ -44,7 +44,7 @@ public final class DiscoveryEndpoints {
     }
 
     public void addTo(Router router) {
-        router.add("/api/v1/discovery/brokers", this::brokers).add("/api/v1/discovery/proxies", request -> proxies());
+        router.add("/api/v1/discovery/brokers", this::brokers).add("/api/v1/discovery/proxies", this::proxies);
     }
 
     private AdminResponse brokers(AdminRequest request) throws AdminException {
@@ -55,6 +55,9 @@ public final class DiscoveryEndpoints {
                     "not_yet",
                     "the name server is starting or stopping",
                     "retry later");
+        }
+        if (!request.hasOnly("port", "portOffset")) {
+            throw AdminException.badRequest("unknown parameter (expected: port or portOffset)");
         }
         boolean relative = request.has("portOffset");
         if (relative && request.has("port")) {
@@ -87,7 +90,10 @@ public final class DiscoveryEndpoints {
         return labels;
     }
 
-    private AdminResponse proxies() {
+    private AdminResponse proxies(AdminRequest request) throws AdminException {
+        if (!request.query().parameters().isEmpty()) {
+            throw AdminException.badRequest("unknown parameter (expected: none)");
+        }
         List<TargetGroup> groups = new ArrayList<>();
         kvConfig.getKVListByNamespace(PROXY_NAMESPACE).orElse(Map.of()).entrySet().stream()
                 .limit(PROXIES_MAX)

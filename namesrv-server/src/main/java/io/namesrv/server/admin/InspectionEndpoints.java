@@ -66,8 +66,7 @@ public final class InspectionEndpoints {
 
     private CompletableFuture<AdminResponse> impact(AdminRequest request) throws AdminException {
         // An unencoded semicolon starts a new parameter, so broker=a;b would silently omit b.
-        if (!Set.of("broker", "zone", "limit")
-                .containsAll(request.query().parameters().keySet())) {
+        if (!request.hasOnly("broker", "zone", "limit")) {
             throw AdminException.badRequest(
                     "unknown parameter (expected: broker, zone or limit; separate names by commas)");
         }

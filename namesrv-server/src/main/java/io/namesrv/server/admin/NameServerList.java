@@ -110,7 +110,7 @@ public final class NameServerList implements AutoCloseable {
     }
 
     /** Returns the addresses as {@code host:port}; empty if there is no source, or DNS has not responded yet. */
-    List<String> current() {
+    public List<String> current() {
         List<String> configured = config.get(ConfigKeys.NSADDR_LIST);
         if (!configured.isEmpty()) {
             return configured;

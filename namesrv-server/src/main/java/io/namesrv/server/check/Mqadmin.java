@@ -16,22 +16,25 @@ import java.util.regex.Pattern;
  *
  * @param ownAddress the address of this name server
  * @param allAddresses the addresses of all known name servers, separated by {@code ;}
+ * @param served whether {@code allAddresses} is the list for brokers and clients, and so is valid on other machines
  */
-record Mqadmin(String ownAddress, String allAddresses) {
+record Mqadmin(String ownAddress, String allAddresses, boolean served) {
     private static final int UNIT_FLAG = 1;
     private static final int UNIT_SUB_FLAG = 2;
 
     private static final Pattern PLAIN = Pattern.compile("[\\w.:-]+");
     private static final Pattern SAFE_IN_QUOTES = Pattern.compile("(?!-)[\\p{L}\\w.:%|;\\[\\]-]+");
 
-    static Mqadmin of(NamesrvConfig config, int port) {
+    static Mqadmin of(NamesrvConfig config, int port, List<String> servedList) {
         String ownAddress = HostPort.ofLocalServer(config.get(ConfigKeys.BIND_ADDRESS), port);
-        Set<String> all = new LinkedHashSet<>(config.get(ConfigKeys.NSADDR_LIST));
+        Set<String> all = new LinkedHashSet<>(servedList);
         if (all.isEmpty()) {
             all.add(ownAddress);
-            all.addAll(config.get(ConfigKeys.COMPARE_PEERS));
+            // Bootstrap peers come last, because they can be servers that this one has replaced.
+            List<String> compared = config.get(ConfigKeys.COMPARE_PEERS);
+            all.addAll(compared.isEmpty() ? config.get(ConfigKeys.BOOTSTRAP_PEERS) : compared);
         }
-        return new Mqadmin(ownAddress, String.join(";", all));
+        return new Mqadmin(ownAddress, String.join(";", all), !servedList.isEmpty());
     }
 
     /** Starts a command for all known name servers. */

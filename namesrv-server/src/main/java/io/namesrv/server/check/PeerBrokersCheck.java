@@ -5,7 +5,6 @@ import io.namesrv.server.compare.ComparisonResult;
 import io.namesrv.server.compare.PeerComparisonJob;
 import io.namesrv.server.compare.ServerSummary;
 import io.namesrv.server.config.CheckName;
-import io.namesrv.server.config.ConfigKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,7 @@ final class PeerBrokersCheck extends PeerCheck {
                 CheckName.PEER_BROKERS_DIFFER,
                 "Clients get different routes from different name servers. Check that namesrvAddr of the"
                         + " broker lists all name servers, and that the broker can reach them. Commands are shown if"
-                        + " nsaddrList is set.");
+                        + " nsaddrList, nsaddrFile or nsaddrDns is set. Do not run them for brokers that poll this list.");
     }
 
     @Override
@@ -43,15 +42,15 @@ final class PeerBrokersCheck extends PeerCheck {
             }
             serverCounts.values().removeIf(count -> count == servers.size());
             List<String> brokers = List.copyOf(serverCounts.keySet());
-            findings.add(new Finding(name, String.join("; ", descriptions), brokers, fix(brokers, inspection)));
+            findings.add(
+                    new Finding(name, String.join("; ", descriptions), brokers, fix(brokers, inspection.mqadmin())));
         });
     }
 
-    private static List<String> fix(List<String> brokers, Inspection inspection) {
-        if (inspection.config().get(ConfigKeys.NSADDR_LIST).isEmpty()) {
+    private static List<String> fix(List<String> brokers, Mqadmin mqadmin) {
+        if (!mqadmin.served()) {
             return List.of(); // the address at which brokers reach this name server is unknown
         }
-        Mqadmin mqadmin = inspection.mqadmin();
         Mqadmin.Command update =
                 mqadmin.command("updateBrokerConfig").with("-k", "namesrvAddr").with("-v", mqadmin.allAddresses());
         return brokers.stream()

@@ -11,12 +11,14 @@ import io.namesrv.server.status.ConnectionStatsCache;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** All checks of a server, and the layout that they inspect. Not thread-safe. */
 public final class StandingChecks {
     private final RouteInfoManager routes;
     private final KVConfigManager kvConfig;
+    private final Supplier<List<String>> servedNameServers;
     private final List<StandingCheck> checks;
 
     private record VersionedLayout(long routeVersion, Map<String, ?> keyValues, ClusterLayout layout) {}
@@ -29,9 +31,11 @@ public final class StandingChecks {
             PeerComparisonJob comparisons,
             ReloadingSslContexts tls,
             ConnectionStatsCache connections,
-            RouteWatchers watchers) {
+            RouteWatchers watchers,
+            Supplier<List<String>> servedNameServers) {
         this.routes = routes;
         this.kvConfig = kvConfig;
+        this.servedNameServers = servedNameServers;
         this.checks = List.of(
                 new TopicOnOneBrokerCheck(),
                 new BrokerWithoutTopicsCheck(),
@@ -47,7 +51,8 @@ public final class StandingChecks {
 
     List<CheckResult> run(NamesrvConfig config, int port, Instant now) {
         ClusterLayout layout = layout();
-        Inspection inspection = new Inspection(layout, Cluster.allOf(layout), config, Mqadmin.of(config, port), now);
+        Mqadmin mqadmin = Mqadmin.of(config, port, servedNameServers.get());
+        Inspection inspection = new Inspection(layout, Cluster.allOf(layout), config, mqadmin, now);
         return checks.stream().map(check -> check.run(inspection)).toList();
     }
 

@@ -142,7 +142,9 @@ final class AdminClient {
         if (error.isEmpty()) {
             return baseUrl + ": HTTP status " + response.status();
         }
-        String hint = JsonFields.optionalText(error, "hint").orElse("");
+        String hint = JsonFields.optionalText(error, "hint")
+                .orElse("")
+                .replaceFirst("^see /api/v1/(brokers|config) ", "see mqnamesrv $1 ");
         return JsonFields.text(error, "message") + (hint.isEmpty() ? "" : " (" + hint + ")");
     }
 

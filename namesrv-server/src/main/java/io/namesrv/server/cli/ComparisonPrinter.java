@@ -21,7 +21,11 @@ final class ComparisonPrinter {
         servers.row("together", all.clusters(), all.brokers(), all.topics(), "", "");
         servers.printTo(terminal);
         terminal.line("");
-        comparison.differences().stream().limit(limit).map(Difference::text).forEach(terminal::line);
+        comparison.differences().stream()
+                .limit(limit)
+                .map(Difference::text)
+                .map(HumanReadable::failure)
+                .forEach(terminal::line);
         int remaining = comparison.differences().size() - limit;
         if (remaining > 0) {
             terminal.line(remaining + " more, use --limit to show them");
@@ -32,7 +36,7 @@ final class ComparisonPrinter {
         }
         comparison.notes().stream()
                 .limit(limit)
-                .map(note -> "note: " + note.text())
+                .map(note -> "note: " + HumanReadable.failure(note.text()))
                 .forEach(terminal::line);
         terminal.line(
                 verdict(comparison),

@@ -109,7 +109,8 @@ final class DrainCommand implements Callable<Integer> {
                 return; // the result of the drain reports the unknown broker
             }
             JSONObject json = JSON.parseObject(JSON.toJSONString(impact.get().toJson()));
-            ImpactPrinter.lines(json).forEach(line -> terminal.error(line.text()));
+            ImpactPrinter.lines("If you stop " + broker + " after the drain:", json)
+                    .forEach(line -> terminal.error(line.text()));
             if (impact.get().affectsOrderTopics()) {
                 terminal.error("warning: producers of order topics ignore the drain and continue to send to " + broker);
             }

@@ -69,14 +69,18 @@ final class DrainResultPrinter {
             lines.add("All producers will have refreshed their routes at "
                     + TIME_FORMAT.withZone(ZoneId.systemDefault()).format(refreshedAt) + ", in " + remainingSeconds
                     + " s.");
-            lines.add(result.undo() ? UNDO_NOTE : DRAIN_NOTE);
+            if (result.undo()) {
+                lines.add(UNDO_NOTE);
+            } else if (!result.servers().stream().allMatch(Outcome::stored)) {
+                lines.add(DRAIN_NOTE);
+            }
         });
         return lines;
     }
 
     private static String describeOutcome(DrainResult result, Outcome server) {
         if (server.touched().isEmpty()) {
-            return server.server() + ": " + server.failure();
+            return server.server() + ": " + HumanReadable.failure(server.failure());
         }
         long touched = server.touched().get();
         String action = result.undo() ? " restored" : " removed";
@@ -89,10 +93,16 @@ final class DrainResultPrinter {
             return Optional.empty();
         }
         if (!server.unseen().isEmpty()) {
-            return Optional.of(server.server() + ": not all routes could be checked: " + server.unseen());
+            return Optional.of(
+                    server.server() + ": not all routes could be checked: " + HumanReadable.failure(server.unseen()));
         }
         if (!result.undo() && server.writable() == 0) {
             return Optional.empty();
+        }
+        if (server.writable() == 0 && server.touched().orElse(0L) > 0) {
+            // For example, the routes of a bootstrap peer do not show the permissions from before the drain.
+            return Optional.of(server.server() + ": broker is not writable yet: its master must first register at this"
+                    + " name server with writable topics");
         }
         String topics = HumanReadable.count(server.writable(), "topic");
         String examples = server.examples().isEmpty() ? "" : ": " + String.join(", ", server.examples());

@@ -42,4 +42,9 @@ final class HumanReadable {
         }
         return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", size, SIZES.get(unit));
     }
+
+    /** Rewords the message of a rejection for a line that already names the server. JSON contains the original. */
+    static String failure(String text) {
+        return text.replaceAll("\\S+:\\d+ refused: ", "rejected with ");
+    }
 }

@@ -41,7 +41,9 @@ final class ImpactCommand extends AdminCommand {
         if (json()) {
             terminal().json(body);
         } else {
-            ImpactPrinter.lines(impact).forEach(terminal()::line);
+            String members =
+                    JsonFields.joined(JsonFields.array(impact, "brokers")).text();
+            ImpactPrinter.lines("Without " + members + ":", impact).forEach(terminal()::line);
             JSONObject notice = JsonFields.object(impact, "noticeMs");
             String stopped = JsonFields.millis(notice, "stopped").text();
             String failed = JsonFields.millis(notice, "failed").text();

@@ -18,10 +18,9 @@ final class ImpactPrinter {
 
     private ImpactPrinter() {}
 
-    static List<StyledText> lines(JSONObject impact) {
+    static List<StyledText> lines(String heading, JSONObject impact) {
         List<StyledText> lines = new ArrayList<>();
-        String brokers = JsonFields.joined(JsonFields.array(impact, "brokers")).text();
-        lines.add(new StyledText("Without " + brokers + ":", AnsiStyle.HEADING));
+        lines.add(new StyledText(heading, AnsiStyle.HEADING));
         for (Section section : SECTIONS) {
             JSONObject names = JsonFields.object(impact, section.field());
             JSONArray items = JsonFields.array(names, "items");

@@ -45,6 +45,9 @@ public final class YamlMap {
 
     private static final Pattern INDENTATION_WITH_TAB = Pattern.compile(" *\t");
 
+    private static final Pattern FULL_WIDTH_COLON_AFTER_KEY = Pattern.compile("(?:^|[{,])[\\s-]*+[\\w.:-]++\\s*+：");
+    private static final Pattern CURLY_QUOTE = Pattern.compile("[“”‘’]");
+
     /** A text in a list, with its line number. */
     public record Item(String text, int line) {}
 
@@ -62,10 +65,14 @@ public final class YamlMap {
     public static YamlMap parse(String text) throws BadYamlException {
         try {
             Optional<Node> root = new Compose(SETTINGS).composeString(text);
+            if (root.isPresent() && root.get() instanceof ScalarNode) {
+                rejectWrongPunctuation(text.lines().toList());
+            }
             return root.isPresent() ? of(root.get()) : new YamlMap(1, Map.of(), Map.of());
         } catch (MarkedYamlEngineException e) {
             // Do not use the message: it quotes the file, which can contain secrets.
             int problemLine = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
+            rejectWrongPunctuation(text.lines().limit(problemLine).toList());
             boolean hasTab = text.lines().skip(Math.max(0, problemLine - 1)).findFirst().stream()
                     .anyMatch(problem -> INDENTATION_WITH_TAB.matcher(problem).lookingAt());
             throw new BadYamlException("line " + problemLine + ": invalid YAML ("
@@ -78,6 +85,24 @@ public final class YamlMap {
         } catch (StackOverflowError ignored) {
             // The parser is recursive and has no limit for the depth.
             throw new BadYamlException("invalid YAML (nested too deeply)");
+        }
+    }
+
+    /**
+     * Rejects the punctuation that input methods and word processors insert. YAML reads it as a part of a text, so the
+     * parser fails in a later line or not at all. {@link #parse} calls this method only for an invalid file, because a
+     * secret can contain any character.
+     */
+    public static void rejectWrongPunctuation(List<String> lines) throws BadYamlException {
+        for (int i = 0; i < lines.size(); i++) {
+            String content = lines.get(i).split("#", 2)[0];
+            if (FULL_WIDTH_COLON_AFTER_KEY.matcher(content).find()) {
+                throw new BadYamlException(
+                        "line " + (i + 1) + ": full-width colon (expected: an ASCII colon and a blank)");
+            }
+            if (CURLY_QUOTE.matcher(content).find()) {
+                throw new BadYamlException("line " + (i + 1) + ": curly quote (expected: straight ASCII quotes)");
+            }
         }
     }
 

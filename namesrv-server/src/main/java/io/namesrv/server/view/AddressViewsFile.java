@@ -76,8 +76,9 @@ public final class AddressViewsFile {
 
     static List<AddressView> parse(Path file, byte[] content, NamesrvConfig config) throws IOException {
         try {
-            return new AddressViewsFile(config)
-                    .views(YamlMap.parse(TextFile.decode(content).text()));
+            String text = TextFile.decode(content).text();
+            YamlMap.rejectWrongPunctuation(text.lines().toList());
+            return new AddressViewsFile(config).views(YamlMap.parse(text));
         } catch (BadYamlException e) {
             throw new IOException(describe(file, String.valueOf(e.getMessage())), e);
         }

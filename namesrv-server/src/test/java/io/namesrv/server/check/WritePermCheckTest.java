@@ -38,7 +38,8 @@ class WritePermCheckTest {
                 Set.of());
         NamesrvConfig config = TestConfig.of();
         Instant now = Instant.EPOCH.plus(Duration.ofHours(hour));
-        Inspection inspection = new Inspection(layout, Cluster.allOf(layout), config, Mqadmin.of(config, 9876), now);
+        Inspection inspection =
+                new Inspection(layout, Cluster.allOf(layout), config, Mqadmin.of(config, 9876, List.of()), now);
         return check.run(inspection).findings().stream().map(Finding::cause).toList();
     }
 

@@ -93,7 +93,7 @@ class DrainCommandTest {
             Result end = drain(server);
 
             assertThat(end.exitCode()).isEqualTo(1);
-            assertThat(end.out()).startsWith(server.address() + ": " + server.address() + " refused: NO_PERMISSION");
+            assertThat(end.out()).startsWith(server.address() + ": rejected with NO_PERMISSION, access denied\n");
         }
     }
 

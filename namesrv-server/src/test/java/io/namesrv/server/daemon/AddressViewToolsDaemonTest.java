@@ -74,5 +74,9 @@ final class AddressViewToolsDaemonTest {
         Result inView = run("compare", servers, "--view", "local");
         assertThat(inView.exitCode()).isOne();
         assertThat(inView.out()).contains("b1-0.mq:10911", "b1-0.other:10911");
+
+        assertThat(run("compare", servers, "--view", "near").out())
+                .contains(" did not return any data: rejected with ")
+                .doesNotContain("refused");
     }
 }

@@ -17,6 +17,7 @@ import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import io.netty.pkitesting.CertificateBuilder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,6 +111,15 @@ class ChecksDaemonTest {
         daemon.register(broker(2, "t1", "t2").counter(2));
         awaitFindings();
         assertThat(run("doctor").exitCode()).isZero();
+    }
+
+    @Test
+    void commands_address_the_name_servers_of_the_served_file() throws Exception {
+        daemon.with("nsaddrFile", Files.writeString(daemon.home().resolve("nsaddr"), "ns1:9876\nns2:9876\n"))
+                .restart();
+        daemon.register(broker(1, "t1", "t2"), broker(2, "t1"));
+
+        assertThat(findings()).endsWith("mqadmin updateTopic -n 'ns1:9876;ns2:9876' -t t2 -r 4 -w 4 -p 6 -c c1");
     }
 
     @Test
@@ -366,7 +376,7 @@ class ChecksDaemonTest {
         assertThat(run("impact", "10.0.0.1:2", "--zone", "z1").out()).startsWith("Without b2/0, b3/0:\n");
         assertThat(run("impact", "b1", "b9"))
                 .isEqualTo(new CliInvocation.Result(
-                        1, "", "broker \"b9\" matches no registered broker (see /api/v1/brokers for all brokers)\n"));
+                        1, "", "broker \"b9\" matches no registered broker (see mqnamesrv brokers for all brokers)\n"));
         assertThat(new Http(port).get("/api/v1/impact?broker=b1;b2").statusCode())
                 .isEqualTo(400);
         assertThat(new Http(port).get("/api/v1/impact").statusCode()).isEqualTo(400);

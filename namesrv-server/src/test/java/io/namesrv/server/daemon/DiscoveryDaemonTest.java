@@ -12,6 +12,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the service discovery for Prometheus. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -55,5 +57,15 @@ class DiscoveryDaemonTest {
 
         assertThat(get("proxies")).isEqualTo(JSON.parseArray("""
                 [{"targets":["proxy-1:5557"],"labels":{"cluster":"c1","role":"proxy"}}]"""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"brokers?portoffset=5, port or portOffset", "proxies?port=5, none"})
+    void unknown_parameter_is_rejected(String path, String expected) throws Exception {
+        var response = new Http(port).get("/api/v1/discovery/" + path);
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(JSON.parseObject(response.body()).getJSONObject("error"))
+                .containsEntry("message", "unknown parameter (expected: " + expected + ")");
     }
 }

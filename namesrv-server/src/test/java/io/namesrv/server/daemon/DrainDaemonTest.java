@@ -78,7 +78,7 @@ class DrainDaemonTest {
         CommandResult result = CommandResult.run("drain", "b1", "--on", bothAddresses());
 
         assertThat(result.err()).isEqualTo("""
-                Without b1/0:
+                If you stop b1 after the drain:
                   1 topic would have no writable queue
                     t1
                   1 topic would have no readable queue
@@ -94,7 +94,7 @@ class DrainDaemonTest {
         first.register(master(), numbered(2).topics(new Topic("t1"), new Topic("t2")));
 
         assertThat(drainTyping("", "b2").err())
-                .isEqualTo("Without b2/0:\n  every topic would keep at least half of its queues\n");
+                .isEqualTo("If you stop b2 after the drain:\n  every topic would keep at least half of its queues\n");
         for (String input : List.of("", "\n", "no\n")) {
             CliInvocation.Result cancelled = drainTyping(input, "b1");
             assertThat(cancelled.exitCode()).isEqualTo(1);
@@ -172,6 +172,38 @@ class DrainDaemonTest {
         CommandResult.run("drain", "typo", "--undo", "--on", address(first));
         assertThat(first.controller().kvConfig().getKVListByNamespace("WRITE_PERM_WIPED"))
                 .isEmpty();
+    }
+
+    @Test
+    void note_about_registrations_is_omitted_only_if_all_servers_store_the_drain() throws Exception {
+        first.with("permWipeSticky", true).restart();
+        first.register(master());
+        second.register(master());
+
+        assertThat(CommandResult.run("drain", "b1", "--on", address(first)).lines())
+                .last()
+                .asString()
+                .startsWith("All producers will have refreshed");
+        assertThat(CommandResult.run("drain", "b1", "--on", bothAddresses()).out())
+                .contains("without permWipeSticky");
+    }
+
+    @Test
+    void undo_after_a_bootstrap_explains_that_the_broker_must_register() throws Exception {
+        first.with("permWipeSticky", true).restart();
+        first.register(master());
+        CommandResult.run("drain", "b1", "--on", address(first));
+        second.with("bootstrapPeers", address(first))
+                .with("bootstrapTimeoutSeconds", 600)
+                .restart();
+
+        assertThat(CommandResult.run("drain", "b1", "--undo", "--on", address(second))
+                        .lines())
+                .contains(address(second) + ": broker is not writable yet: its master must first register at this name"
+                        + " server with writable topics");
+
+        second.register(master());
+        assertThat(perms(second)).containsExactly(6);
     }
 
     @Test

@@ -79,6 +79,8 @@ final class AddressViewsFileTest {
                         "networks: invalid address range: 10.0.* (expected: an address, or a range such as 10.0.0.0/8)"),
                 arguments("networks: " + "10.0.0.1,".repeat(1025), "networks: more than 1024 networks in the file"),
                 arguments("except: 10.0.0.0/8", "except: 10.0.0.0/8 is not part of a network of this view"),
+                arguments("pattern: “{broker}.mq:{port}”", "curly quote (expected: straight ASCII quotes)"),
+                arguments("brokers: {b1：a:1}", "full-width colon (expected: an ASCII colon and a blank)"),
                 arguments("pattern: {broker}.mq:{port}", "invalid YAML (a text with special characters needs quotes)"),
                 arguments(
                         "pattern: '{name}:1'",
