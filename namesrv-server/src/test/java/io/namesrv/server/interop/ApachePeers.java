@@ -18,7 +18,7 @@ final class ApachePeers {
     private static final Pattern BROKER_SUCCESS = Pattern.compile("The broker\\[.*boot success");
     private static final Duration START_LIMIT = Duration.ofSeconds(90);
     private static final Duration TOOL_LIMIT = Duration.ofSeconds(60);
-    private static final int TOOL_ATTEMPTS = 3;
+    static final int TOOL_ATTEMPTS = 3;
     private static final Duration CLIENT_LIMIT = Duration.ofSeconds(90);
 
     /** Prefers a quick start to peak speed. TLS is disabled because creating a key pair takes seconds. */

@@ -165,10 +165,18 @@ final class ChecksFieldTest {
         String function = peers.command(home, "-Xmx192m", "org.apache.rocketmq.tools.command.MQAdminStartup").stream()
                 .collect(Collectors.joining("' '", "mqadmin() { exec '", "' \"$@\"; }; "));
         for (String command : commands) {
-            try (ChildProcess shell =
-                    ChildProcess.start("mqadmin", home, Map.of(), List.of("sh", "-c", function + command))) {
+            assertThat(runInShell(home, function + command)).as(command).containsAnyOf("success", " OK");
+        }
+    }
+
+    /** Retries after a timeout, like {@link ApachePeers#mqadmin}. */
+    private static String runInShell(Path home, String script) throws Exception {
+        for (int attempt = 1; ; attempt++) {
+            try (ChildProcess shell = ChildProcess.start("mqadmin", home, Map.of(), List.of("sh", "-c", script))) {
                 shell.awaitExit(LIMIT);
-                assertThat(shell.output()).as(command).containsAnyOf("success", " OK");
+                if (attempt == ApachePeers.TOOL_ATTEMPTS || !shell.output().contains("RemotingTimeoutException")) {
+                    return shell.output();
+                }
             }
         }
     }
