@@ -3,7 +3,6 @@ package io.namesrv.server.check;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.server.check.Cluster.Share;
 import io.namesrv.server.config.CheckName;
-import io.namesrv.server.layout.Placement;
 import io.namesrv.server.layout.Sample;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -30,14 +29,8 @@ final class BrokerWithoutTopicsCheck extends StandingCheck {
     @Override
     void inspect(Inspection inspection, Findings findings) {
         inspection.requireBrokers(findings);
-        Set<String> populated = new HashSet<>();
-        for (Placement placement : inspection.layout().placements()) {
-            placement.queues().forEach(queue -> populated.add(queue.brokerName()));
-        }
         for (Cluster cluster : inspection.clusters()) {
-            List<Share> all = cluster.shares().stream()
-                    .filter(share -> !share.placement().topics().stream().allMatch(findings::isSilenced))
-                    .toList();
+            List<Share> all = findings.hasSilences() ? withoutSilenced(cluster.shares(), findings) : cluster.shares();
             Map<String, BitSet> sharesByGroup = sharesByGroup(all);
             Set<BitSet> seen = new HashSet<>();
             List<BitSet> models = sharesByGroup.values().stream()
@@ -51,7 +44,7 @@ final class BrokerWithoutTopicsCheck extends StandingCheck {
                         .filter(model -> !model.equals(own) && own.stream().allMatch(model::get))
                         .findFirst()
                         .map(model -> model.stream().mapToObj(all::get).toList())
-                        .orElse(populated.contains(group) ? List.of() : all);
+                        .orElse(inspection.layout().hasTopics(group) ? List.of() : all);
                 if (!expected.isEmpty()) {
                     findings.addAll(
                             List.of(group), name -> describe(name, cluster, expected, inspection.mqadmin(), findings));
@@ -60,37 +53,65 @@ final class BrokerWithoutTopicsCheck extends StandingCheck {
         }
     }
 
+    private static List<Share> withoutSilenced(List<Share> shares, Findings findings) {
+        List<Share> remaining = new ArrayList<>(shares.size());
+        for (Share share : shares) {
+            for (String topic : share.placement().topics()) {
+                if (!findings.isSilenced(topic)) {
+                    remaining.add(share);
+                    break;
+                }
+            }
+        }
+        return remaining;
+    }
+
     /** Returns the indexes of the shares that each group has. Ignores topics on one group, which have their own check. */
     private static Map<String, BitSet> sharesByGroup(List<Share> shares) {
         Map<String, BitSet> byGroup = new HashMap<>();
         for (int i = 0; i < shares.size(); i++) {
             List<TopicQueueEntry> queues = shares.get(i).queues();
             if (queues.size() > 1) {
-                for (TopicQueueEntry queue : queues) {
-                    byGroup.computeIfAbsent(queue.brokerName(), first -> new BitSet())
-                            .set(i);
-                }
+                mark(i, queues, byGroup);
             }
         }
         return byGroup;
+    }
+
+    private static void mark(int shareIndex, List<TopicQueueEntry> queues, Map<String, BitSet> byGroup) {
+        for (int i = 0; i < queues.size(); i++) {
+            byGroup.computeIfAbsent(queues.get(i).brokerName(), first -> new BitSet())
+                    .set(shareIndex);
+        }
+    }
+
+    private static boolean hasGroup(List<TopicQueueEntry> queues, String group) {
+        for (int i = 0; i < queues.size(); i++) {
+            if (queues.get(i).brokerName().equals(group)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Finding describe(
             String group, Cluster cluster, List<Share> expected, Mqadmin mqadmin, Findings findings) {
         Sample<Share> missing = new Sample<>(Findings.LIMIT);
         for (Share share : expected) {
-            if (share.queues().stream().noneMatch(queue -> queue.brokerName().equals(group))) {
-                share.placement().topics().stream()
-                        .filter(topic -> !findings.isSilenced(topic))
-                        .forEach(topic -> missing.add(topic, share));
+            if (hasGroup(share.queues(), group)) {
+                continue;
+            }
+            for (String topic : share.placement().topics()) {
+                if (!findings.isSilenced(topic)) {
+                    missing.add(topic, share);
+                }
             }
         }
         List<String> commands = new ArrayList<>();
         missing.first()
-                .forEach((topic, share) ->
-                        commands.addAll(mqadmin.updateTopic(topic, share.model().orElseThrow())
-                                .with("-b", cluster.masterOf(group))
-                                .ifSafe()));
+                .forEach((topic, share) -> commands.addAll(mqadmin.updateTopic(topic, share.model())
+                        .with("-b", cluster.masterOf(group))
+                        .ifSafe()));
         String cause = "lacks " + missing.total() + " of the topics of cluster " + cluster.name();
         return new Finding(group, cause, List.copyOf(missing.first().keySet()), commands);
     }

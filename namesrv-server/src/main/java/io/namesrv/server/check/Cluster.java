@@ -12,9 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster with the topics that should be spread evenly over its groups.
@@ -25,16 +25,12 @@ import java.util.stream.Collectors;
  * @param shares the placements with queues in this cluster; omits pinned and read-only topics
  */
 record Cluster(String name, Map<String, BrokerData> groups, boolean allInService, List<Share> shares) {
-    /** A placement, and its queues in one cluster. */
-    record Share(Placement placement, List<TopicQueueEntry> queues) {
-        /** Returns the first queues that accept messages, as a model for further brokers. */
-        Optional<QueueData> model() {
-            return queues.stream()
-                    .map(TopicQueueEntry::declared)
-                    .filter(Cluster::isActive)
-                    .findFirst();
-        }
-    }
+    /**
+     * A placement, and its queues in one cluster.
+     *
+     * @param model the first queues that accept messages, as a model for further brokers
+     */
+    record Share(Placement placement, List<TopicQueueEntry> queues, QueueData model) {}
 
     /** Returns whether queues accept messages. Operators make queues read-only before they remove them. */
     static boolean isActive(QueueData queues) {
@@ -44,14 +40,13 @@ record Cluster(String name, Map<String, BrokerData> groups, boolean allInService
     /** Returns all clusters, sorted by name. */
     static List<Cluster> allOf(ClusterLayout layout) {
         Map<String, List<Share>> shares = new HashMap<>();
-        for (Placement placement : layout.placements()) {
-            queuesByCluster(layout.groups(), placement.queues()).forEach((name, queues) -> {
-                Share share = new Share(placement, queues);
-                if (!placement.pinned() && share.model().isPresent()) {
-                    shares.computeIfAbsent(name, first -> new ArrayList<>()).add(share);
-                }
-            });
-        }
+        Map<String, String> clusterByGroup = new HashMap<>();
+        layout.groups().forEach((name, group) -> clusterByGroup.put(name, group.cluster()));
+        layout.placements().forEach(placement -> {
+            if (!placement.pinned()) {
+                split(placement, clusterByGroup, shares);
+            }
+        });
         List<Cluster> clusters = new ArrayList<>();
         layout.groups().values().stream()
                 .collect(Collectors.groupingBy(BrokerData::cluster, TreeMap::new, Collectors.toList()))
@@ -64,19 +59,46 @@ record Cluster(String name, Map<String, BrokerData> groups, boolean allInService
         return clusters;
     }
 
-    private static Map<String, List<TopicQueueEntry>> queuesByCluster(
-            Map<String, BrokerData> groups, List<TopicQueueEntry> queues) {
-        Map<String, List<TopicQueueEntry>> byCluster = new HashMap<>(2);
-        for (TopicQueueEntry queue : queues) {
-            BrokerData group = groups.get(queue.brokerName());
-            if (group != null) {
-                byCluster
-                        .computeIfAbsent(group.cluster(), first -> new ArrayList<>())
-                        .add(queue);
+    /** Adds a share to each cluster of a placement. */
+    private static void split(
+            Placement placement, Map<String, String> clusterByGroup, Map<String, List<Share>> shares) {
+        String common = commonCluster(placement.queues(), clusterByGroup);
+        if (common != null) {
+            addIfActive(common, placement, placement.queues(), shares);
+            return;
+        }
+        Map<String, List<TopicQueueEntry>> byCluster = new HashMap<>(4);
+        for (TopicQueueEntry queue : placement.queues()) {
+            String cluster = clusterByGroup.get(queue.brokerName());
+            if (cluster != null) {
+                byCluster.computeIfAbsent(cluster, first -> new ArrayList<>()).add(queue);
             }
         }
-        byCluster.replaceAll((name, part) -> part.size() == queues.size() ? queues : part); // retains no copy
-        return byCluster;
+        byCluster.forEach((cluster, queues) -> addIfActive(cluster, placement, queues, shares));
+    }
+
+    /** Returns the cluster that has all these queues, or null if there is none. */
+    private static @Nullable String commonCluster(List<TopicQueueEntry> queues, Map<String, String> clusterByGroup) {
+        String common = null;
+        for (int i = 0; i < queues.size(); i++) {
+            String cluster = clusterByGroup.get(queues.get(i).brokerName());
+            if (cluster == null || (common != null && !common.equals(cluster))) {
+                return null;
+            }
+            common = cluster;
+        }
+        return common;
+    }
+
+    private static void addIfActive(
+            String cluster, Placement placement, List<TopicQueueEntry> queues, Map<String, List<Share>> shares) {
+        for (int i = 0; i < queues.size(); i++) {
+            QueueData model = queues.get(i).declared();
+            if (isActive(model)) {
+                shares.computeIfAbsent(cluster, first -> new ArrayList<>()).add(new Share(placement, queues, model));
+                return;
+            }
+        }
     }
 
     /** Returns the address of the master of a group in {@link #groups}. */

@@ -38,6 +38,10 @@ final class Findings {
         }
     }
 
+    boolean hasSilences() {
+        return !silencedNames.isEmpty() || !silencedPrefixes.isEmpty();
+    }
+
     boolean isSilenced(String object) {
         for (String prefix : silencedPrefixes) {
             if (object.startsWith(prefix)) {

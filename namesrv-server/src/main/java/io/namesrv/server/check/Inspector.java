@@ -109,7 +109,7 @@ public final class Inspector implements AutoCloseable {
 
     private CheckReport currentReport() {
         long start = System.nanoTime();
-        List<Object> input = List.of(checks.layout(), config.current());
+        List<Object> input = List.of(checks.version(), config.current());
         if (!input.equals(latestInput) || start - reuseUntil > 0) {
             Instant now = clock.instant();
             List<CheckResult> results =

@@ -1,7 +1,6 @@
 package io.namesrv.server.check;
 
 import io.namesrv.core.data.QueueData;
-import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.layout.ClusterLayout;
@@ -29,15 +28,13 @@ final class OrderConfCheck extends StandingCheck {
     @Override
     void inspect(Inspection inspection, Findings findings) {
         ClusterLayout layout = inspection.layout();
-        Map<String, List<TopicQueueEntry>> queuesByTopic = layout.placements().stream()
-                .filter(Placement::pinned)
-                .collect(Collectors.toMap(placement -> placement.topics().get(0), Placement::queues));
         for (String topic : layout.orderTopics()) {
             OrderConf conf = layout.orderConf(topic);
             Map<String, QueueData> route = new TreeMap<>();
-            queuesByTopic
-                    .getOrDefault(topic, List.of())
-                    .forEach(queue -> route.put(queue.brokerName(), queue.declared()));
+            Placement placement = layout.pinned().get(topic);
+            if (placement != null) {
+                placement.queues().forEach(queue -> route.put(queue.brokerName(), queue.declared()));
+            }
             // An operator can store the configuration before creating the topic.
             Predicate<String> exists = route.isEmpty()
                     ? layout.groups()::containsKey

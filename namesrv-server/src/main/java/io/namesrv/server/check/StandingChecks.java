@@ -8,7 +8,9 @@ import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.layout.ClusterLayout;
 import io.namesrv.server.query.RouteWatchers;
 import io.namesrv.server.status.ConnectionStatsCache;
+import java.lang.ref.WeakReference;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -19,11 +21,24 @@ public final class StandingChecks {
     private final RouteInfoManager routes;
     private final KVConfigManager kvConfig;
     private final Supplier<List<String>> servedNameServers;
-    private final List<StandingCheck> checks;
 
-    private record VersionedLayout(long routeVersion, Map<String, ?> keyValues, ClusterLayout layout) {}
+    /** The checks that read all topics. Their results depend only on the tables and the settings. */
+    private final List<StandingCheck> topicChecks = List.of(
+            new TopicOnOneBrokerCheck(), new BrokerWithoutTopicsCheck(), new UnevenQueuesCheck(), new OrderConfCheck());
 
-    private @Nullable VersionedLayout cached;
+    /** The checks that run every time. They get {@link ClusterLayout#groupsOnly} and no clusters. */
+    private final List<StandingCheck> otherChecks;
+
+    /** Identifies the contents of the tables. */
+    record Version(long routes, Map<String, ?> keyValues) {}
+
+    private record TopicResults(List<Object> input, List<CheckResult> results, ClusterLayout groups) {}
+
+    private @Nullable TopicResults topicResults;
+    private @Nullable Version layoutVersion;
+
+    /** Lets a series of requests share a layout. Weak, because a layout grows with the number of topics. */
+    private WeakReference<@Nullable ClusterLayout> cachedLayout = new WeakReference<>(null);
 
     public StandingChecks(
             RouteInfoManager routes,
@@ -36,11 +51,7 @@ public final class StandingChecks {
         this.routes = routes;
         this.kvConfig = kvConfig;
         this.servedNameServers = servedNameServers;
-        this.checks = List.of(
-                new TopicOnOneBrokerCheck(),
-                new BrokerWithoutTopicsCheck(),
-                new UnevenQueuesCheck(),
-                new OrderConfCheck(),
+        this.otherChecks = List.of(
                 new GroupWithoutMasterCheck(),
                 new WritePermCheck(kvConfig),
                 new PeerBrokersCheck(comparisons),
@@ -50,22 +61,35 @@ public final class StandingChecks {
     }
 
     List<CheckResult> run(NamesrvConfig config, int port, Instant now) {
-        ClusterLayout layout = layout();
         Mqadmin mqadmin = Mqadmin.of(config, port, servedNameServers.get());
-        Inspection inspection = new Inspection(layout, Cluster.allOf(layout), config, mqadmin, now);
-        return checks.stream().map(check -> check.run(inspection)).toList();
+        List<Object> input = List.of(version(), config, mqadmin);
+        if (topicResults == null || !topicResults.input().equals(input)) {
+            ClusterLayout layout = layout();
+            Inspection inspection = new Inspection(layout, Cluster.allOf(layout), config, mqadmin, now);
+            topicResults = new TopicResults(input, runAll(topicChecks, inspection), layout.groupsOnly());
+        }
+        List<CheckResult> results = new ArrayList<>(topicResults.results());
+        results.addAll(runAll(otherChecks, new Inspection(topicResults.groups(), List.of(), config, mqadmin, now)));
+        return List.copyOf(results);
     }
 
-    /** Returns the current layout. Reads the tables only if they have changed. */
+    Version version() {
+        return new Version(routes.publishedVersion(), kvConfig.all());
+    }
+
+    /** Returns the current layout. */
     ClusterLayout layout() {
-        long version = routes.publishedVersion();
-        Map<String, ?> keyValues = kvConfig.all();
-        if (cached == null
-                || cached.routeVersion() != version
-                || !cached.keyValues().equals(keyValues)) {
-            ClusterLayout layout = ClusterLayout.of(routes, kvConfig);
-            cached = new VersionedLayout(version, keyValues, layout);
+        Version version = version();
+        ClusterLayout layout = version.equals(layoutVersion) ? cachedLayout.get() : null;
+        if (layout == null) {
+            layout = ClusterLayout.of(routes, kvConfig);
+            cachedLayout = new WeakReference<>(layout);
+            layoutVersion = version;
         }
-        return cached.layout();
+        return layout;
+    }
+
+    private static List<CheckResult> runAll(List<StandingCheck> checks, Inspection inspection) {
+        return checks.stream().map(check -> check.run(inspection)).toList();
     }
 }

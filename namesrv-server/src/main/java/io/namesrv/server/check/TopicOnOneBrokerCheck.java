@@ -19,16 +19,19 @@ final class TopicOnOneBrokerCheck extends StandingCheck {
     void inspect(Inspection inspection, Findings findings) {
         inspection.requireBrokers(findings);
         for (Cluster cluster : inspection.clusters()) {
-            for (Cluster.Share share : cluster.shares()) {
-                QueueData queues = share.queues().get(0).declared();
-                int otherGroups = cluster.groups().size() - (cluster.groups().containsKey(queues.brokerName()) ? 1 : 0);
-                if (share.placement().queues().size() == 1 && otherGroups > 0) {
+            cluster.shares().forEach(share -> {
+                if (share.placement().queues().size() == 1
+                        && hasOtherGroup(cluster, share.model().brokerName())) {
                     findings.addAll(
                             share.placement().topics(),
-                            topic -> describe(topic, queues, cluster, inspection.mqadmin()));
+                            topic -> describe(topic, share.model(), cluster, inspection.mqadmin()));
                 }
-            }
+            });
         }
+    }
+
+    private static boolean hasOtherGroup(Cluster cluster, String group) {
+        return cluster.groups().size() > (cluster.groups().containsKey(group) ? 1 : 0);
     }
 
     private static Finding describe(String topic, QueueData queues, Cluster cluster, Mqadmin mqadmin) {

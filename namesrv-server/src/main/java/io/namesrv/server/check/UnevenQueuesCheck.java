@@ -24,22 +24,38 @@ final class UnevenQueuesCheck extends StandingCheck {
         inspection.requireBrokers(findings);
         Set<String> reported = new HashSet<>(); // a topic can be uneven in several clusters
         for (Cluster cluster : inspection.clusters()) {
-            for (Cluster.Share share : cluster.shares()) {
-                List<QueueData> active = activeQueues(cluster, share);
-                if (active.stream().anyMatch(queues -> !hasSameNumbers(queues, active.get(0)))
-                        && reported.add(share.placement().topics().get(0))) {
+            cluster.shares().forEach(share -> {
+                List<String> topics = share.placement().topics();
+                if (isUneven(cluster, share.queues()) && reported.add(topics.get(0))) {
                     findings.addAll(
-                            share.placement().topics(),
-                            topic -> describe(topic, active, cluster, inspection.mqadmin()));
+                            topics,
+                            topic -> describe(topic, activeQueues(cluster, share), cluster, inspection.mqadmin()));
                 }
+            });
+        }
+    }
+
+    private static boolean isUneven(Cluster cluster, List<TopicQueueEntry> entries) {
+        QueueData first = null;
+        for (int i = 0; i < entries.size(); i++) {
+            QueueData queues = entries.get(i).declared();
+            if (first == null) {
+                first = isInUse(cluster, queues) ? queues : null;
+            } else if (!hasSameNumbers(first, queues) && isInUse(cluster, queues)) {
+                return true;
             }
         }
+        return false;
+    }
+
+    private static boolean isInUse(Cluster cluster, QueueData queues) {
+        return Cluster.isActive(queues) && cluster.groups().containsKey(queues.brokerName());
     }
 
     private static List<QueueData> activeQueues(Cluster cluster, Cluster.Share share) {
         List<QueueData> active = new ArrayList<>(share.queues().size());
         for (TopicQueueEntry queue : share.queues()) {
-            if (Cluster.isActive(queue.declared()) && cluster.groups().containsKey(queue.brokerName())) {
+            if (isInUse(cluster, queue.declared())) {
                 active.add(queue.declared());
             }
         }

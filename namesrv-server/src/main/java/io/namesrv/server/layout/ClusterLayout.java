@@ -38,17 +38,30 @@ public final class ClusterLayout {
     private static final Set<String> INTERNAL_TOPICS =
             Set.of("TRANS_CHECK_MAX_TIME_TOPIC", "CHECKPOINT_TOPIC", "DefaultHeartBeatSyncerTopic");
 
+    /**
+     * The maximum number of queue lists by which topics are grouped. Common lists are among the first ones. An index of
+     * all lists would be a humongous object, which G1 retains with its contents until the next marking cycle.
+     */
+    private static final int MAX_SHARED_LISTS = 8192;
+
+    /** A summary of all queues of a group. Changes only while the layout is created. */
+    private static final class QueueSummary {
+        boolean anyWritable;
+        boolean anyWiped;
+        boolean anyPlacement;
+    }
+
     private final Map<String, BrokerData> groups = new LinkedHashMap<>();
     private final Map<String, String> orderConfs;
     private final Set<String> withheld;
     private final List<Placement> placements = new ArrayList<>();
-    private final Set<String> wiped = new HashSet<>();
-    private final Map<String, Boolean> writableByGroup = new HashMap<>();
+    private final Map<String, Placement> pinned = new HashMap<>();
+    private final Map<String, QueueSummary> summaries = new HashMap<>();
 
     /**
      * Creates a layout.
      *
-     * @param topics all topics; topics share a placement if they have the same list object
+     * @param topics all topics; topics can share a placement if they have the same list object
      * @param orderConfs the order configurations by topic
      * @param withheld the groups whose write permission is removed permanently
      */
@@ -66,23 +79,23 @@ public final class ClusterLayout {
             internal.addAll(List.of(group.brokerName(), group.cluster(), group.cluster() + "_REPLY_TOPIC"));
         }
         IdentityHashMap<List<TopicQueueEntry>, List<String>> topicsByQueues = new IdentityHashMap<>();
-        for (RouteSnapshot.Topic row : topics) {
+        Set<List<TopicQueueEntry>> omitted = Collections.newSetFromMap(new IdentityHashMap<>());
+        topics.forEach(row -> {
             String topic = row.topic();
-            List<String> sameQueues = topicsByQueues.computeIfAbsent(row.queues(), first -> new ArrayList<>(1));
             if (topic.equals(TRACE_TOPIC)
                     || staticTopics.contains(topic)
                     || !orderConfs.getOrDefault(topic, "").isEmpty()) {
-                placements.add(new Placement(row.queues(), List.of(topic), true));
+                Placement placement = new Placement(row.queues(), List.of(topic), true);
+                placements.add(placement);
+                pinned.put(topic, placement);
             } else if (TopicKind.of(topic) == TopicKind.NORMAL && !internal.contains(topic)) {
-                sameQueues.add(topic);
-            }
-        }
-        topicsByQueues.forEach((queues, names) -> {
-            queues.forEach(this::recordPermission);
-            if (!names.isEmpty()) {
-                placements.add(new Placement(queues, List.copyOf(names), false));
+                addUnpinned(row, topicsByQueues);
+            } else {
+                omitted.add(row.queues());
             }
         });
+        placements.forEach(placement -> summarize(placement.queues(), true));
+        omitted.forEach(queues -> summarize(queues, false));
     }
 
     /** Reads the layout from the tables. Omits the brokers that clients do not see. */
@@ -110,11 +123,37 @@ public final class ClusterLayout {
                         .keySet());
     }
 
-    private void recordPermission(TopicQueueEntry queue) {
-        writableByGroup.merge(queue.brokerName(), (queue.perm() & PermName.WRITE) != 0, Boolean::logicalOr);
-        if (queue.permOverride() == PermOverride.WIPED || queue.permOverride() == PermOverride.ADDED_THEN_WIPED) {
-            wiped.add(queue.brokerName());
+    private void addUnpinned(
+            RouteSnapshot.Topic row, IdentityHashMap<List<TopicQueueEntry>, List<String>> topicsByQueues) {
+        List<String> names = topicsByQueues.get(row.queues());
+        if (names != null) {
+            names.add(row.topic());
+            return;
         }
+        names = List.of(row.topic());
+        if (topicsByQueues.size() < MAX_SHARED_LISTS) {
+            names = new ArrayList<>(names);
+            topicsByQueues.put(row.queues(), names);
+        }
+        placements.add(new Placement(row.queues(), names, false));
+    }
+
+    private void summarize(List<TopicQueueEntry> queues, boolean inPlacement) {
+        for (int i = 0; i < queues.size(); i++) {
+            TopicQueueEntry queue = queues.get(i);
+            QueueSummary summary = summaries.computeIfAbsent(queue.brokerName(), first -> new QueueSummary());
+            summary.anyWritable |= (queue.perm() & PermName.WRITE) != 0;
+            summary.anyWiped |=
+                    queue.permOverride() == PermOverride.WIPED || queue.permOverride() == PermOverride.ADDED_THEN_WIPED;
+            summary.anyPlacement |= inPlacement;
+        }
+    }
+
+    /** Returns a small copy with the groups and their state, but without placements and order configurations. */
+    public ClusterLayout groupsOnly() {
+        ClusterLayout copy = new ClusterLayout(new TreeMap<>(groups), List.of(), Set.of(), Map.of(), withheld);
+        copy.summaries.putAll(summaries);
+        return copy;
     }
 
     /** Returns the broker groups, sorted by name. */
@@ -125,6 +164,11 @@ public final class ClusterLayout {
     /** Returns the placements in no particular order. They can have queues on groups that have just been removed. */
     public List<Placement> placements() {
         return Collections.unmodifiableList(placements);
+    }
+
+    /** Returns the pinned placements by topic. */
+    public Map<String, Placement> pinned() {
+        return Collections.unmodifiableMap(pinned);
     }
 
     /** Returns the topics that have an order configuration, including topics that no broker has. */
@@ -139,18 +183,24 @@ public final class ClusterLayout {
 
     /** Returns whether an operator has removed the write permission of a group, permanently or not. */
     public boolean isDrained(String group) {
-        return withheld.contains(group) || wiped.contains(group);
+        QueueSummary summary = summaries.get(group);
+        return isWithheld(group) || (summary != null && summary.anyWiped);
     }
 
     /** Returns whether a group has a master, and is neither drained nor read-only. */
     public boolean isInService(BrokerData group) {
-        return group.hasMaster()
-                && !isDrained(group.brokerName())
-                && writableByGroup.getOrDefault(group.brokerName(), true);
+        QueueSummary summary = summaries.get(group.brokerName());
+        return group.hasMaster() && !isDrained(group.brokerName()) && (summary == null || summary.anyWritable);
     }
 
-    /** Returns whether the permissions allow producers to use these queues. */
-    boolean allowsWrites(TopicQueueEntry queue) {
-        return (queue.perm() & PermName.WRITE) != 0 && !withheld.contains(queue.brokerName());
+    /** Returns whether a group has a topic that applications use. */
+    public boolean hasTopics(String group) {
+        QueueSummary summary = summaries.get(group);
+        return summary != null && summary.anyPlacement;
+    }
+
+    /** Returns whether the write permission of a group is removed permanently. */
+    boolean isWithheld(String group) {
+        return withheld.contains(group);
     }
 }

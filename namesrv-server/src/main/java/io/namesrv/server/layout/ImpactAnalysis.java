@@ -30,12 +30,15 @@ public final class ImpactAnalysis {
         }
     }
 
-    private record UsableQueues(long writable, long readable) {}
+    private record Group(Members before, Members after, boolean withheld) {}
+
+    private record Losses(List<Placement> unwritable, List<Placement> unreadable, List<Placement> reduced) {}
+
+    private static final Group REMOVED = new Group(Members.NONE, Members.NONE, false);
 
     private final ClusterLayout layout;
     private final boolean orderConfsApply;
-    private final Map<String, Members> before = new HashMap<>();
-    private final Map<String, Members> after = new HashMap<>();
+    private final Map<String, Group> groups = new HashMap<>();
     private final List<String> stoppedBrokers = new ArrayList<>();
 
     /**
@@ -56,76 +59,96 @@ public final class ImpactAnalysis {
                     remaining.add(id);
                 }
             }
-            before.put(name, Members.of(group.brokerAddrs().keySet()));
-            after.put(name, Members.of(remaining));
+            groups.put(
+                    name,
+                    new Group(
+                            Members.of(group.brokerAddrs().keySet()), Members.of(remaining), layout.isWithheld(name)));
         });
     }
 
     /** Calculates the impact, with at most {@code limit} names in each list of losses. */
     public Impact run(int limit) {
-        NameSample unwritable = new NameSample(limit);
-        NameSample unreadable = new NameSample(limit);
-        NameSample reduced = new NameSample(limit);
-        for (Placement placement : layout.placements()) {
-            UsableQueues current = usableQueues(placement, before);
-            UsableQueues remaining = usableQueues(placement, after);
-            boolean losesWrites = current.writable() > 0 && remaining.writable() == 0;
-            boolean losesReads = current.readable() > 0 && remaining.readable() == 0;
-            boolean losesMost =
-                    2 * remaining.writable() < current.writable() || 2 * remaining.readable() < current.readable();
-            if (losesWrites) {
-                placement.topics().forEach(unwritable::add);
-            }
-            if (losesReads) {
-                placement.topics().forEach(unreadable::add);
-            }
-            if (losesMost && !losesWrites && !losesReads) {
-                placement.topics().forEach(reduced::add);
-            }
-        }
+        Losses losses = new Losses(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        layout.placements().forEach(placement -> addLosses(placement, losses));
         NameSample orderConfs = new NameSample(limit);
-        layout.placements().stream()
-                .filter(Placement::pinned)
-                .map(placement -> placement.topics().get(0))
+        layout.pinned().keySet().stream()
                 .filter(topic ->
                         layout.orderConf(topic).queues().keySet().stream().anyMatch(this::isAffected))
                 .forEach(orderConfs::add);
         NameSample masterless = new NameSample(limit);
-        after.keySet().stream()
-                .filter(group -> isAffected(group) && after.get(group) == Members.SLAVES)
-                .forEach(masterless::add);
+        groups.forEach((name, group) -> {
+            if (group.before() == Members.MASTER && group.after() == Members.SLAVES) {
+                masterless.add(name);
+            }
+        });
         return new Impact(
                 List.copyOf(stoppedBrokers),
-                unwritable.names(),
-                unreadable.names(),
-                reduced.names(),
+                topicsOf(losses.unwritable(), limit),
+                topicsOf(losses.unreadable(), limit),
+                topicsOf(losses.reduced(), limit),
                 orderConfs.names(),
                 masterless.names(),
                 orderConfsApply);
     }
 
-    private boolean isAffected(String group) {
-        return before.get(group) != after.get(group);
+    private static NameSample.Names topicsOf(List<Placement> placements, int limit) {
+        NameSample sample = new NameSample(limit);
+        placements.forEach(placement -> {
+            for (int i = 0; i < placement.topics().size(); i++) {
+                sample.add(placement.topics().get(i));
+            }
+        });
+        return sample.names();
     }
 
-    private UsableQueues usableQueues(Placement placement, Map<String, Members> running) {
+    private boolean isAffected(String name) {
+        Group group = groups.getOrDefault(name, REMOVED);
+        return group.before() != group.after();
+    }
+
+    private void addLosses(Placement placement, Losses losses) {
         Map<String, Integer> ordered = orderConfsApply && placement.pinned()
                 ? layout.orderConf(placement.topics().get(0)).queues()
                 : Map.of();
-        long writable = 0;
-        long readable = 0;
-        for (TopicQueueEntry queue : placement.queues()) {
-            Members members = running.getOrDefault(queue.brokerName(), Members.NONE);
-            if (members == Members.MASTER && !ordered.isEmpty()) {
-                // Producers use exactly the queues of an order configuration, and ignore the permission.
-                writable += ordered.getOrDefault(queue.brokerName(), 0);
-            } else if (members == Members.MASTER && layout.allowsWrites(queue)) {
-                writable += Math.max(0, queue.declared().writeQueueNums());
-            }
-            if (members != Members.NONE && (queue.perm() & PermName.READ) != 0) {
-                readable += Math.max(0, queue.declared().readQueueNums());
-            }
+        long writableBefore = 0;
+        long writableAfter = 0;
+        long readableBefore = 0;
+        long readableAfter = 0;
+        List<TopicQueueEntry> queues = placement.queues();
+        for (int i = 0; i < queues.size(); i++) {
+            TopicQueueEntry queue = queues.get(i);
+            Group group = groups.getOrDefault(queue.brokerName(), REMOVED);
+            // Producers use exactly the queues of an order configuration, and ignore the permission.
+            int writable =
+                    ordered.isEmpty() ? writableQueues(queue, group) : ordered.getOrDefault(queue.brokerName(), 0);
+            int readable = readableQueues(queue);
+            writableBefore += group.before() == Members.MASTER ? writable : 0;
+            writableAfter += group.after() == Members.MASTER ? writable : 0;
+            readableBefore += group.before() != Members.NONE ? readable : 0;
+            readableAfter += group.after() != Members.NONE ? readable : 0;
         }
-        return new UsableQueues(writable, readable);
+        boolean losesWrites = writableBefore > 0 && writableAfter == 0;
+        boolean losesReads = readableBefore > 0 && readableAfter == 0;
+        boolean losesMost = 2 * writableAfter < writableBefore || 2 * readableAfter < readableBefore;
+        if (losesWrites) {
+            losses.unwritable().add(placement);
+        }
+        if (losesReads) {
+            losses.unreadable().add(placement);
+        }
+        if (losesMost && !losesWrites && !losesReads) {
+            losses.reduced().add(placement);
+        }
+    }
+
+    private static int writableQueues(TopicQueueEntry queue, Group group) {
+        boolean allowed = (queue.perm() & PermName.WRITE) != 0 && !group.withheld();
+        return allowed ? Math.max(0, queue.declared().writeQueueNums()) : 0;
+    }
+
+    private static int readableQueues(TopicQueueEntry queue) {
+        return (queue.perm() & PermName.READ) != 0
+                ? Math.max(0, queue.declared().readQueueNums())
+                : 0;
     }
 }
