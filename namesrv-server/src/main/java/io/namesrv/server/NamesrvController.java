@@ -158,10 +158,11 @@ public final class NamesrvController implements AutoCloseable {
         if (loaded && config.get(ConfigKeys.NEED_WAIT_FOR_SERVICE)) {
             log.info("routes are loaded from the snapshot, but needWaitForService still rejects route queries");
         }
-        new PeerBootstrap(config, state.routes(), state.kvConfig(), snapshots).run(tls::client);
-        routeModule.watchers().monitor().checkAll(); // HTTP requests can already wait
         JobScheduler writer = context.schedulers().snapshots();
         lifecycle.add("route snapshot writer", writer::closeAndWait);
+        new PeerBootstrap(config, state.routes(), state.kvConfig(), snapshots)
+                .run(tls::client, job -> writer.submit("route snapshot", job));
+        routeModule.watchers().monitor().checkAll(); // HTTP requests can already wait
         writer.scheduleWithFixedDelay(RouteSnapshotManager.WRITE_INTERVAL, "route snapshot", snapshots);
         routeModule.changePublisher().addListener((change, peer) -> {
             if (snapshots.isUrgent(change)) {

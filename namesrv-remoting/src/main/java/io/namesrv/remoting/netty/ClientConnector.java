@@ -10,6 +10,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
@@ -23,6 +24,9 @@ import java.util.function.Supplier;
 final class ClientConnector {
     /** The limits for responses. A single header field may be as large as the whole response. */
     private static final HeaderLimits HEADER_LIMITS = new HeaderLimits(0, 256, 0, 0, 0, 32, 64);
+
+    /** Requests that are queued at the same time share a system call. */
+    private static final int REQUESTS_PER_FLUSH_MAX = 64;
 
     private final EventLoop thread;
     private final ClientOptions options;
@@ -68,6 +72,7 @@ final class ClientConnector {
             channel.pipeline().addLast(handler);
         });
         channel.pipeline()
+                .addLast(new FlushConsolidationHandler(REQUESTS_PER_FLUSH_MAX, true))
                 .addLast(new IdleStateHandler(0, 0, options.idle().toMillis(), TimeUnit.MILLISECONDS))
                 .addLast(new FrameDecoder(options.answerMax(), Duration.ZERO, HEADER_LIMITS, parser, connection))
                 .addLast(connection);

@@ -1,7 +1,6 @@
 package io.namesrv.server.bootstrap;
 
 import io.namesrv.core.data.BrokerData;
-import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.remoting.netty.ManagedConnection;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
@@ -68,14 +67,14 @@ final class Peer {
                 response -> ResponseBodyParser.topicList(body(response)));
     }
 
-    CompletableFuture<Optional<TopicRouteData>> route(String topic) {
+    /** Returns the unparsed route; empty if the topic no longer exists. */
+    CompletableFuture<Optional<byte[]>> route(String topic) {
         return query(
                 RequestCode.GET_ROUTEINFO_BY_TOPIC,
                 Map.of("topic", topic),
                 response -> response.code() == ResponseCode.TOPIC_NOT_EXIST
                         ? Optional.empty()
-                        : Optional.of(
-                                ResponseBodyParser.topicRoute(body(response)).data()));
+                        : Optional.of(body(response)));
     }
 
     /** Lists the namespaces of the key/value settings. Empty for Apache's servers, which cannot list them. */

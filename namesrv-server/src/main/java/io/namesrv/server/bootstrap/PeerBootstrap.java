@@ -7,6 +7,7 @@ import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.netty.ClientOptions;
 import io.namesrv.remoting.netty.RemotingClient;
+import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.access.ToolsCredentialsFile;
 import io.namesrv.server.config.ConfigKeys;
@@ -34,7 +35,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Fills the empty tables of a starting server from another name server. The loaded brokers are provisional, like those
  * of a snapshot. All routes come from one peer, because a union would contain every dead broker that any peer still
- * lists. A failed bootstrap never prevents the start.
+ * lists. Brokers that the peer has only loaded itself are omitted, because each copy would renew the timeout of a dead
+ * broker. A failed bootstrap never prevents the start.
  */
 public final class PeerBootstrap {
     private static final Logger log = LoggerFactory.getLogger(PeerBootstrap.class);
@@ -50,11 +52,6 @@ public final class PeerBootstrap {
 
         boolean isEmpty() {
             return confirmed == 0 && unconfirmed.isEmpty();
-        }
-
-        /** If most brokers have not registered, the peer has just started, and they are probably alive. */
-        Set<String> deadBrokers() {
-            return confirmed > unconfirmed.size() ? unconfirmed : Set.of();
         }
     }
 
@@ -74,8 +71,10 @@ public final class PeerBootstrap {
     /**
      * Loads the data of the best peer, if peers are configured and the route tables are empty. Must be called before the
      * server accepts requests.
+     *
+     * @param snapshotWriter saves the loaded routes, so that the start does not wait for the disk
      */
-    public void run(Supplier<Optional<SslContext>> tls) {
+    public void run(Supplier<Optional<SslContext>> tls, Executor snapshotWriter) {
         List<String> addresses = config.get(
                 config.get(ConfigKeys.BOOTSTRAP_PEERS).isEmpty()
                         ? ConfigKeys.COMPARE_PEERS
@@ -87,13 +86,14 @@ public final class PeerBootstrap {
         }
         PeerReader reader = new PeerReader(config);
         try (RemotingClient client = new RemotingClient(
-                ClientOptions.DEFAULT.withCredentials(
-                        ToolsCredentialsFile.ofHome(config.get(ConfigKeys.ROCKETMQ_HOME))),
+                ClientOptions.DEFAULT
+                        .withSerializeType(SerializeType.ROCKETMQ) // cheaper than JSON for both sides
+                        .withCredentials(ToolsCredentialsFile.ofHome(config.get(ConfigKeys.ROCKETMQ_HOME))),
                 tls)) {
             for (Candidate candidate : findCandidates(addresses, client, reader)) {
                 try {
                     load(candidate, reader);
-                    saveRoutes(candidate.peer());
+                    snapshotWriter.execute(() -> saveRoutes(candidate.peer()));
                     return;
                 } catch (IOException e) {
                     logSkipped(candidate.peer(), e);
@@ -150,7 +150,7 @@ public final class PeerBootstrap {
         // Adding to existing key/value settings could bring back a deleted key.
         Map<String, Map<String, String>> keyValues = kvConfig.all().isEmpty() ? reader.keyValues(peer) : Map.of();
         long keys = store(keyValues);
-        RouteSnapshot snapshot = reader.routes(peer, candidate.deadBrokers());
+        RouteSnapshot snapshot = reader.routes(peer, candidate.unconfirmed());
         RestoreResult result = routes.restore(
                 snapshot, config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis());
         log.info(

@@ -3,6 +3,7 @@ package io.namesrv.server.bootstrap;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.remoting.netty.ClientOptions;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import java.io.IOException;
@@ -24,7 +25,8 @@ import java.util.function.Function;
 
 /** Reads the data of peers on the calling thread, with several queries in flight and one deadline for all of them. */
 final class PeerReader {
-    private static final int QUERIES_IN_FLIGHT = 128;
+    /** Two batches are in flight, so that the peer works on the second while the first is handled. */
+    private static final int BATCH_SIZE = ClientOptions.DEFAULT.pendingMax() / 2;
 
     @FunctionalInterface
     private interface ResultHandler<K, V> {
@@ -46,7 +48,7 @@ final class PeerReader {
         return addresses;
     }
 
-    RouteSnapshot routes(Peer peer, Set<String> deadBrokers) throws IOException {
+    RouteSnapshot routes(Peer peer, Set<String> unconfirmed) throws IOException {
         RouteCollector collector = new RouteCollector(config.routeTableLimits());
         queryEach(await(peer.topics()), peer::route, (topic, route) -> {
             if (route.isPresent()) {
@@ -54,7 +56,7 @@ final class PeerReader {
             }
         });
         // The groups are read last, so that a broker that has died in the meantime is not loaded.
-        return collector.build(await(peer.groups()), deadBrokers, config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS));
+        return collector.build(await(peer.groups()), unconfirmed, config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS));
     }
 
     /** Returns the key/value settings by namespace. */
@@ -85,8 +87,10 @@ final class PeerReader {
         Queue<CompletableFuture<V>> pending = new ArrayDeque<>();
         Iterator<K> unsent = keys.iterator();
         for (K key : keys) {
-            while (unsent.hasNext() && pending.size() < QUERIES_IN_FLIGHT) {
-                pending.add(query.apply(unsent.next()));
+            if (pending.size() <= BATCH_SIZE) {
+                while (unsent.hasNext() && pending.size() < 2 * BATCH_SIZE) {
+                    pending.add(query.apply(unsent.next()));
+                }
             }
             handler.accept(key, await(pending.remove()));
         }

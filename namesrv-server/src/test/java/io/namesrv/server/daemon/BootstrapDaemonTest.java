@@ -4,15 +4,18 @@ import static io.namesrv.server.daemon.TestBroker.master;
 import static io.namesrv.server.daemon.TestBroker.numbered;
 import static io.namesrv.server.daemon.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.client.FakeNamesrv;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -147,13 +150,28 @@ final class BootstrapDaemonTest {
     }
 
     @Test
-    void restarted_peer_is_preferred_to_an_empty_peer() throws Exception {
+    void dead_broker_of_two_is_not_loaded() throws Exception {
+        peer.register(master(), numbered(5));
+        peer.restart();
         peer.register(master());
+
+        bootstrapFrom(address(peer));
+
+        assertThat(peer.brokerGroups()).hasSize(2);
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+    }
+
+    @Test
+    void restarted_peer_is_preferred_to_an_empty_peer_but_provides_only_key_values() throws Exception {
+        peer.register(master());
+        put(peer, "custom");
         peer.restart();
 
         bootstrapFrom(address(otherPeer), address(peer));
 
-        assertThat(daemon.brokerGroups()).containsExactly("b1");
+        assertThat(peer.brokerGroups()).containsExactly("b1");
+        assertThat(daemon.brokerGroups()).isEmpty();
+        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("custom", Map.of("k", "v")));
     }
 
     @Test
@@ -189,11 +207,13 @@ final class BootstrapDaemonTest {
         put(peer, "custom");
         peer.register(master());
         bootstrapFrom(address(peer));
-        try (Stream<Path> files = Files.list(daemon.home().resolve("saved"))) {
-            assertThat(files.filter(file -> file.getFileName().toString().matches("full-\\d+\\.json")))
-                    .as("saved before a kill could lose the topics")
-                    .anySatisfy(file -> assertThat(file).content().contains("\"t2\""));
-        }
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            try (Stream<Path> files = Files.list(daemon.home().resolve("saved"))) {
+                assertThat(files.filter(file -> file.getFileName().toString().matches("full-\\d+\\.json")))
+                        .as("saved without a shutdown")
+                        .anySatisfy(file -> assertThat(file).content().contains("\"t2\""));
+            }
+        });
         peer.register(numbered(5));
 
         daemon.restart();
@@ -212,6 +232,18 @@ final class BootstrapDaemonTest {
             bootstrapFrom(invalid.address(), silent.address());
 
             assertThat(daemon.request(ROUTE).code()).isEqualTo(17);
+        }
+    }
+
+    @Test
+    void malformed_route_does_not_prevent_the_start() throws Exception {
+        String validExceptAsRoute = """
+                {"brokerAddrTable":{},"clusterAddrTable":{},"table":{},"topicList":["t1"]}""";
+        try (FakeNamesrv invalid = FakeNamesrv.responding(FakeNamesrv.body(validExceptAsRoute))) {
+            bootstrapFrom(invalid.address());
+
+            assertThat(invalid.requests).extracting(RemotingCommand::code).endsWith(206, 105);
+            assertThat(daemon.routes().allTopicList()).isEmpty();
         }
     }
 
