@@ -83,8 +83,8 @@ final class MigrateDocFieldTest {
     void name_server_is_replaced_upgraded_and_restored() throws Exception {
         startApache();
 
-        assertThat(run(section("Before"))).contains("warning: listenPort: cannot listen on", "equal: ");
-        assertThat(run(section("Replace one"))).contains("equal: ", "brokers      1 (ALIVE 1)");
+        assertThat(run(section("Before the migration"))).contains("warning: listenPort: cannot listen on", "equal: ");
+        assertThat(run(section("Replace a name server"))).contains("equal: ", "brokers      1 (ALIVE 1)");
         assertThat(run(section("Upgrade to a new version"))).contains("equal: ");
         assertThat(run(section("Go back"))).contains("equal: ");
     }
