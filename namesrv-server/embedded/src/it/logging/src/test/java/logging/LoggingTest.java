@@ -17,15 +17,16 @@ class LoggingTest {
     void name_server_logs_through_the_slf4j_version_of_the_application() {
         ListAppender<ILoggingEvent> events = new ListAppender<>();
         events.start();
-        ((Logger) LoggerFactory.getLogger("io.namesrv.server")).addAppender(events);
-        ((Logger) LoggerFactory.getLogger("io.namesrv")).setLevel(Level.OFF);
+        Logger logger = (Logger) LoggerFactory.getLogger("io.namesrv");
+        logger.addAppender(events);
+        logger.setLevel(Level.OFF);
 
         int port;
         try (NameServer server = NameServer.builder().with("logLevel", "INFO").start()) {
             port = server.port();
         }
 
-        assertTrue(events.list.toString().contains(Integer.toString(port)), events.list.toString());
+        assertTrue(events.list.toString().contains("listening address=/127.0.0.1:" + port), events.list.toString());
     }
 
     @Test
