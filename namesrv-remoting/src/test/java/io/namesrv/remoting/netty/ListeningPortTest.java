@@ -3,6 +3,7 @@ package io.namesrv.remoting.netty;
 import static io.namesrv.remoting.netty.TestServer.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import io.namesrv.remoting.Connection;
 import java.io.IOException;
@@ -32,10 +33,13 @@ class ListeningPortTest {
                         .extracting(Connection::localPort)
                         .containsExactlyInAnyOrder(
                                 server.address.getPort(), port.address().getPort());
-                assertThat(server.server
-                                .listen("127.0.0.1", port.address().getPort())
-                                .address())
-                        .isEqualTo(port.address());
+                // With NIO, the socket closes only at the next selection.
+                await().ignoreExceptionsInstanceOf(IOException.class)
+                        .until(
+                                () -> server.server
+                                        .listen("127.0.0.1", port.address().getPort())
+                                        .address(),
+                                port.address()::equals);
                 assertThat(failures).isEmpty();
             }
         }

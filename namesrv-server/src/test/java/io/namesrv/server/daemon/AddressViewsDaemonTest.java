@@ -205,7 +205,8 @@ final class AddressViewsDaemonTest {
             eventually(() -> assertThat(addresses(query(ROUTE))).startsWith("b1-0.mq:10911"));
 
             assertThat(client.isClosedByServer()).isTrue();
-            assertThatThrownBy(() -> new DaemonConnection(port)).isInstanceOf(ConnectException.class);
+            eventually(() ->
+                    assertThatThrownBy(() -> new DaemonConnection(port).close()).isInstanceOf(ConnectException.class));
             assertThat(addresses(broker.request(CLUSTERS))).contains(numbered(2).addr());
         }
     }

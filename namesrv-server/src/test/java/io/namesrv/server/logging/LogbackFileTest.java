@@ -11,6 +11,8 @@ import io.namesrv.server.config.DynamicConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -62,14 +64,14 @@ class LogbackFileTest {
         Path file = Files.writeString(home.resolve("logback.xml"), valid);
         assertThat(load(file)).isEmpty();
 
-        Files.writeString(file, valid.contains(text) ? valid.replace(text, "\"x\"/>") : text + valid);
+        change(file, valid.contains(text) ? valid.replace(text, "\"x\"/>") : text + valid);
 
         await().atMost(Duration.ofSeconds(10))
                 .untilAsserted(() -> assertThat(log).content().contains("ERROR cannot use the changed Logback file"));
         context.getLogger("io.namesrv.A").info("still logged");
         assertThat(log).content().contains("INFO  still logged");
 
-        Files.writeString(file, valid.replace("%msg", "repaired %msg"));
+        change(file, valid.replace("%msg", "repaired %msg"));
         await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
             context.getLogger("io.namesrv.A").info("again");
             assertThat(log).content().contains("INFO  repaired again");
@@ -99,7 +101,7 @@ class LogbackFileTest {
                 Map.of());
         LogLevelUpdater.subscribe(new DynamicConfig(loader.load()));
         try {
-            Files.writeString(file, valid.replace("%msg", "changed %msg"));
+            change(file, valid.replace("%msg", "changed %msg"));
 
             await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
                 context.getLogger("io.namesrv.A").error("once");
@@ -112,6 +114,14 @@ class LogbackFileTest {
                     .getLogger("io.namesrv")
                     .setLevel(null);
         }
+    }
+
+    /** Replaces the file. Logback notices only a new modification time, which two quick writes can share. */
+    private void change(Path file, String content) throws IOException {
+        Path next = Files.writeString(home.resolve("next.xml"), content);
+        Files.setLastModifiedTime(
+                next, FileTime.fromMillis(Files.getLastModifiedTime(file).toMillis() + 2000));
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private Optional<String> load(Path file) throws IOException {
