@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 public record LimitExceeded(String key, long max) {
 
-    /** Returns the limit if adding to the current size would exceed it. A change that adds nothing is always allowed. */
+    /** Returns the exceeded limit if {@code current + added} is greater than {@code max}. A change that adds nothing is always allowed. */
     public static Optional<LimitExceeded> check(String key, long current, long added, long max) {
         return added > 0 && current + added > max ? Optional.of(new LimitExceeded(key, max)) : Optional.empty();
     }

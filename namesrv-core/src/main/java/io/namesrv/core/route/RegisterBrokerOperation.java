@@ -89,7 +89,7 @@ final class RegisterBrokerOperation {
     /**
      * Registers a broker in one transaction.
      *
-     * @param topics the registration and its differences from the tables
+     * @param topics contains the registration and the topic changes to apply
      * @param deleteMissing whether to remove the topics of this broker that the registration does not contain
      */
     static RegisterBrokerResult apply(

@@ -44,7 +44,7 @@ final class RegistrationBody {
         return "{\"counter\":" + (revision + 1) + ",\"stateVersion\":0,\"timestamp\":1700000000000}";
     }
 
-    /** Returns whether the revisions differ in this topic. */
+    /** Returns whether the queue count of this topic changes between revisions. */
     static boolean changes(int topic) {
         return topic % 100 == 0;
     }

@@ -71,8 +71,8 @@ final class OrderConfCheck extends StandingCheck {
     }
 
     /**
-     * Returns a value with the usable entries in their order. Adds the other groups of the route if no entry is usable,
-     * or if a part of the value is not recognized and can therefore mean any group.
+     * Returns a corrected value with the same order. If no entry names a group of the route, adds all its groups.
+     * Also adds the missing groups if an entry is malformed, because that entry could mean any group.
      */
     private static String correct(OrderConf conf, Map<String, QueueData> route) {
         Map<String, Integer> entries = new LinkedHashMap<>();

@@ -18,7 +18,7 @@ public final class MemoryBudget {
     /**
      * The part of the heap or of the direct memory that a limit controls.
      *
-     * @param bytesPerItem the bytes for each item that the limit counts, for example for each connection or byte
+     * @param bytesPerItem the memory in bytes that one unit of the limit needs, for example one connection
      * @param share the approximate part of the memory, from 0 to 1, that the default of the limit can use
      */
     private record Cost(ConfigKey<? extends Number> key, double bytesPerItem, double share) {
@@ -76,7 +76,7 @@ public final class MemoryBudget {
     private final double base;
     private final List<Cost> costs;
 
-    /** Creates the budget of a memory with {@code max} bytes, of which the server needs {@code base} in any case. */
+    /** Creates a budget for {@code max} bytes of heap or direct memory. The server always needs {@code base} bytes. */
     private MemoryBudget(String name, double max, double base, List<Cost> costs) {
         this.name = name;
         this.max = max;
