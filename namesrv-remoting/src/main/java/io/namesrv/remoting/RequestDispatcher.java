@@ -72,7 +72,7 @@ public final class RequestDispatcher {
      *
      * @param frameBytes size of the request in the inbound quota
      * @param arrivedNanos {@link System#nanoTime()} when the last byte of the request was read
-     * @return true if the request was never pending, so that the caller must release its inbound quota
+     * @return true if the request never became pending; the caller must then release its inbound quota
      */
     public boolean dispatch(Responder responder, RequestHeader request, int frameBytes, long arrivedNanos) {
         if (request.isResponse()) {
@@ -228,7 +228,7 @@ public final class RequestDispatcher {
         }
     }
 
-    /** Returns the version number that responses state. */
+    /** Returns the version number for the header of each response. */
     public int protocolVersion() {
         return protocolVersion;
     }

@@ -5,7 +5,7 @@ import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.Nullable;
 
-/** The connection of a request as the {@link RequestDispatcher} sees it: the destination of the responses. */
+/** The connection through which the {@link RequestDispatcher} sends responses. */
 public interface Responder {
     Connection connection();
 

@@ -16,7 +16,10 @@ final class Lifecycle implements AutoCloseable {
 
     private final Deque<Component> components = new ConcurrentLinkedDeque<>();
 
-    /** Adds a component that {@link #close} stops, and returns it. Add it before its start, which can fail halfway. */
+    /**
+     * Adds a component that {@link #close} stops, and returns it. Add it before starting it, because a start can fail
+     * halfway.
+     */
     <T extends AutoCloseable> T add(String name, T component) {
         components.push(new Component(name, component));
         return component;

@@ -8,7 +8,7 @@ import io.namesrv.core.data.Registration.Broker;
  * <p>{@code registration} and {@code connection} identify the last accepted registration of the broker. A caller can
  * compare them later to find out whether the broker has registered again.
  *
- * @param broker the broker as it registered last
+ * @param broker the broker's description from its latest registration
  * @param dataVersion the version of the topic table that the broker registered last
  * @param lastSeen the time of the last heartbeat or registration, in {@link io.namesrv.core.MonotonicClock}
  *     milliseconds

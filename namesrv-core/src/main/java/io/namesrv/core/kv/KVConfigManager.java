@@ -108,7 +108,7 @@ public final class KVConfigManager {
         return KVTable.of(configTable).exceeded(limits);
     }
 
-    /** Returns the current sizes, as the smallest limits that the configuration does not exceed. */
+    /** Returns the current sizes of the configuration, with one value for each limit. */
     public Limits usage() {
         return table.usage();
     }

@@ -160,7 +160,7 @@ final class RegisterBrokerOperation {
         return row.brokerAddr().equals(broker.brokerAddr());
     }
 
-    /** Returns the broker of another group that is registered in this cluster with the address of the new broker. */
+    /** Returns the broker that already has this cluster and address, if it belongs to another group. */
     private Optional<BrokerLiveInfo> brokerOfOtherGroup() {
         return tables.live(broker.clusterName(), broker.brokerAddr())
                 .filter(row -> !row.brokerName().equals(broker.brokerName()));

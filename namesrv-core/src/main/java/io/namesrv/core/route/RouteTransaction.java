@@ -43,7 +43,7 @@ final class RouteTransaction {
     private final long version;
     private final List<Edit> edits = new ArrayList<>();
 
-    /** The {@linkplain RouteTables#announcedGroup announced} groups whose members have changed, before the change. */
+    /** The previous {@linkplain RouteTables#announcedGroup announced} state of each group whose members changed. */
     private final Map<String, Optional<BrokerData>> previousGroups = new LinkedHashMap<>();
 
     private @Nullable String lastChangedGroup;
@@ -293,7 +293,7 @@ final class RouteTransaction {
         tables.topicQueueTable.put(tables.topicQueueTable.getOrAdd(topic), null, queue, version);
     }
 
-    /** Removes the queues and the mapping of a topic on a broker, and the topic if these are its last queues. */
+    /** Removes the queues and the mapping of a topic on a broker. Removes the topic too if no queues remain. */
     void removeTopic(String topic, String brokerName) {
         TopicEntry row = tables.topicQueueTable.get(topic);
         TopicQueueEntry removed = row == null ? null : row.find(brokerName);

@@ -113,7 +113,7 @@ public record ClientOptions(
                 newCredentials);
     }
 
-    /** Returns a request as a client with these options sends it. */
+    /** Returns the request with these options applied, ready to send. */
     RemotingCommand prepare(RemotingCommand request, int flag) {
         RemotingCommand signed =
                 credentials.map(account -> account.sign(request)).orElse(request);

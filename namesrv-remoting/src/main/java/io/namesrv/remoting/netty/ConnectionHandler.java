@@ -42,7 +42,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     private boolean stopping;
     private long readNanos;
 
-    /** The size of the requests of the current read that were never pending. Released together, which is faster. */
+    /** The bytes of the requests that completed synchronously in this read. Released in one call, for speed. */
     private int completedBytes;
 
     ConnectionHandler(

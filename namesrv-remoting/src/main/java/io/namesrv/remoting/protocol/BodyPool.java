@@ -38,7 +38,7 @@ public final class BodyPool {
         return pooled == null ? request.withBody(array) : request.withBody(new Lease(array, length));
     }
 
-    /** Drops idle arrays that are too small, so no array is idle when a new one is allocated. */
+    /** Reuses an idle array if one is large enough. Drops all idle arrays before it allocates a new one. */
     private synchronized byte @Nullable [] acquire(int length) {
         while (!idle.isEmpty()) {
             byte[] array = idle.pop().get();

@@ -100,7 +100,7 @@ public final class ReloadingSslContexts {
     }
 
     /**
-     * Returns the certificates whose expiry makes a loaded file unusable, by the setting that names the file. In a
+     * Returns the certificate that determines when each loaded file expires. The key is the file's setting. In a
      * chain, this is the certificate that expires first. Among trusted authorities, it is the one that expires last.
      */
     public Map<String, X509Certificate> decisiveCertificates() {

@@ -106,7 +106,7 @@ final class WatchLoop implements Runnable {
         }
     }
 
-    /** Returns a growing pause. It is random, so that the clients of a failed server do not all return together. */
+    /** Returns the next backoff delay. Jitter keeps the clients of a failed server from retrying together. */
     private long backOff() {
         active = false;
         backoffTicks = Math.min(2 * backoffTicks, BACKOFF_TICKS_MAX);
@@ -152,7 +152,7 @@ final class WatchLoop implements Runnable {
         return isStopped() || client.state() != ServiceState.RUNNING;
     }
 
-    /** Stores the versions last, so that the name server reports the changes again if a refresh throws. */
+    /** Refreshes the routes, then stores their versions. If a refresh throws, the changes are reported again. */
     private void apply(WatchedClient client, Map<String, String> changes) {
         changes.forEach((topic, version) -> {
             // A client that queries a missing topic keeps its previous route and logs a warning.

@@ -34,7 +34,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles the HTTP requests to a port, one at a time for each connection. All connections share it and its thread. */
+/**
+ * Handles the HTTP requests to a port, one at a time for each connection. All connections share this handler and its
+ * thread.
+ */
 @ChannelHandler.Sharable
 final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger log = LoggerFactory.getLogger(AdminHandler.class);

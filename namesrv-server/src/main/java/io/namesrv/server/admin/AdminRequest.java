@@ -64,7 +64,7 @@ record AdminRequest(
     }
 
     /**
-     * Returns the value whose label a query parameter contains; empty if the parameter is missing.
+     * Returns the value that a query parameter selects by its label; empty if the parameter is missing.
      *
      * @throws AdminException with status 400 if no value has this label
      */

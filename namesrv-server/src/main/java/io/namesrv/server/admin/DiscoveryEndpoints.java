@@ -23,12 +23,12 @@ public final class DiscoveryEndpoints {
 
     private static final int PORT_MAX = 65_535;
 
-    /** The key/value namespace in which proxies are announced, because they do not register: exporter → cluster. */
+    /** The key/value namespace that lists proxies as exporter address → cluster. Proxies do not register. */
     private static final String PROXY_NAMESPACE = "PROXY_EXPORTERS";
 
     private static final int PROXIES_MAX = 10_000;
 
-    /** Peers choose the addresses, and Prometheus builds URLs from them. */
+    /** The allowed hosts. Addresses come from untrusted peers, and Prometheus builds URLs from them. */
     private static final Pattern HOST = Pattern.compile("[\\w.:-]+");
 
     private record TargetGroup(List<String> targets, Map<String, String> labels) {}

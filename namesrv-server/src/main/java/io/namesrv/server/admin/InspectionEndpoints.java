@@ -93,7 +93,7 @@ public final class InspectionEndpoints {
     }
 
     /**
-     * Returns the brokers that a repeatable parameter selects. A value that is not a name is a list of names.
+     * Returns the brokers that a repeatable parameter selects. Each value is tried as one name, then as a list.
      *
      * @throws AdminException if a name matches no broker, because a typing error must not hide a loss
      */

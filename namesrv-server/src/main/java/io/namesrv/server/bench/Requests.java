@@ -12,7 +12,7 @@ interface Requests {
     /** The protocol version of RocketMQ 5.3.3. */
     int VERSION = 479;
 
-    /** Writes the next request. Returns the number of its topic or broker, which {@link #check} gets as subject. */
+    /** Writes the next request. Returns the number of its topic or broker, which is later passed to {@link #check}. */
     int write(LoadConnection connection, int opaque);
 
     /** Throws an exception if the response is wrong. */

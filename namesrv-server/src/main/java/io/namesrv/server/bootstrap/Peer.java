@@ -21,7 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
-/** Sends the queries of a bootstrap to one name server. Except for {@link #namespaces}, Apache's servers know them. */
+/**
+ * Sends the queries of a bootstrap to one name server. Apache's 5.x servers support all of these queries except {@link
+ * #namespaces}.
+ */
 final class Peer {
     /** The time in which a peer must respond to each query, including the time to connect. */
     static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);

@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Fills the empty tables of a starting server from another name server. The loaded brokers are provisional, like those
  * of a snapshot. All routes come from one peer, because a union would contain every dead broker that any peer still
- * lists. Brokers that the peer has only loaded itself are omitted, because each copy would renew the timeout of a dead
- * broker. A failed bootstrap never prevents the start.
+ * lists. Brokers that are still provisional at the peer are omitted, because copying a dead broker would restart its
+ * timeout. A failed bootstrap never prevents the start.
  */
 public final class PeerBootstrap {
     private static final Logger log = LoggerFactory.getLogger(PeerBootstrap.class);
@@ -143,7 +143,7 @@ public final class PeerBootstrap {
         return candidates;
     }
 
-    /** The key/value settings stay if the routes fail, because no registration would bring them later. */
+    /** Loads a peer's data. Keeps the key/value settings if loading routes fails, because brokers do not send them. */
     private void load(Candidate candidate, PeerReader reader) throws IOException {
         Peer peer = candidate.peer();
         long start = System.nanoTime();
@@ -191,7 +191,7 @@ public final class PeerBootstrap {
         return stored;
     }
 
-    /** Not a warning, because a list that all servers share also contains this server, whose port is still closed. */
+    /** Logs a skipped peer without a warning: the peer list can include this server, whose port is still closed. */
     private static void logSkipped(Peer peer, IOException cause) {
         log.info(
                 "bootstrap peer skipped peer={} reason={}",

@@ -24,7 +24,7 @@ import java.util.Set;
 
 /** Builds the content of the route tables from the routes that another name server returns. Not thread-safe. */
 final class RouteCollector {
-    /** Less than a queue entry needs in the route tables, so that all routes that fit into the tables are collected. */
+    /** The estimated size of a queue entry. Deliberately low, so that routes that fit the tables are not rejected. */
     private static final int QUEUE_BYTES = 8;
 
     private static final int PARSED_BYTES_MAX = 4 << 20;

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds broker groups that lack the topics of their cluster. If two groups have the same topics, a group with only a
- * part of these topics is reported. If the operator gives each group different topics, only empty groups are reported.
+ * Finds broker groups that lack the topics of their cluster. Reports a group that has only a subset of the topics that
+ * two other groups share. If the operator gives each group different topics, only empty groups are reported.
  */
 final class BrokerWithoutTopicsCheck extends StandingCheck {
 

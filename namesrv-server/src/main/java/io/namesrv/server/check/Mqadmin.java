@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 
 /**
  * Builds {@code mqadmin} commands that are safe to paste into a shell. Peers choose the names in a command, and
- * wrapper scripts can split arguments again. Quoting alone is therefore not enough: there is no command for a value
- * with unusual characters, or for a value that looks like an option.
+ * wrapper scripts can split arguments again. Quoting alone is therefore not enough: no command is built if a value
+ * contains unusual characters or looks like an option.
  *
  * @param ownAddress the address of this name server
  * @param allAddresses the addresses of all known name servers, separated by {@code ;}

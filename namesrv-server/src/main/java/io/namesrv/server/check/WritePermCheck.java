@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds drains that are older than a day. A removal with {@code permWipeSticky} is stored with its time. Other removals
- * count from the run that first sees them.
+ * Finds drains that are older than a day. A removal with {@code permWipeSticky} is stored with its time. For other
+ * removals, the age counts from when this check first saw them.
  */
 final class WritePermCheck extends StandingCheck {
     private static final Duration MAX_AGE = Duration.ofDays(1);

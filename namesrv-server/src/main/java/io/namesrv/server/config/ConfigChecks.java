@@ -51,8 +51,7 @@ final class ConfigChecks {
     }
 
     /**
-     * Reports values of files that have no effect because of a variable, if they can be changes that were made at run
-     * time.
+     * Reports file values that a variable overrides, if they may be saved run-time changes.
      */
     static void checkOverridden(RawSettings variables, RawSettings files, ConfigProblems problems) {
         for (ConfigKey<?> key : ConfigKeys.ALL) {
@@ -67,7 +66,7 @@ final class ConfigChecks {
         }
     }
 
-    /** Reports restrictions of access in the file with the run-time changes, from which they are not read. */
+    /** Reports access restrictions in the file of saved run-time changes. The server ignores them there. */
     static void checkSaved(Path file, List<PropertiesEditor.Entry> entries, ConfigProblems problems) {
         for (PropertiesEditor.Entry entry : entries) {
             ConfigKeys.find(entry.key())

@@ -85,7 +85,8 @@ public final class ConfigLoader {
     }
 
     /**
-     * Loads the settings with defaults instead of invalid values, which {@link #problems} lists. Call it only once.
+     * Loads the settings. Invalid values fall back to their defaults and are listed in {@link #problems}. Call this
+     * method only once.
      *
      * @param repairs whether a damaged file with saved changes is renamed, as at a start
      * @throws ConfigException if a file cannot be read

@@ -79,7 +79,7 @@ final class UnknownKeys {
 
     private static final Set<String> OFF = Set.of("", "false", "off", "no", "none", "disabled", "permissive", "0");
 
-    /** A property of the start script, by which scripts for Apache's NameServer find the process. */
+    /** The start script sets this property, so that scripts written for Apache's NameServer find the process. */
     private static final String COMPATIBILITY_PROPERTY = "namesrv.compat";
 
     private UnknownKeys() {}

@@ -43,7 +43,7 @@ record ValueType<T>(
     static final ValueType<Integer> PORT = intIn(0, 65535);
     static final ValueType<Integer> LIMIT = limitUpTo(Integer.MAX_VALUE);
 
-    /** A limit that 0 disables. A disabled limit is read as {@link Long#MAX_VALUE}. */
+    /** A limit, where 0 means disabled. A disabled limit is read as {@link Long#MAX_VALUE}. */
     static final ValueType<Long> LONG_LIMIT =
             longIn(0, Long.MAX_VALUE).map(limit -> limit == 0 ? Long.MAX_VALUE : limit);
 
@@ -74,7 +74,7 @@ record ValueType<T>(
         return new ValueType<>("long", min + ".." + max, text -> decimal(text, min, max), Long::valueOf);
     }
 
-    /** Returns the type of a limit that 0 disables. A disabled limit is read as {@link Integer#MAX_VALUE}. */
+    /** Returns the type of a limit. The value 0 means unlimited and is read as {@link Integer#MAX_VALUE}. */
     static ValueType<Integer> limitUpTo(int max) {
         return intIn(0, max).map(limit -> limit == 0 ? Integer.MAX_VALUE : limit);
     }

@@ -76,7 +76,7 @@ public final class AtomicFile {
         this(path, Clock.systemUTC());
     }
 
-    /** Creates an accessor that names damaged files after the time of this clock. */
+    /** Creates an accessor that uses this clock for the timestamp in the names of damaged files. */
     AtomicFile(Path path, Clock clock) {
         this(path, true, true, clock);
     }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param reduced the other topics that lose more than half of their writable or readable queues
  * @param orderConfs the topics whose order configuration names a group that loses its master or its last broker
  * @param masterless the groups that lose their master and still have a slave
- * @param orderConfsApply whether clients get order configurations; otherwise {@code orderConfs} is no loss
+ * @param orderConfsApply whether clients get order configurations; if not, {@code orderConfs} does not count as a loss
  */
 public record Impact(
         List<String> brokers,

@@ -32,7 +32,7 @@ public final class RouteChangeMonitor implements AutoCloseable {
     /** The number of conditions per task, so that several threads share the work after a large change. */
     private static final int BATCH_SIZE = 256;
 
-    /** The index key of the waits that every change concerns. */
+    /** The index key for waits that are checked after every change. */
     private static final String ANY_TOPIC = "";
 
     private static final class Wait {
@@ -126,7 +126,7 @@ public final class RouteChangeMonitor implements AutoCloseable {
         checkTopics(topics);
     }
 
-    /** A topic that leaves the broker before the task runs is not missed, because that change names the topic. */
+    /** Checks the waits for a broker's current topics. A topic that was just removed triggers its own check. */
     private void checkTopicsOfBroker(String brokerName) {
         if (queuedBrokers.add(brokerName)) {
             executor.execute(() -> {

@@ -57,7 +57,7 @@ public final class RouteResponseCache implements FastPathHandler {
     /** A response body is cached only if its size is at most 1/8 of the maximum size of the cache. */
     private static final int ENTRY_SHARE_MAX = 8;
 
-    /** If the cache is full, one in this number of misses of small routes is stored. */
+    /** A full cache stores a small route once per this many misses, on average. */
     private static final int MISSES_PER_ADMISSION = 64;
 
     private static final class Entry {

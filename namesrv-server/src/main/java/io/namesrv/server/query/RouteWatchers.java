@@ -116,7 +116,7 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
                 new Watcher(connection, new Object(), queryCount, 1, due, responseBuilder, new DeferredResponse()));
     }
 
-    /** Returns the response to a watch of several topics, and responds to the previous request of the same watch. */
+    /** Returns the future response to a watch of several topics. Completes the watch's previous request, if any. */
     CompletableFuture<RemotingCommand> watch(RouteWatchRequest request, Connection connection, Duration maxWait) {
         find(connection, request.id()).ifPresent(this::respond);
         if (!maxWait.isZero()) {

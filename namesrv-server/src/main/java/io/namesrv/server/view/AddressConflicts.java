@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The registered brokers to which a view gives an invalid address or the address of another broker. Immutable. */
+/** The registered brokers whose address in a view is invalid or shared with another broker. Immutable. */
 final class AddressConflicts {
     static final AddressConflicts NONE = new AddressConflicts(List.of(), List.of());
 

@@ -80,7 +80,7 @@ record AddressMapping(
         return conflicts;
     }
 
-    /** Returns the lines of the rules for single brokers that apply to none of these brokers. */
+    /** Returns the line numbers of the per-broker rules that match none of these brokers. */
     IntStream unusedLines(List<Broker> brokers) {
         Set<Target> unused = new HashSet<>(byAddress.values());
         byName.values().forEach(byId -> unused.addAll(byId.values()));

@@ -56,7 +56,7 @@ public final class AddressViews {
                 .toList();
     }
 
-    /** Puts other views into effect. A view keeps its response count as long as it keeps its name. */
+    /** Replaces the current views. A view keeps its response count as long as it keeps its name. */
     void replace(List<AddressView> views) {
         Generation next = new Generation(List.copyOf(views));
         names(views).forEach(name -> next.responses.put(name, current.responses.getOrDefault(name, new LongAdder())));

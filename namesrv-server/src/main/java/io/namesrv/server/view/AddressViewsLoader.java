@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the views and their ports up to date with the file. A changed file takes effect completely or not at all. If a
- * port is in use or a rule adds a conflict between brokers, the file takes effect as soon as this cause is gone.
+ * port is in use or a rule adds a conflict between brokers, the change waits until that problem is resolved.
  */
 public final class AddressViewsLoader {
     private static final Logger log = LoggerFactory.getLogger(AddressViewsLoader.class);

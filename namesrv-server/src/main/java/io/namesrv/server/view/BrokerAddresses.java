@@ -39,7 +39,7 @@ final class BrokerAddresses {
                         + " (expected: HOST:PORT or [IPV6]:PORT, with a port of 1..65535)");
     }
 
-    /** Returns the same text for all spellings of an address. Returns a text that is not an address unchanged. */
+    /** Returns the canonical form of an address. If the text is not an address, it is returned unchanged. */
     static String canonical(String address) {
         return HostPort.parse(address)
                 .map(parsed -> canonicalHost(parsed.getHostString()) + ":" + parsed.getPort())

@@ -43,7 +43,7 @@ final class ViewPorts {
 
     /**
      * Closes all ports except those of these views. Clients of a closed port are disconnected, because they would get
-     * addresses that they cannot reach. Brokers stay connected, because they would disappear from all routes.
+     * addresses that they cannot reach. Brokers stay connected, because a disconnect would remove them from all routes.
      */
     void retain(List<AddressView> views) {
         Map<Integer, ListeningPort> unused = new HashMap<>(openPorts);
