@@ -55,7 +55,10 @@ public final class RouteWatch implements Closeable {
         return loop.isActive();
     }
 
-    /** Ends the watch without blocking. Also call it if the client fails to start. Idempotent. */
+    /**
+     * Ends the watch without blocking. The application must also call this method if the client fails to start.
+     * Idempotent.
+     */
     @Override
     public void close() {
         loop.stop();

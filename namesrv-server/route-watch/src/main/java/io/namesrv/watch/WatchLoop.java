@@ -17,7 +17,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.rocketmq.common.ServiceState;
 
-/** Keeps one watch request pending for the topics of a client, and applies the changes that it reports. */
+/** Keeps one watch request pending for the topics of a client, and applies the changes that the name server reports. */
 final class WatchLoop implements Runnable {
     private static final Logger log = Logger.getLogger(RouteWatch.class.getName());
 

@@ -34,7 +34,7 @@ final class WatchProtocol {
     /** Distinguishes the watches of clients that share a connection. */
     private final long id = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
 
-    /** The header fields. The ACL hook of early 4.9 clients signs only the fields of such an object. */
+    /** The header fields. The ACL hook of early 4.9 clients signs only the fields of a {@link CommandCustomHeader}. */
     @SuppressWarnings({"UnusedVariable", "FieldCanBeStatic"}) // RocketMQ reads the fields through reflection
     private static final class Header implements CommandCustomHeader {
         /** Apache's name server treats the request as a query for this topic, and logs nothing. */

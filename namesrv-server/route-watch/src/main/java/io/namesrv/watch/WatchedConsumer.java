@@ -53,7 +53,10 @@ final class WatchedConsumer implements WatchedClient {
                 consumer.getDefaultMQPullConsumerImpl().getRebalanceImpl()::getmQClientFactory);
     }
 
-    /** This consumer has no accessors, and its method {@code isRunning} blocks while the application polls. */
+    /**
+     * Adapts a lite pull consumer. Reads its internal state, because the consumer has no accessors and its method
+     * {@code isRunning} blocks while the application polls.
+     */
     static WatchedConsumer of(DefaultLitePullConsumer consumer) {
         Object impl = read(DefaultLitePullConsumer.class, consumer, "defaultLitePullConsumerImpl");
         return new WatchedConsumer(

@@ -113,7 +113,7 @@ public final class Benchmark implements AutoCloseable {
         return results;
     }
 
-    /** Keeps the brokers of the waiting servers from expiring. */
+    /** Sends heartbeats, so that brokers do not expire on the servers that wait for their turn. */
     private static void sendHeartbeats(List<Trial> trials) throws IOException {
         for (Trial trial : trials) {
             trial.sendHeartbeats();

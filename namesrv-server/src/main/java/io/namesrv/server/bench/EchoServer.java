@@ -32,8 +32,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * The practical limit for route queries: a Netty server on loopback that has no tables, limits or metrics, and responds
- * with prepared bytes. It understands only the requests of {@link RouteQueries}.
+ * A baseline that shows how fast route queries can be in practice. It is a Netty server on loopback that has no tables,
+ * limits or metrics, and responds with prepared bytes. It understands only the requests of {@link RouteQueries}.
  */
 final class EchoServer implements ResourceUsage, AutoCloseable {
     private static final int THREADS = 2;
@@ -137,7 +137,7 @@ final class EchoServer implements ResourceUsage, AutoCloseable {
     }
 
     private static final class Handler extends ByteToMessageDecoder {
-        /** The size of a batch of responses that needs no larger buffer. */
+        /** The initial size in bytes of the buffer for a batch of responses. */
         private static final int BATCH_BYTES = 32_768;
 
         private final Responder responder;

@@ -4,7 +4,10 @@ import java.util.Arrays;
 
 /** A histogram of latencies with an error below 1 %. */
 final class Latencies {
-    /** The bucket of a value is its exponent as a float, followed by the first 7 of the 23 bits of its mantissa. */
+    /**
+     * The number of low bits that are dropped from a latency, as a float, to get its bucket. The exponent and the first
+     * 7 of the 23 mantissa bits remain.
+     */
     private static final int DROPPED_BITS = 16;
 
     private final long[] buckets = new long[bucket(Long.MAX_VALUE) + 1];

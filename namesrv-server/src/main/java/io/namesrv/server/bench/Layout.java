@@ -12,7 +12,10 @@ record Layout(int topics, int brokersPerTopic, int brokers) {
         return IntStream.range(0, topics).filter(topic -> Math.floorMod(broker - topic, brokers) < brokersPerTopic);
     }
 
-    /** Returns a number below {@link #brokers}. Topics with the same number have the same route. */
+    /**
+     * Returns the number of a topic's route, which is less than {@link #brokers}. Topics with the same number have the
+     * same route.
+     */
     int routeOf(int topic) {
         return topic % brokers;
     }

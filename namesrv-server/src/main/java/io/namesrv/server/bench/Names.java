@@ -7,7 +7,9 @@ record Names(String cluster) {
     /** The number of digits at the end of a topic name. */
     static final int TOPIC_DIGITS = 6;
 
-    /** Creates names with a random part, so that a run does not change the entries of anybody else. */
+    /**
+     * Creates names with a random part, so that a run does not change real brokers and topics, or those of another run.
+     */
     static Names random() {
         return new Names("bench-%05x".formatted(ThreadLocalRandom.current().nextInt(1 << 20)));
     }

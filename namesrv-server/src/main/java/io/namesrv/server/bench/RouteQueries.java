@@ -20,7 +20,7 @@ import java.util.function.IntUnaryOperator;
 
 /** Route queries (105). All queries use one frame, in which only the topic number and the opaque change. */
 final class RouteQueries implements Requests {
-    /** Stands for the revision of a broker that registers during the queries. Both revisions are then correct. */
+    /** Accepts either revision in a response. Used for a broker that registers while the queries run. */
     static final int ANY_REVISION = -1;
 
     private static final int OPAQUE_DIGITS = 10;
@@ -41,7 +41,7 @@ final class RouteQueries implements Requests {
     /** The last correct body of each route, for constant and for changing topics. An equal body is not parsed again. */
     private final byte[][] correctBodies;
 
-    /** Creates queries that expect from each broker the revision that {@code revisions} returns for it. */
+    /** Creates route queries. {@code revisions} maps a broker's number to the revision that responses must show. */
     RouteQueries(Names names, Layout layout, IntSupplier topics, IntUnaryOperator revisions, SerializeType type) {
         this.names = names;
         this.layout = layout;

@@ -28,8 +28,9 @@ public record Series(Metric metric, String server, List<Double> values) {
     }
 
     /**
-     * Returns the median of the ratios within each round, so that a slow period of the machine affects both sides.
-     * Returns empty if a value of the base is not positive.
+     * Divides each value by the value of {@code base} in the same round, and returns the median of these ratios. A slow
+     * period of the machine thus affects both sides of a ratio. Returns empty if the numbers of rounds differ or a
+     * value of {@code base} is not positive.
      */
     public OptionalDouble ratioTo(Series base) {
         if (base.values.size() != values.size() || Collections.min(base.values) <= 0) {

@@ -5,7 +5,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 
-/** A server to measure. The address is resolved once, so the address that is checked is the address that is used. */
+/**
+ * A server to measure. The address is resolved once, so the benchmark connects to the same IP address that was
+ * validated.
+ */
 public record Target(String name, InetSocketAddress address) {
     /** The name of the echo server in the results. */
     public static final String ECHO = "echo";

@@ -144,7 +144,10 @@ final class Trial implements Closeable {
         }
     }
 
-    /** Returns the heap before the first round. Hash tables do not shrink, so a later value would hide their size. */
+    /**
+     * Returns the heap usage before the first round. It is measured only once, because hash tables do not shrink and a
+     * later baseline would already include their growth.
+     */
     private double initialHeapBytes() throws IOException {
         if (initialHeapBytes == null) {
             initialHeapBytes = settledHeapBytes();

@@ -15,7 +15,9 @@ public final class Workload {
     }
 
     enum Trait {
-        /** The rounds only query routes. The brokers register before them, and the echo server takes part. */
+        /**
+         * The rounds only query routes. The brokers register before the first round, and the echo server takes part.
+         */
         READ_ONLY,
         /** Measures a server that has just started: there is one round and no warm-up. */
         COLD,

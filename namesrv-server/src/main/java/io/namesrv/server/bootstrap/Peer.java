@@ -49,8 +49,8 @@ final class Peer {
     }
 
     /**
-     * Returns the addresses of the members that have registered at the peer, and were not merely loaded. Apache's 4.x
-     * servers do not know this query, but they never load brokers.
+     * Returns the addresses of the group's members that have registered at the peer, without provisional members.
+     * Apache's 4.x servers do not support this query and have no provisional brokers, so all their members count.
      */
     CompletableFuture<Collection<String>> confirmedMembers(BrokerData group) {
         return query(

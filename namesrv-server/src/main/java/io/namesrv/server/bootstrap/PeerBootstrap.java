@@ -41,10 +41,18 @@ import org.slf4j.LoggerFactory;
 public final class PeerBootstrap {
     private static final Logger log = LoggerFactory.getLogger(PeerBootstrap.class);
 
-    /** After the first peer has listed brokers, the others get this fraction of the timeout: one second by default. */
+    /**
+     * After the first peer has listed its brokers, the other peers must respond within the bootstrap timeout divided by
+     * this value. With the default timeout, they have one second.
+     */
     private static final int LATE_PEER_DIVISOR = 20;
 
-    /** A peer that has responded, with the number of its registered brokers and the addresses of its other brokers. */
+    /**
+     * A peer that has responded.
+     *
+     * @param confirmed the number of brokers that have registered at the peer
+     * @param unconfirmed the addresses of the brokers that are still provisional at the peer
+     */
     private record Candidate(Peer peer, int confirmed, Set<String> unconfirmed) {
         static final Comparator<Candidate> BEST_FIRST = Comparator.comparing(Candidate::isEmpty)
                 .thenComparing(Candidate::confirmed, Comparator.reverseOrder())
@@ -143,7 +151,10 @@ public final class PeerBootstrap {
         return candidates;
     }
 
-    /** Loads a peer's data. Keeps the key/value settings if loading routes fails, because brokers do not send them. */
+    /**
+     * Loads a peer's key/value settings and then its routes. The settings remain even if the routes fail to load,
+     * because broker registrations restore only routes.
+     */
     private void load(Candidate candidate, PeerReader reader) throws IOException {
         Peer peer = candidate.peer();
         long start = System.nanoTime();

@@ -25,7 +25,10 @@ import java.util.function.Function;
 
 /** Reads the data of peers on the calling thread, with several queries in flight and one deadline for all of them. */
 final class PeerReader {
-    /** Two batches are in flight, so that the peer works on the second while the first is handled. */
+    /**
+     * The number of queries per batch. Two batches are in flight, so that the peer works on the second batch while this
+     * server handles the responses to the first.
+     */
     private static final int BATCH_SIZE = ClientOptions.DEFAULT.pendingMax() / 2;
 
     @FunctionalInterface

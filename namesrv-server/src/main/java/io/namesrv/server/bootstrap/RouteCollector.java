@@ -86,7 +86,7 @@ final class RouteCollector {
     /**
      * Returns the collected routes. Omits the brokers that no route contains, because the peer considers them dead.
      *
-     * @param groups the groups with the registered ids; a route shows an acting master with id 0
+     * @param groups supplies the registered broker IDs, because a route shows an acting master with ID 0
      */
     RouteSnapshot build(Collection<BrokerData> groups, Set<String> unconfirmed, Duration brokerTimeout) {
         List<RouteSnapshot.Member> members = new ArrayList<>();

@@ -66,7 +66,10 @@ final class BrokerWithoutTopicsCheck extends StandingCheck {
         return remaining;
     }
 
-    /** Returns the indexes of the shares that each group has. Ignores topics on one group, which have their own check. */
+    /**
+     * Returns the indexes of the shares that each group has. Ignores topics that only one group has, because
+     * {@link TopicOnOneBrokerCheck} covers them.
+     */
     private static Map<String, BitSet> sharesByGroup(List<Share> shares) {
         Map<String, BitSet> byGroup = new HashMap<>();
         for (int i = 0; i < shares.size(); i++) {

@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param groups the groups that are in service, by name. Checks do not suggest changes of other groups, because a
  *     change can give a drained broker its write permission back
- * @param allInService whether the cluster has no other groups
+ * @param allInService whether all groups of the cluster are in service
  * @param shares the placements with queues in this cluster; omits pinned and read-only topics
  */
 record Cluster(String name, Map<String, BrokerData> groups, boolean allInService, List<Share> shares) {
     /**
      * A placement, and its queues in one cluster.
      *
-     * @param model the first queues that accept messages, as a model for further brokers
+     * @param model the settings of the first writable entry in {@code queues}, to copy to brokers that lack the topics
      */
     record Share(Placement placement, List<TopicQueueEntry> queues, QueueData model) {}
 
@@ -59,7 +59,7 @@ record Cluster(String name, Map<String, BrokerData> groups, boolean allInService
         return clusters;
     }
 
-    /** Adds a share to each cluster of a placement. */
+    /** Splits a placement by cluster, and adds a {@link Share} for each cluster in which it has writable queues. */
     private static void split(
             Placement placement, Map<String, String> clusterByGroup, Map<String, List<Share>> shares) {
         String common = commonCluster(placement.queues(), clusterByGroup);

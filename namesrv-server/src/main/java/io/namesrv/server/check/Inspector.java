@@ -28,7 +28,10 @@ public final class Inspector implements AutoCloseable {
     /** Brokers register every 30 seconds, so the first run after a start finds complete tables. */
     private static final Duration INTERVAL = Duration.ofSeconds(30);
 
-    /** While layout and settings are unchanged, a report is reused for this multiple of its running time. */
+    /**
+     * A report is reused for {@code REUSE_FACTOR} times as long as the checks took, unless the layout or the settings
+     * change. {@link #MAX_REUSE} limits this time.
+     */
     private static final int REUSE_FACTOR = 9;
 
     private static final Duration MAX_REUSE = Duration.ofSeconds(5);
@@ -62,7 +65,8 @@ public final class Inspector implements AutoCloseable {
     }
 
     /**
-     * Runs the checks, unless they have just run, and converts the report on the inspector's thread.
+     * Applies {@code converter} to a report on the inspector's thread. Runs the checks first, unless a recent report
+     * can be reused.
      *
      * @throws RejectedExecutionException if the server is not ready, or too many requests are pending
      */

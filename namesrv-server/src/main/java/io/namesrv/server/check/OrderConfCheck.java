@@ -71,8 +71,8 @@ final class OrderConfCheck extends StandingCheck {
     }
 
     /**
-     * Returns a corrected value with the same order. If no entry names a group of the route, adds all its groups.
-     * Also adds the missing groups if an entry is malformed, because that entry could mean any group.
+     * Returns a corrected order configuration, with the entries in their original order. Appends the missing groups of
+     * the route in two cases: no entry names a group of the route, or an entry is malformed and could mean any group.
      */
     private static String correct(OrderConf conf, Map<String, QueueData> route) {
         Map<String, Integer> entries = new LinkedHashMap<>();

@@ -5,7 +5,7 @@ import io.namesrv.server.compare.PeerComparisonJob;
 import io.namesrv.server.config.CheckName;
 import java.util.Optional;
 
-/** A check of the latest comparison with {@code comparePeers}. */
+/** A check that reads the latest comparison of this server with the name servers in {@code comparePeers}. */
 abstract class PeerCheck extends StandingCheck {
     private final PeerComparisonJob comparisons;
 

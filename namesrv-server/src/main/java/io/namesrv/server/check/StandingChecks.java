@@ -37,7 +37,10 @@ public final class StandingChecks {
     private @Nullable TopicResults topicResults;
     private @Nullable Version layoutVersion;
 
-    /** Lets a series of requests share a layout. Weak, because a layout grows with the number of topics. */
+    /**
+     * The latest layout, which consecutive requests reuse. The reference is weak, because a layout grows with the
+     * number of topics.
+     */
     private WeakReference<@Nullable ClusterLayout> cachedLayout = new WeakReference<>(null);
 
     public StandingChecks(

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds drains that are older than a day. A removal with {@code permWipeSticky} is stored with its time. For other
- * removals, the age counts from when this check first saw them.
+ * Finds broker groups whose write permission was removed more than a day ago. With {@code permWipeSticky}, the time of
+ * the removal is stored. Otherwise, the day starts when this check first sees the drained group.
  */
 final class WritePermCheck extends StandingCheck {
     private static final Duration MAX_AGE = Duration.ofDays(1);

@@ -39,8 +39,9 @@ public final class ClusterLayout {
             Set.of("TRANS_CHECK_MAX_TIME_TOPIC", "CHECKPOINT_TOPIC", "DefaultHeartBeatSyncerTopic");
 
     /**
-     * The maximum number of queue lists by which topics are grouped. Common lists are among the first ones. An index of
-     * all lists would be a humongous object, which G1 retains with its contents until the next marking cycle.
+     * The maximum number of queue lists in the index that groups topics into placements. A list that many topics share
+     * is usually found before the index is full. An unlimited index could become a humongous object, which G1 retains
+     * with its contents until the next marking cycle.
      */
     private static final int MAX_SHARED_LISTS = 8192;
 
@@ -61,7 +62,7 @@ public final class ClusterLayout {
     /**
      * Creates a layout.
      *
-     * @param topics all topics; topics can share a placement if they have the same list object
+     * @param topics all topics; topics can share a placement if they refer to the same queue list instance
      * @param orderConfs the order configurations by topic
      * @param withheld the groups whose write permission is removed permanently
      */
@@ -161,7 +162,9 @@ public final class ClusterLayout {
         return Collections.unmodifiableMap(groups);
     }
 
-    /** Returns the placements in no particular order. They can have queues on groups that have just been removed. */
+    /**
+     * Returns the placements in no particular order. A placement can have queues on groups that have just been removed.
+     */
     public List<Placement> placements() {
         return Collections.unmodifiableList(placements);
     }

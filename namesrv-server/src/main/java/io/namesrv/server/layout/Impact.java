@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What clients lose if brokers stop. Does not contain what clients have already lost.
+ * What clients lose if brokers stop. Problems that exist before the brokers stop are not included.
  *
  * @param brokers the brokers that stop, as name and ID: {@code broker-a/0}
  * @param unwritable the topics that lose their last writable queue
@@ -34,7 +34,7 @@ public record Impact(
                 || Stream.of(unwritable, unreadable, reduced, masterless).anyMatch(names -> names.total() > 0);
     }
 
-    /** Returns whether producers use an order configuration that names one of the brokers. */
+    /** Returns whether producers use an order configuration that names a group affected by the stop. */
     public boolean affectsOrderTopics() {
         return orderConfsApply && orderConfs.total() > 0;
     }

@@ -52,7 +52,7 @@ public final class RouteQueryService {
      * @param body the body as text; empty if the response has no body
      * @param bytes the size of the body in bytes
      * @param route the route with the brokers of all zones; empty if the topic has none in the view
-     * @param registeredRoute the same route without the view
+     * @param registeredRoute the same route with the registered addresses
      * @param view the address view that was applied
      * @param topicVersion the version of the topic in the route tables
      */
@@ -85,7 +85,9 @@ public final class RouteQueryService {
                 route.version().number());
     }
 
-    /** Reads a route. The view does not apply to the topics through which brokers find their group. */
+    /**
+     * Reads a route. The topics that brokers query to find their own group keep the registered addresses in every view.
+     */
     ClientRoute current(String topic, AddressView view) {
         String currentEpoch = epoch.current();
         NamesrvConfig settings = config.current();

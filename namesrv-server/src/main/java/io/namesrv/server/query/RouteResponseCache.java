@@ -103,7 +103,7 @@ public final class RouteResponseCache implements FastPathHandler {
 
     private long bytes;
 
-    /** Whether the last evicted entry was still valid. Outdated entries count as free space. */
+    /** Whether the last evicted entry was still valid. If the entry was outdated, the cache does not count as full. */
     private volatile boolean full;
 
     /**

@@ -16,19 +16,22 @@ import java.util.regex.Pattern;
  * TOPIC VERSION} per topic. The response lists only the changed topics, and the client queries their routes as usual.
  */
 final class RouteWatchRequest {
-    /** The header field that marks the request and its response. Its value identifies the watch on its connection. */
+    /**
+     * The header field that marks a watch request and its response. The value is the ID of the watch, which is unique
+     * per connection.
+     */
     static final String FIELD = "routeWatch";
 
     private static final int TOPICS_MAX = 10_000;
     private static final Pattern LINE = Pattern.compile("([!-~]{1,255}) ([!-~]{1,64})\n");
 
-    /** Differs from the version of every route. */
+    /** A placeholder version that never equals the version of a route. */
     private static final RouteVersion OUTDATED = new RouteVersion("", 0);
 
     /** The estimated heap of a deferred request without its topics. */
     private static final int REQUEST_BYTES = 1024;
 
-    /** The estimated heap of a topic that no other client watches, without the characters of its name. */
+    /** The estimated heap bytes per topic, excluding the name. Assumes that no other client watches the topic. */
     private static final int TOPIC_BYTES = 240;
 
     private final RouteQueryService queryService;

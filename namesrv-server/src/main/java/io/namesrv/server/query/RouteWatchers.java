@@ -41,7 +41,7 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
      * A request with a deferred response.
      *
      * @param key identifies the watcher on its connection
-     * @param cost the part of {@code quota} that the watcher uses
+     * @param cost how much of {@code quota} the watcher uses
      * @param due completes when the response must be sent
      */
     private record Watcher(
@@ -89,7 +89,7 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
         this.watchBytes = new Quota(config.get(LimitKeys.ROUTE_WATCH_MEMORY_MAX));
     }
 
-    /** Returns the monitor on which the watchers wait. It must be notified of all route changes. */
+    /** Returns the monitor on which the watchers wait. The monitor must be notified of all route changes. */
     public RouteChangeMonitor monitor() {
         return monitor;
     }
@@ -116,7 +116,10 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
                 new Watcher(connection, new Object(), queryCount, 1, due, responseBuilder, new DeferredResponse()));
     }
 
-    /** Returns the future response to a watch of several topics. Completes the watch's previous request, if any. */
+    /**
+     * Returns the future response to a watch of several topics. If an earlier request with the same watch ID is still
+     * waiting on the connection, responds to the earlier request first.
+     */
     CompletableFuture<RemotingCommand> watch(RouteWatchRequest request, Connection connection, Duration maxWait) {
         find(connection, request.id()).ifPresent(this::respond);
         if (!maxWait.isZero()) {
@@ -227,7 +230,7 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
         monitor.checkAll();
     }
 
-    /** Returns the used part of {@code routeWaitersMax}. */
+    /** Returns the number of deferred queries that count against {@code routeWaitersMax}. */
     public synchronized long waitingQueries() {
         return queryCount.limit - queryCount.available;
     }

@@ -28,7 +28,7 @@ public final class StartupGate {
                 : 0;
     }
 
-    /** Returns a handler that leaves all queries to their processor until the waiting time has passed. */
+    /** Wraps a fast path handler, so that all queries bypass the fast path until the waiting time has passed. */
     public FastPathHandler guard(FastPathHandler handler) {
         return (connection, request) -> remainingMillis() > 0 ? null : handler.find(connection, request);
     }

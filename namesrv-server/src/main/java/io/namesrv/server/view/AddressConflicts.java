@@ -25,7 +25,10 @@ final class AddressConflicts {
         }
     }
 
-    /** Returns the conflicts of these views and brokers. Searches only if they have changed. */
+    /**
+     * Returns the conflicts for the given views and brokers. If both lists equal the lists from which this instance was
+     * built, returns this instance without searching again.
+     */
     AddressConflicts update(List<AddressView> currentViews, List<Broker> currentBrokers) {
         return currentViews.equals(views) && currentBrokers.equals(brokers)
                 ? this
@@ -40,7 +43,9 @@ final class AddressConflicts {
         return descriptions.values().stream().findFirst();
     }
 
-    /** Describes the first conflict of a broker that previously had none in the same view. */
+    /**
+     * Describes the first new conflict. A conflict is new if {@code previous} has none for the same broker and view.
+     */
     Optional<String> firstAddedSince(AddressConflicts previous) {
         return descriptions.keySet().stream()
                 .filter(key -> !previous.descriptions.containsKey(key))

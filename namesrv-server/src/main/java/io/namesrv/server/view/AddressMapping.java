@@ -11,7 +11,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The rules that give a broker its address in one view. They are tried in the order of the components.
+ * The rules that give a broker its address in one view. Rules by address are tried first, then rules by name, then the
+ * template.
  *
  * @param byAddress the targets by {@linkplain BrokerAddresses#canonical canonical} registered address
  * @param byName the targets by broker name and ID

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Reads the address rules of one view. */
 final class AddressMappingParser {
-    /** The line of each address for clients, by its canonical form. */
+    /** The line number of the rule that assigns each target address. The keys are canonical addresses. */
     private final Map<String, Integer> targetLines = new HashMap<>();
 
     private AddressMappingParser() {}

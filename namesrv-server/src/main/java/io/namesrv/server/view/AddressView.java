@@ -17,11 +17,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A group of clients, and the address that each broker has for them. Immutable; compared by identity. */
+/** A group of clients, and the broker addresses that these clients receive. Immutable; compared by identity. */
 public final class AddressView {
     private static final AtomicInteger LAST_ID = new AtomicInteger();
 
-    /** The registered addresses, for all clients outside of the configured views. */
+    /** The view for clients that match no configured view. These clients receive the registered addresses. */
     public static final AddressView NONE = new AddressView(
             0,
             "none",
@@ -44,7 +44,10 @@ public final class AddressView {
         this.mapping = mapping;
     }
 
-    /** Returns a number for cache keys and versions. It is unique within the process, and changes with each reload. */
+    /**
+     * Returns the ID that identifies this view in cache keys and route versions. The ID is unique within the process,
+     * and a reloaded view gets a new ID.
+     */
     public int id() {
         return id;
     }
@@ -70,7 +73,7 @@ public final class AddressView {
         return mapping;
     }
 
-    /** Returns a copy that matches only the clients of the port. */
+    /** Returns a copy of this view that selects clients only by listening port, and ignores their networks. */
     AddressView withoutNetworks() {
         return new AddressView(id, name, new ClientMatcher(List.of(), List.of(), port(), clients.portLine()), mapping);
     }

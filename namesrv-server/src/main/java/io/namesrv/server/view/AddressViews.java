@@ -23,7 +23,7 @@ public final class AddressViews {
     /** The header field with which a query names its view. */
     public static final String HEADER_FIELD = "addressView";
 
-    /** One state of the file. Compared by identity. */
+    /** The views from one version of the file. Compared by identity. */
     private static final class Generation {
         final List<AddressView> views;
         final Map<String, LongAdder> responses = new HashMap<>();

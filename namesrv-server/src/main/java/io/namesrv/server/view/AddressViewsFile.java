@@ -23,7 +23,10 @@ public final class AddressViewsFile {
     private static final int BYTES_MAX = 1 << 20;
     private static final int VIEWS_MAX = 64;
 
-    /** The limit for all views together. Networks are compared in pairs, and searched for each new connection. */
+    /**
+     * The maximum number of networks in all views together. Validation compares the networks in pairs, and each new
+     * connection searches them.
+     */
     private static final int NETWORKS_MAX = 1024;
 
     private static final String SETTING = "addressViewsFile: ";
@@ -32,7 +35,7 @@ public final class AddressViewsFile {
     private static final Set<String> VIEW_KEYS =
             Set.of("name", "networks", "except", "port", "addresses", "brokers", "pattern", "unmapped");
 
-    /** A network of a view, with the exceptions of that view. */
+    /** A network that a view lists, with the address ranges that the view excludes. */
     private record Claim(Network network, List<Network> exceptions, String view, int line) {
         boolean overlaps(Claim other) {
             return network.intersection(other.network)
@@ -84,7 +87,7 @@ public final class AddressViewsFile {
         }
     }
 
-    /** Puts the setting and the path before the description of a problem. */
+    /** Returns an error message with the name of the setting, the path of the file, and the problem. */
     static String describe(Path file, String problem) {
         return SETTING + file + ": " + problem;
     }

@@ -28,7 +28,7 @@ public final class AddressViewsLoader {
     private final RouteInfoManager routes;
     private final Runnable changeListener;
 
-    /** The conflicts of the last changed file, which may not be in effect. */
+    /** The address conflicts in the latest version of the file, even if that version has not taken effect. */
     private AddressConflicts fileConflicts = AddressConflicts.NONE;
 
     private volatile Optional<String> problem = Optional.empty();
@@ -92,7 +92,10 @@ public final class AddressViewsLoader {
         problem = found;
     }
 
-    /** Puts views into effect, or returns why not. A conflict that is already in effect does not prevent a change. */
+    /**
+     * Activates the new views, or returns why they are rejected. An address conflict prevents the change only if the
+     * conflict is new.
+     */
     private Optional<String> tryChange(List<AddressView> next, List<Broker> brokers) {
         fileConflicts = fileConflicts.update(next, brokers);
         Optional<String> rejection =

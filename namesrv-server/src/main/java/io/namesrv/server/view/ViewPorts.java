@@ -29,7 +29,7 @@ final class ViewPorts {
                 .toList();
     }
 
-    /** Opens the ports of these views, up to the first failure. */
+    /** Opens the ports of the given views. Stops at the first port that cannot be opened. */
     void open(List<AddressView> views) throws IOException {
         for (AddressView view : unopened(views)) {
             int port = view.port().orElseThrow();
