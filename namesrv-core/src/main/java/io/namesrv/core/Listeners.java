@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 public final class Listeners<T> {
     private final List<T> listeners;
 
-    /** Creates an object without listeners. */
+    /** Creates an empty list of listeners. */
     public Listeners() {
         this(List.of());
     }

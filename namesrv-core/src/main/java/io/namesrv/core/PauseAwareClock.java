@@ -33,7 +33,7 @@ public final class PauseAwareClock implements MonotonicClock {
 
         /**
          * Returns the number of milliseconds by which to extend a timeout that started at {@code start}. If a pause has
-         * ended since then, the result is {@link PauseAwareClock#GRACE_MILLIS}, otherwise 0.
+         * ended after {@code start}, the result is {@link PauseAwareClock#GRACE_MILLIS}, otherwise 0.
          */
         public long timeoutExtension(long start) {
             return pauses > 0 && start - resumedAt <= 0 ? GRACE_MILLIS : 0;

@@ -15,7 +15,7 @@ public interface AccessControl {
 
     /**
      * Checks the credentials of a request right before it is processed. Must not block, because requests that may take
-     * the fast path are checked on the I/O thread. These requests have a short header and no body.
+     * the fast path are checked on the I/O thread. Fast path requests have a short header and no body.
      *
      * @throws RemotingCommandException if the sender lacks the permission
      */

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Limits the bytes that all connections together hold in one direction: unprocessed requests, or unsent responses. If
  * the limit is exceeded, closes the connections that hold the most bytes, until the others hold at most 90 % of the
- * limit. The next pass over all connections is only necessary after the total has grown by another 10 %. Thread-safe.
+ * limit. This margin avoids checking all connections again until the total has grown by another 10 %. Thread-safe.
  */
 public final class BufferQuota {
     private static final Logger log = LoggerFactory.getLogger(BufferQuota.class);
@@ -36,7 +36,10 @@ public final class BufferQuota {
     /** The accounts of open connections, and of closed connections whose bytes are not released yet. */
     private final Set<Account> accounts = ConcurrentHashMap.newKeySet();
 
-    /** The total above which the next pass starts. Exceeds the limit while closed connections still hold bytes. */
+    /**
+     * The total number of bytes above which the quota starts to close connections. This threshold is higher than the
+     * limit while closed connections still hold bytes.
+     */
     private final AtomicLong threshold;
 
     private record Usage(Connection connection, long bytes) {}
@@ -140,7 +143,10 @@ public final class BufferQuota {
             return bytes;
         }
 
-        /** Counts bytes if they fit. Otherwise returns false, and the caller must close the connection. */
+        /**
+         * Adds bytes to this account if the quota allows them. Otherwise returns false, and the caller must close the
+         * connection.
+         */
         public boolean reserve(long byteCount) {
             if (heldBytes.addAndGet(byteCount) > threshold.get() && (byteCount > limit || !shed(connection))) {
                 subtract(byteCount);

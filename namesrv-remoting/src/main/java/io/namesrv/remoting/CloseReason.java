@@ -16,6 +16,9 @@ public enum CloseReason {
     EVICTED,
     /** The server is shutting down. */
     SHUTDOWN,
-    /** An internal error occurred, or the caller of a rejected request would misread an error response. */
+    /**
+     * An internal error occurred, or a request was rejected by closing the connection because its caller would misread
+     * an error response.
+     */
     ERROR
 }

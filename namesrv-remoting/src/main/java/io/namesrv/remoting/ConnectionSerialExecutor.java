@@ -29,7 +29,7 @@ public final class ConnectionSerialExecutor {
 
     /**
      * Processes an ordered request. If the response is still pending, returns a stage that completes with the response.
-     * The next task starts after that.
+     * The next task starts when this stage has completed.
      */
     @FunctionalInterface
     interface OrderedTask {
@@ -110,7 +110,10 @@ public final class ConnectionSerialExecutor {
         requestExecutor.execute(this::runBatch);
     }
 
-    /** Removes the next request, and releases the queue slot with the last one. Returns null if no request is queued. */
+    /**
+     * Removes and returns the next request. If it was the last queued request, also releases the queue slot. Returns
+     * null if no request is queued.
+     */
     private synchronized @Nullable OrderedTask pollRequest() {
         int closeEvents = closed ? 1 : 0;
         if (tasks == null || tasks.size() <= closeEvents) {

@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>If the received bytes exceed the limit, the connections that hold the most bytes are closed. A flood of data
  * therefore disconnects the peers that send it, not a broker that is registering. If decoding a request would exceed
- * the limit, no connection is closed. Instead, the request waits until other requests release their memory. A slow peer
- * cannot hold this memory while it is still sending, because memory for decoding is reserved only after the whole
- * request has been received. Thread-safe.
+ * the limit, no connection is closed. Instead, the request waits until other requests release their memory. Memory for
+ * decoding is reserved only after the whole request has been received, so a peer cannot hold this memory by sending
+ * slowly. Thread-safe.
  */
 public final class GlobalInboundQuota {
     private final long limit;
@@ -85,7 +85,7 @@ public final class GlobalInboundQuota {
         return available;
     }
 
-    /** Grants the waiting requests for capacity, smallest first, as long as they fit into the free capacity. */
+    /** Completes the futures of {@link #awaitCapacity}, smallest request first, as long as enough memory is free. */
     private void completeCapacityRequests() {
         long remaining = limit - reservedBytes.get();
         for (CapacityRequest request : capacityRequests) {

@@ -79,7 +79,10 @@ public final class ProcessorTable {
         return this;
     }
 
-    /** Stores the large bodies of a registered code in a pool. They can be read until the response is ready or deferred. */
+    /**
+     * Uses a pool for large request bodies of a registered code. A pooled body can be read until the response is ready
+     * or deferred.
+     */
     public ProcessorTable bodyPool(int code, BodyPool pool) {
         existing(code).bodyPool = pool;
         return this;

@@ -7,11 +7,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Defines how the server rejects a request that it cannot process now or that the caller may not send, so that the
- * caller does not mistake the rejection for data.
+ * Defines how the server rejects a request that it cannot process now or that the caller may not send. The caller must
+ * not mistake the rejection for data.
  *
- * <p>Most callers report every error code and send the request again later. The other callers are those of Apache
- * RocketMQ 4.9 to 5.5, where {@code BrokerOuterAPI} and {@code DefaultMQAdminExtImpl} evaluate the responses.
+ * <p>Most callers report every error code and send the request again later. However, {@code BrokerOuterAPI} and
+ * {@code DefaultMQAdminExtImpl} of Apache RocketMQ 4.9 to 5.5 misread the error responses to some requests.
  */
 public enum RejectionPolicy {
     /** The caller reports the error code. */
@@ -31,12 +31,15 @@ public enum RejectionPolicy {
 
     /**
      * A broker reads every error as "no other broker of the group is online". A returning master would then ignore the
-     * consumer offsets of its acting master. The request is processed even under overload. If this is impossible, the
-     * connection is closed, and the broker sends the request again after one second.
+     * consumer offsets of its acting master. The request is processed even under overload. If the request cannot be
+     * processed, the connection is closed, and the broker sends the request again after one second.
      */
     CLOSE_CONNECTION(false);
 
-    /** The topics whose routes tell a broker the members of its group; an alternative to GET_BROKER_MEMBER_GROUP. */
+    /**
+     * The prefix of the topics whose routes list the members of a broker group. A broker can query such a route instead
+     * of sending GET_BROKER_MEMBER_GROUP.
+     */
     private static final String SYNC_BROKER_MEMBER_PREFIX = "rmq_sys_SYNC_BROKER_MEMBER_";
 
     private final boolean sheddable;

@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The path of every request: checks the address of the sender, the state of the server and the credentials, and then
+ * Dispatches every request. First checks the address of the sender, the state of the server and the credentials. Then
  * responds on the fast path or passes the request to its processor. Each two-way request gets exactly one response.
  * Responses from peers are ignored, because this server sends no two-way requests.
  */
@@ -72,7 +72,8 @@ public final class RequestDispatcher {
      *
      * @param frameBytes size of the request in the inbound quota
      * @param arrivedNanos {@link System#nanoTime()} when the last byte of the request was read
-     * @return true if the request never became pending; the caller must then release its inbound quota
+     * @return true if the request was answered on the fast path, or if the frame is a response and was ignored; the
+     *     caller must then release its inbound quota
      */
     public boolean dispatch(Responder responder, RequestHeader request, int frameBytes, long arrivedNanos) {
         if (request.isResponse()) {
@@ -107,7 +108,10 @@ public final class RequestDispatcher {
         return false;
     }
 
-    /** Returns the pool for the body of a frame, if it has one. After {@link #dispatch}, the dispatcher releases the body. */
+    /**
+     * Returns the pool for the body of a frame, or null if the body is not pooled. After {@link #dispatch}, the
+     * dispatcher releases the body.
+     */
     public @Nullable BodyPool bodyPool(RequestHeader header) {
         Entry entry = entries.get(header.code());
         return entry == null || header.isResponse() ? null : entry.bodyPool;

@@ -77,7 +77,7 @@ public final class RequestExecutor {
         return rejecting;
     }
 
-    /** Rejects the queued requests on the calling thread, and all later requests. */
+    /** Rejects the queued requests on the calling thread. Requests that arrive later are rejected too. */
     void rejectQueued() {
         rejecting = true;
         for (Runnable task = threadPool.getQueue().poll();

@@ -93,8 +93,8 @@ public record BrokerLiveInfo(
     }
 
     /**
-     * Returns whether both entries have the same state, acting-master flag and zone. If one of them changes, the routes
-     * of the broker's topics can change.
+     * Returns whether both entries have the same state, acting-master flag and zone. If one of these three values
+     * changes, the routes of the broker's topics can change.
      */
     public boolean hasSameGroupView(BrokerLiveInfo other) {
         return state == other.state

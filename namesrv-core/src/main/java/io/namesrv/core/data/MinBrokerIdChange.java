@@ -29,8 +29,9 @@ public record MinBrokerIdChange(
 
     /**
      * Returns the notification for a change of a group; empty if the smallest id is the same, or if no slave may act as
-     * master. A broker that joins with the smallest id is notified only if it is the only member. Unlike in
-     * NameServer 5.3.3, a master that becomes a slave at the same address is reported as removed.
+     * master. If a broker joins with the smallest id, the other members are notified. If there are no other members,
+     * the new broker itself is notified. Unlike in NameServer 5.3.3, a master that becomes a slave at the same address
+     * is reported as removed.
      *
      * @param haServerAddr the replication address of the member that now has the smallest id
      */

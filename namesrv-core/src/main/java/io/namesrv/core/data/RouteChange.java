@@ -61,13 +61,13 @@ public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer
             implements Edit {}
 
     /**
-     * All rows of {@code topicQueueTable} of a removed broker group. An edit for each row would cost several times as
-     * much as the removal itself.
+     * All rows of {@code topicQueueTable} of a removed broker group. The rows share one edit, because creating an edit
+     * for each row would cost several times as much as the removal itself.
      *
      * @param queues the removed queues, in the order of {@code topics}
      */
     public record GroupQueuesRemoval(List<String> topics, List<TopicQueueEntry> queues) implements Edit {
-        /** Returns the removal of one row. */
+        /** Returns the edit that describes the removed row at this index. */
         public QueueEdit row(int index) {
             return new QueueEdit(topics.get(index), Optional.of(queues.get(index)), Optional.empty());
         }

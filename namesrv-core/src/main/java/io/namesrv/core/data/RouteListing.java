@@ -9,7 +9,7 @@ import java.util.Set;
  * @param writeWithheld the names of the broker groups whose write permission was removed until an operator restores it
  * @param changedTopics the topics that were added or changed after a given version, in no particular order
  * @param topicCount the number of all topics. A caller that maintains a copy of the topics adds {@code changedTopics}
- *     to it. If the copy then has more entries, topics have been removed.
+ *     to it. If the copy then has more than {@code topicCount} entries, topics have been removed.
  */
 public record RouteListing(
         long version,

@@ -100,7 +100,8 @@ public final class KVConfigManager {
     }
 
     /**
-     * Returns the limits that a configuration exceeds, which is possible if it was loaded from an edited file.
+     * Returns the limits that a configuration exceeds. A configuration can exceed limits if it was loaded from an
+     * edited file.
      *
      * @param configTable namespace → key → value
      */
@@ -131,8 +132,8 @@ public final class KVConfigManager {
      * store fails, the stage fails with the {@link IOException} of the store.
      *
      * <p>When the last key of a namespace is removed, the namespace is removed too. The namespace of order topics is
-     * not removed, even if it has no keys. Registration responses contain this namespace. Without it, brokers of
-     * version 4.9 would not clear the order flag of a topic whose key has been removed.
+     * not removed, even if it has no keys. Registration responses contain this namespace. If the namespace were
+     * missing, brokers of version 4.9 would not clear the order flag of a topic whose key has been removed.
      */
     public CompletionStage<KVUpdateResult> deleteKVConfig(String namespace, String key) {
         return submit(namespace, key, Optional.empty());

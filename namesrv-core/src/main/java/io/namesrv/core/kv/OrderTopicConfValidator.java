@@ -4,7 +4,8 @@ import java.util.Optional;
 
 /**
  * Validates the configuration of an order topic: {@code broker:queues(;broker:queues)*}. Producers that receive this
- * value send to these queues instead of the queues in the route. A producer that cannot parse the value sends nothing.
+ * value send to the queues that it lists, instead of the queues in the route. A producer that cannot parse the value
+ * sends nothing.
  *
  * <p>A value is valid if all of Apache's clients can parse it. For example, a ';' at the end is invalid: the Java
  * client ignores it, but the Go client terminates. An empty value has the same effect as no value. The number of queues

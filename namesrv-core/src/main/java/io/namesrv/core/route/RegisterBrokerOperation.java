@@ -282,8 +282,8 @@ final class RegisterBrokerOperation {
     /**
      * Returns whether this registration updates the topics of the group. A master updates the topics, and so does the
      * slave with the smallest id unless it is a 4.x broker. Members that were loaded from the snapshot and have not
-     * registered yet are ignored when the smallest id is determined. Otherwise, if such a member never registered
-     * again, no slave could update the topics.
+     * registered yet are ignored when the smallest id is determined. Such a member may never return, and must not
+     * prevent the other slaves from updating the topics.
      */
     private boolean mayUpdateTopics() {
         if (broker.isMaster()) {

@@ -23,10 +23,16 @@ final class RegistrationCache {
     /** broker name → broker → last registration. */
     private final Map<String, Map<BrokerAddrInfo, CachedRegistration>> byGroup = new HashMap<>();
 
-    /** broker → first topic of each registration with the current data version → number of topics */
+    /**
+     * The registrations that each broker has sent with its current data version: broker → first topic of the
+     * registration → number of topics in the registration.
+     */
     private final Map<BrokerAddrInfo, Map<String, Integer>> parts = new HashMap<>();
 
-    /** Returns the topics of the broker's last registration if that registration had these arguments. */
+    /**
+     * Returns the topics of the broker's last registration if that registration had the same {@code fingerprint} and
+     * {@code deleteMissing}.
+     */
     Optional<TopicSummary> find(Broker broker, Object fingerprint, boolean deleteMissing) {
         Map<BrokerAddrInfo, CachedRegistration> group = byGroup.getOrDefault(broker.brokerName(), Map.of());
         return Optional.ofNullable(group.get(broker.key()))

@@ -32,7 +32,7 @@ final class RegistrationTopicWriter {
         KEEP_TOPICS,
         /** Entries get the registered values, and permission changes by operators stay. */
         UPDATE,
-        /** Entries get the registered values, and permission changes by operators end. */
+        /** Entries get the registered values, and permission changes by operators are discarded. */
         REPLACE
     }
 
@@ -57,7 +57,10 @@ final class RegistrationTopicWriter {
 
     private long comparedChanges;
 
-    /** The indexes in {@link #topics} of the topics that differ, in ascending order from {@link #firstDifferent} on. */
+    /**
+     * The indexes in {@link #topics} of the topics that differ from the tables. The indexes are stored in ascending
+     * order, starting at position {@link #firstDifferent} of this array.
+     */
     private int[] differentIndexes = new int[0];
 
     private int firstDifferent;

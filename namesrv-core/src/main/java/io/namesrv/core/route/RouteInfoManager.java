@@ -344,7 +344,10 @@ public final class RouteInfoManager {
         return tables.read(t -> TopicRouteQuery.find(t, topic, version(t, topic), supportActingMaster));
     }
 
-    /** Like {@link #versionedRoute}, but returns an empty result if the route can be large or the lock is not free. */
+    /**
+     * Like {@link #versionedRoute}, but returns an empty result if the route might be large or the lock is not
+     * available immediately.
+     */
     public Optional<VersionedRoute> trySmallRoute(String topic, boolean supportActingMaster) {
         return tables.tryRead(t -> TopicRouteQuery.isSmall(t, topic)
                         ? Optional.of(TopicRouteQuery.find(t, topic, version(t, topic), supportActingMaster))

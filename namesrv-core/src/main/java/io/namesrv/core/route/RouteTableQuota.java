@@ -96,7 +96,10 @@ final class RouteTableQuota {
         return (int) rows.stream().filter(filter).count();
     }
 
-    /** Returns the growth of brokers and filter servers. A broker may always replace a broker with shorter names. */
+    /**
+     * Returns how many bytes the registration adds for brokers and filter servers. A broker that replaces another
+     * broker does not count as growth, even if its names are longer.
+     */
     private long addedBrokerBytes(Registration registration, List<BrokerLiveInfo> removed) {
         FilterServers filterServers = registration.filterServers();
         long brokerBytes = RouteTableSizeEstimator.of(registration.broker());
@@ -110,7 +113,10 @@ final class RouteTableQuota {
         return (removed.isEmpty() ? brokerBytes : Math.min(0, brokerBytes)) + filterBytes;
     }
 
-    /** Checks an upper bound of the growth, which is much cheaper to calculate than {@link TopicGrowth}. */
+    /**
+     * Returns whether the registration stays within the limits even if all its topics are new. This worst case is much
+     * cheaper to calculate than {@link TopicGrowth}.
+     */
     private boolean fitsIfAllIsNew(Registration registration, long brokerBytes) {
         List<TopicConfig> topics = registration.table().topics();
         List<TopicQueueMappingInfo> mappings = registration.table().mappings();

@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The net growth of topics and mappings that a registration would cause; negative if it removes more than it adds. The
- * running time depends on the topics of the registration and of the groups that it removes.
+ * Calculates how much a registration would add to the topics and mappings in the tables. A result is negative if the
+ * registration removes more than it adds. The running time depends on the topics of the registration and of the groups
+ * that it removes.
  */
 final class TopicGrowth {
     private final RouteTables tables;

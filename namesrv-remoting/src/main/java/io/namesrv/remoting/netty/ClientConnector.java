@@ -25,7 +25,7 @@ final class ClientConnector {
     /** The limits for responses. A single header field may be as large as the whole response. */
     private static final HeaderLimits HEADER_LIMITS = new HeaderLimits(0, 256, 0, 0, 0, 32, 64);
 
-    /** Requests that are queued at the same time share a system call. */
+    /** The maximum number of requests per flush. Requests that are queued at the same time share a system call. */
     private static final int REQUESTS_PER_FLUSH_MAX = 64;
 
     private final EventLoop thread;

@@ -42,7 +42,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     private boolean stopping;
     private long readNanos;
 
-    /** The bytes of the requests that completed synchronously in this read. Released in one call, for speed. */
+    /**
+     * The bytes of the requests that completed synchronously in this read. Their inbound quota is released in a single
+     * call, which is faster than one call per request.
+     */
     private int completedBytes;
 
     ConnectionHandler(

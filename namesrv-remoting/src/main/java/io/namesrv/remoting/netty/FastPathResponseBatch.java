@@ -9,8 +9,8 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the fast path responses to all requests that arrive in one read, and writes and reports them together.
- * Confined to the I/O thread.
+ * Collects the fast path responses to all requests that arrive in one read. Writes the responses together, and reports
+ * them to the observer together. Confined to the I/O thread.
  */
 final class FastPathResponseBatch {
     /** Maximum size of a buffer in bytes. */

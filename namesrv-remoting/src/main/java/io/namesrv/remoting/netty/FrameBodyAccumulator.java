@@ -40,7 +40,7 @@ final class FrameBodyAccumulator {
     }
 
     /**
-     * Appends received bytes up to the end of the body. Takes over the buffer.
+     * Appends received bytes up to the end of the body. Takes ownership of the buffer.
      *
      * @return the bytes after the body, which the caller must release
      */

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** Receives the frames of a connection from its {@link FrameDecoder}. Called on the I/O thread. */
 interface FrameListener {
     /**
-     * Called when bytes arrive, before they are decoded. Each accepted byte is later passed to {@link #onFrame} or
-     * {@link #onBytesDiscarded}.
+     * Called when bytes arrive, before they are decoded. Each accepted byte is later included in the byte count of a
+     * call to {@link #onFrame} or {@link #onBytesDiscarded}.
      *
      * @param bytes number of bytes; 0 if only buffered data is decoded
      * @return false if there is no memory for the bytes, so that the connection must be closed

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 
 /** Closes the connections of a stopping server after their requests are answered. See {@link RemotingServer#stop}. */
 final class GracefulShutdown {
-    /** The time that each step may take after the deadline. */
+    /** The additional time that each remaining shutdown step may take once the deadline has passed. */
     static final Duration FINAL_WAIT = Duration.ofSeconds(1);
 
     /** The period at the end of the shutdown timeout in which the server reads no more requests. */

@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * needs no timer per connection and no work per request, and tolerates pauses of the process. Confined to the event
  * loop.
  *
- * <p>The interval is an eighth of the shorter limit, but at most one second. The event is fired only if a second check
- * has the same result, because after a pause the I/O thread may not have read the data that arrived during the pause.
- * The event is never early, but may be late by up to two intervals plus {@link #RECHECK_DELAY}.
+ * <p>The interval between checks is an eighth of the idle timeout or of the drain deadline, whichever is shorter, but
+ * at most one second. The event is fired only if a second check has the same result, because after a pause the I/O
+ * thread may not have read the data that arrived during the pause. The event is never early, but may be late by up to
+ * two intervals plus {@link #RECHECK_DELAY}.
  */
 final class IdleConnectionChecker {
     /** The delay before the second check. In this time, the I/O thread can read data that has already arrived. */

@@ -38,7 +38,10 @@ final class OpenConnections {
         notifyListeners(listener -> listener.opened(connection));
     }
 
-    /** Removes a closed connection. The listeners are notified after its ordered requests. Called on its I/O thread. */
+    /**
+     * Removes a closed connection. The listeners are notified after the connection's ordered requests have been
+     * processed. Called on the connection's I/O thread.
+     */
     void remove(NettyConnection connection) {
         if (connections.remove(connection.id(), connection)) {
             idleChecker(connection).remove(connection);

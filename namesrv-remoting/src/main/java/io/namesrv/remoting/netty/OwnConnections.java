@@ -7,15 +7,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The open connections that this process has opened. The server recognizes them by their address if the process queries
- * itself. Thread-safe.
+ * Tracks the outgoing connections of this process. When the process queries itself, the server recognizes such a
+ * connection by its address. Thread-safe.
  */
 final class OwnConnections {
     private static final Set<SocketAddress> LOCAL_ADDRESSES = ConcurrentHashMap.newKeySet();
 
     private OwnConnections() {}
 
-    /** Adds a connection from the time it is established until it is closed. */
+    /** Tracks a connection from the time it is established until it is closed. */
     static void addWhenConnected(ChannelFuture connecting) {
         connecting.addListener(connected -> {
             if (connected.isSuccess()) {
@@ -26,7 +26,7 @@ final class OwnConnections {
         });
     }
 
-    /** Returns whether this process has opened the connection that it has accepted. */
+    /** Returns whether an accepted connection comes from this process itself. */
     static boolean contains(Channel accepted) {
         SocketAddress address = accepted.remoteAddress();
         return address != null && LOCAL_ADDRESSES.contains(address);

@@ -144,8 +144,8 @@ public final class RemotingClient implements AutoCloseable {
     }
 
     /**
-     * Closes the connections and stops the thread. Tasks that are already queued may still open connections, which is
-     * impossible after the shutdown of the thread has started. The shutdown therefore starts after these tasks.
+     * Closes the connections and stops the thread. The shutdown of the thread starts after the queued tasks have run,
+     * because these tasks may open connections, and a thread that is shutting down cannot open any.
      */
     private synchronized void closeConnections() {
         if (!closed) {

@@ -108,7 +108,7 @@ final class ResponseWriter {
         });
     }
 
-    /** Sends encoded frames and takes over the buffer. Called on the I/O thread. */
+    /** Sends encoded frames and takes ownership of the buffer. Called on the I/O thread. */
     void send(ByteBuf frames) {
         unsent.add(frames.readableBytes());
         write(frames, frames.readableBytes());

@@ -39,13 +39,18 @@ public interface ServerOptions {
     /** Returns the numbers of unsent bytes at which the server pauses and resumes reading from a connection. */
     WriteBufferWaterMark waterMark();
 
-    /** Returns the TLS mode and contexts; if empty, the first bytes of a TLS connection are an invalid frame. */
+    /**
+     * Returns the TLS mode and contexts. If the result is empty, the server treats a TLS handshake as an invalid frame.
+     */
     Optional<ReloadingSslContexts> tls();
 
     /** Returns the addresses of proxies, which must send a PROXY header. No other address may send this header. */
     CidrSet proxyProtocolFrom();
 
-    /** Returns the maximum time for the PROXY header from its first byte, and separately for the TLS handshake. */
+    /**
+     * Returns the maximum time between the first and the last byte of the PROXY header. The same limit applies
+     * separately to the TLS handshake.
+     */
     Duration handshakeDeadline();
 
     /** Returns the maximum size of a frame in bytes, including its length field. */
@@ -62,7 +67,7 @@ public interface ServerOptions {
     /** Returns the number of unanswered requests at which reading pauses. It resumes at half of this number. */
     int pendingMax();
 
-    /** Returns the maximum time in which a peer reads none of its pending responses. */
+    /** Returns how long a peer may go without reading any of its pending responses. */
     Duration drainDeadline();
 
     /** Returns the maximum size of a connection's unsent responses in bytes. A single response may be larger. */

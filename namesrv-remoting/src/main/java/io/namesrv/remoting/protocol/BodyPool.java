@@ -26,8 +26,8 @@ public final class BodyPool {
     }
 
     /**
-     * Returns a copy of the request with a body, which must be {@linkplain RemotingCommand#releaseBody released}. If the
-     * pool is exhausted, the body gets an array of its own.
+     * Returns a copy of the request with a body from this pool. The body must be
+     * {@linkplain RemotingCommand#releaseBody released}. If the pool is exhausted, the body gets an array of its own.
      *
      * @param writer writes {@code length} bytes to the start of the array
      */
@@ -61,7 +61,10 @@ public final class BodyPool {
         idle.push(new WeakReference<>(array));
     }
 
-    /** The use of an array by one request. The release waits for a running reader, and later reads fail. */
+    /**
+     * An array that holds the body of one request. Releasing the array waits until any read in progress has finished.
+     * Reading a released array fails.
+     */
     final class Lease {
         final int length;
         private byte @Nullable [] array;

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 public final class FastHeaderParser implements RequestHeader {
     private static final int HEADER_BYTES_MAX = 2048;
 
-    /** The maximum number of supported fields. A set of fields fits into the bits of an {@code int}. */
+    /**
+     * The maximum number of supported fields. With this limit, an {@code int} can represent a set of fields, with one
+     * bit per field.
+     */
     private static final int FIELDS_MAX = Integer.SIZE;
 
     /** The maximum number of digits of a supported number. Every number of this length fits a {@code long}. */

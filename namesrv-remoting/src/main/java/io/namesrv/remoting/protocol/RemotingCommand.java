@@ -152,7 +152,10 @@ public final class RemotingCommand implements RequestHeader {
     /** Reads a body without copying it. */
     @FunctionalInterface
     public interface BodyReader<T, E extends Exception> {
-        /** The body is the buffer's array from 0 to its limit. The reader must not modify it or use it after the call. */
+        /**
+         * Reads the body, which is stored in the buffer's array from index 0 to the buffer's limit. The reader must not
+         * modify the array or use it after the call.
+         */
         T read(ByteBuffer body) throws E;
     }
 
@@ -161,7 +164,7 @@ public final class RemotingCommand implements RequestHeader {
         return pooledBody == null ? reader.read(ByteBuffer.wrap(body)) : pooledBody.read(reader);
     }
 
-    /** Returns the body to its {@link BodyPool}, if it has one. */
+    /** Returns the body to its {@link BodyPool}, if the body is pooled. */
     public void releaseBody() {
         if (pooledBody != null) {
             pooledBody.release();

@@ -19,6 +19,6 @@ public sealed interface RequestHeader permits RemotingCommand, FastHeaderParser 
     @Nullable
     String extField(String name);
 
-    /** Returns the decoded request. Only this form may be kept or passed to another thread. */
+    /** Returns the decoded request. Only a decoded request may be kept or passed to another thread. */
     RemotingCommand toCommand();
 }

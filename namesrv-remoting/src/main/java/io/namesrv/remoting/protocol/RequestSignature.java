@@ -111,7 +111,10 @@ public final class RequestSignature {
         return optional != 0 && MessageDigest.isEqual(claimed, signatureInPlace(request, signed & ~optional, key));
     }
 
-    /** Signs the fields whose bits are set. Of several fields with the same name, only the last one counts. */
+    /**
+     * Signs the fields whose bits are set in {@code fieldBits}. Of several fields with the same name, only the last one
+     * counts.
+     */
     private static byte[] signatureInPlace(FastHeaderParser request, int fieldBits, SecretKey key) {
         Mac mac = initMac(key);
         int[] fields = sortedByName(request);

@@ -33,7 +33,9 @@ public final class CipherSuites {
         }
     }
 
-    /** Converts a standard name. The names for TLS 1.3 are the same in OpenSSL. */
+    /**
+     * Converts the standard name of a cipher suite to its OpenSSL name. The names for TLS 1.3 are the same in OpenSSL.
+     */
     static String openSslName(String suite) {
         return suite.contains("_WITH_")
                 ? suite.replaceFirst("^(TLS|SSL)_(RSA_WITH_)?", "")

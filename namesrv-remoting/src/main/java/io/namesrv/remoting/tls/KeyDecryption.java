@@ -22,8 +22,8 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Decrypts private keys that OpenSSL has encrypted with a password. The JDK alone reads neither Triple DES in PBES2,
- * which {@code openssl req -newkey} uses, nor the traditional format.
+ * Decrypts private keys that OpenSSL has encrypted with a password. The JDK cannot read two of these formats by itself:
+ * Triple DES in PBES2, which {@code openssl req -newkey} uses, and OpenSSL's traditional format.
  */
 final class KeyDecryption {
     /** Thrown if a key is encrypted, but there is no password. */

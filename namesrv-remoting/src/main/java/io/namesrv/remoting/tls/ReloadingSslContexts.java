@@ -48,7 +48,7 @@ public final class ReloadingSslContexts {
     /**
      * Creates the contexts, except in test mode. In test mode, they are created on first use or by {@link #prepare},
      * because generating the certificate takes up to a second and would delay the startup. Custom protocols and cipher
-     * suites are always tested now.
+     * suites are always tested in this constructor.
      *
      * @throws IOException if the contexts cannot be created; the message names the invalid file or setting
      */
@@ -100,8 +100,9 @@ public final class ReloadingSslContexts {
     }
 
     /**
-     * Returns the certificate that determines when each loaded file expires. The key is the file's setting. In a
-     * chain, this is the certificate that expires first. Among trusted authorities, it is the one that expires last.
+     * Returns the certificate that determines when each loaded file expires. The map key is the setting that names the
+     * file. A chain expires when any of its certificates has expired. A file of trusted authorities expires when all
+     * its certificates have expired.
      */
     public Map<String, X509Certificate> decisiveCertificates() {
         return options.testMode() ? Map.of() : contexts().decisiveCertificates();
