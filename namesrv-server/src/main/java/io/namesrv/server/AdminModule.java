@@ -148,7 +148,7 @@ final class AdminModule {
         metrics.counter("job_failures_total", "Failed runs of background jobs", "job", context.schedulers()::failures);
     }
 
-    /** Adds the endpoints that both ports have. They expose no sensitive data. */
+    /** Adds the endpoints that the admin port and the metrics port share. These endpoints expose no sensitive data. */
     private void addCommonEndpoints(Router router) {
         new HealthEndpoints(health, context.metrics()).addTo(router);
         new NameServerAddressEndpoint(nameServers).addTo(router);

@@ -54,7 +54,7 @@ public final class NamesrvController implements AutoCloseable {
 
     private static final Duration RATES_INTERVAL = Duration.ofSeconds(1);
 
-    /** How long the old generation must not be collected until memory counts as sufficient again. */
+    /** Memory counts as sufficient again after this time without a collection of the old generation. */
     private static final Duration COLLECTION_INTERVAL = Duration.ofSeconds(30);
 
     /** How often TLS, accounts and views files are checked for changes; the same interval as in Apache's programs. */

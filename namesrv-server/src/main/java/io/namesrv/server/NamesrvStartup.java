@@ -80,7 +80,9 @@ public final class NamesrvStartup {
         }
     }
 
-    /** Prints the settings without changing a file. A start would move a damaged file aside. */
+    /**
+     * Prints the settings without changing a file. Unlike a server start, this method does not rename a damaged file.
+     */
     private static void printConfig(Optional<Path> file) {
         ConfigValidator.Result checked = ConfigValidator.check(ConfigLoader.systemProperties(), System.getenv(), file);
         List<String> errors = PreflightCheck.errors(checked.findings());

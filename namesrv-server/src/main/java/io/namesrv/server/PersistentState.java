@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * The route tables and the key/value settings, with the components that persist them.
  *
  * @param dataFileLock the lock on the file of the key/value settings
- * @param damagedFiles the damaged files with settings that were moved aside since the start of the process
+ * @param damagedFiles the damaged settings files that were renamed since the process started
  * @param fileWriter the single thread that writes settings and key/value settings
  */
 record PersistentState(

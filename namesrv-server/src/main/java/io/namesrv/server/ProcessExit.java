@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ends the process of the name server, with all log lines written and even if a component hangs. */
+/** Ends the process of the name server. Flushes the logs first, and exits even if a component hangs. */
 final class ProcessExit {
     private static final Logger log = LoggerFactory.getLogger(ProcessExit.class);
 

@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The messages of a start on the terminal. Until {@link #close}, these include the warnings of the log, unless the log
- * itself goes to the terminal. If the log is written as JSON, all messages are log entries.
+ * Prints the startup messages to the terminal. Until {@link #close}, also prints logged warnings, unless the log itself
+ * goes to the terminal. If the log is written as JSON, all messages are log entries.
  */
 final class StartupConsole implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StartupConsole.class);

@@ -145,8 +145,8 @@ public final class AccountsFile {
     }
 
     /**
-     * Returns a text as it is written and, if it is an unquoted number, as brokers and {@code mqadmin} read it. Clients
-     * can use either of them.
+     * Returns the value of a key as written in the file. For an unquoted number, also returns the form in which brokers
+     * and {@code mqadmin} read the number. Clients can use either form.
      */
     private static List<String> variants(YamlMap entry, String key) throws BadYamlException {
         return Stream.of(entry.required(key), entry.normalizedText(key))

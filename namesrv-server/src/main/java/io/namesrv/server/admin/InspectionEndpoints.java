@@ -33,8 +33,8 @@ public final class InspectionEndpoints {
     /**
      * The maximum time until all clients have routes without the brokers, in milliseconds.
      *
-     * @param stopped if the connections of the brokers close
-     * @param failed if their machine or the network fails, so that the brokers expire
+     * @param stopped the time if the connections of the brokers close
+     * @param failed the time if the brokers' machine or the network fails, so that the brokers expire
      */
     private record NoticeTimes(long stopped, long failed) {}
 

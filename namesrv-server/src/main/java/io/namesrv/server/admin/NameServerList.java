@@ -29,9 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The name servers that brokers and clients get from the admin server: those of {@code nsaddrList}, else of {@code
- * nsaddrFile}, else of {@code nsaddrDns}. The file and DNS are read in the background, so a request never waits for them.
- * If they fail, the previous list stays in effect.
+ * The name server addresses that brokers and clients get from the admin server. The source is the first setting that is
+ * set: {@code nsaddrList}, {@code nsaddrFile} or {@code nsaddrDns}. The file and DNS are read in the background, so
+ * requests never wait. If a read fails, the previous list stays in effect.
  */
 public final class NameServerList implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(NameServerList.class);
@@ -101,7 +101,7 @@ public final class NameServerList implements AutoCloseable {
         return List.copyOf(servers);
     }
 
-    /** Starts the checks of the file or of DNS, on a thread of their own because a DNS query can take seconds. */
+    /** Starts to poll the file or DNS. Uses a separate thread, because a DNS query can take seconds. */
     public void start() {
         if (file != null || !config.get(ConfigKeys.NSADDR_DNS).isEmpty()) {
             scheduler.submit("name server list", this::refresh);

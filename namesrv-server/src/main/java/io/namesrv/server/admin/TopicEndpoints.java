@@ -160,7 +160,8 @@ public final class TopicEndpoints {
 
     /**
      * Returns the permissions that clients get for at least one broker of a topic: {@code R}, {@code W}, both or none.
-     * They can differ from the registered ones, for example after the write permission of a broker was removed.
+     * The result can differ from the registered permissions, for example after the write permission of a broker was
+     * removed.
      */
     private String publishedPerm(String topic) {
         int perm = routes.pickupTopicRouteData(topic, false).stream()

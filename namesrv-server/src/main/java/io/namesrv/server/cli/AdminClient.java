@@ -37,7 +37,7 @@ final class AdminClient {
         }
     }
 
-    /** The last page that was read of a list, and the number of items on all pages that were read. */
+    /** The result of reading a list: the last page read, and the total number of items read. */
     record ListEnd(JSONObject lastPage, int itemsRead) {}
 
     private final String baseUrl;

@@ -43,7 +43,10 @@ final class HumanReadable {
         return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", size, SIZES.get(unit));
     }
 
-    /** Rewords the message of a rejection for a line that already names the server. JSON contains the original. */
+    /**
+     * Replaces {@code host:port refused:} in an error message by {@code rejected with}, for output lines that already
+     * name the server. JSON output keeps the original message.
+     */
     static String failure(String text) {
         return text.replaceAll("\\S+:\\d+ refused: ", "rejected with ");
     }

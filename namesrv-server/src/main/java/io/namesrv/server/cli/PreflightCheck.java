@@ -187,7 +187,7 @@ public final class PreflightCheck {
         }
     }
 
-    /** Returns the target of a symbolic link, because only its directory must be writable. */
+    /** Returns the target of a symbolic link, because only the target's directory must be writable. */
     private static Path target(Path file) {
         try {
             return file.toRealPath();

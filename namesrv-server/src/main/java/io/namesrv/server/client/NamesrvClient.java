@@ -83,8 +83,8 @@ public final class NamesrvClient implements AutoCloseable {
     }
 
     /**
-     * Returns a client that gets the broker addresses of an address view, wherever it runs. Apache's servers ignore the
-     * view. Both clients share their connections, so closing one of them closes both.
+     * Returns a client that gets the broker addresses of the given address view, regardless of its own address.
+     * Apache's servers ignore the view. Both clients share their connections, so closing one of them closes both.
      *
      * @param view the name of the view, or {@code none} for the addresses that the brokers registered
      */

@@ -39,7 +39,7 @@ final class BrokerComparator {
         return Collections.unmodifiableSet(allDifferences);
     }
 
-    /** Returns the groups that differ, by name and then by the address of each server that has them. */
+    /** Returns the broker groups that differ between servers, keyed by group name and then by server address. */
     Map<String, Map<String, BrokerData>> differingGroups() {
         Map<String, Map<String, BrokerData>> groups = new TreeMap<>();
         for (String name : differencesByBroker.keySet()) {

@@ -23,7 +23,7 @@ import java.util.Set;
  * @param notes differences without an effect on clients, and settings that could not be compared; sorted by kind
  * @param omitted how often a difference was found but not reported, because the maximum number of differences was
  *     reached
- * @param differingGroups the broker groups that differ, by name and then by the address of each server that has them
+ * @param differingGroups the broker groups that differ, keyed by group name and then by server address
  */
 public record ComparisonResult(
         Instant at,

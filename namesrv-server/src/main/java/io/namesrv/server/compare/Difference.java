@@ -27,8 +27,9 @@ public record Difference(
     }
 
     /**
-     * Returns whether {@code other} has a value that differs from the value of {@code one}. If only {@code other} has a
-     * value, the result is true.
+     * Returns whether the servers with the addresses {@code one} and {@code other} have different values. Returns false
+     * if there is no value for the server {@code other}. A missing value for the server {@code one} counts as an empty
+     * text.
      */
     public boolean isBetween(String one, String other) {
         return valuesByServer.containsKey(other)

@@ -39,7 +39,7 @@ public enum DifferenceKind {
     TOPIC_LIST,
     /** A key/value setting or a whole namespace differs. */
     KV,
-    /** A setting of the name servers that changes responses differs. */
+    /** The name servers have different values for a setting that affects their responses. */
     SETTING,
     /** Permissions differ only in the inherit flag, which only brokers use. */
     INHERIT_FLAG,

@@ -98,7 +98,9 @@ public final class PeerComparisonJob implements AutoCloseable {
         this.state = new State(Optional.empty(), initialPeers);
     }
 
-    /** Returns whether there are peers. A list that contains only this name server is detected by {@link #start}. */
+    /**
+     * Returns whether there are peers. Until {@link #start}, this name server counts as a peer if it is in the list.
+     */
     public boolean isEnabled() {
         return enabled;
     }

@@ -8,14 +8,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Compares the settings of name servers that change responses to clients and brokers. */
+/** Compares the name server settings that affect the responses to clients and brokers. */
 final class SettingsComparator {
     static final String ORDER_MESSAGES = "orderMessageEnable";
     static final String ACTING_MASTER = "supportActingMaster";
 
     /**
      * The compared settings that Apache's name servers also have, with their defaults. A server that does not return
-     * such a setting is too old for it, and behaves as with the default.
+     * such a setting predates the setting, and behaves as if it had the default value.
      */
     private static final Map<String, String> DEFAULTS = Map.of(
             ORDER_MESSAGES,

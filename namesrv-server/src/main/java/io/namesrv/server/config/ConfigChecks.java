@@ -4,7 +4,7 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Finds mistakes that the type of a single setting does not reveal. */
+/** Finds configuration mistakes that validating each value against its type cannot detect. */
 final class ConfigChecks {
     /**
      * The minimum idle timeout that causes no warning. Brokers send a heartbeat only every 30 seconds, so a shorter
@@ -51,7 +51,8 @@ final class ConfigChecks {
     }
 
     /**
-     * Reports file values that a variable overrides, if they may be saved run-time changes.
+     * Warns if an environment variable or system property overrides a different value in a file. Checks only updatable
+     * settings, because their value in the file may be a saved run-time change.
      */
     static void checkOverridden(RawSettings variables, RawSettings files, ConfigProblems problems) {
         for (ConfigKey<?> key : ConfigKeys.ALL) {

@@ -138,8 +138,8 @@ public final class ConfigKey<T> {
     }
 
     /**
-     * Returns whether the text only looks like a value: it is empty, although this setting needs a value. An empty text
-     * is a value if the default is empty or if the setting is an optional path, such as {@code pidFile}.
+     * Returns whether the text is empty although this setting needs a value. An empty text is a value if the default is
+     * empty or if the setting is an optional path, such as {@code pidFile}.
      */
     boolean isUnset(String text) {
         boolean canBeEmpty =

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds mistakes in the lines of a properties file: unknown and repeated keys, lost backslashes, and text. */
+/** Finds mistakes in the lines of a properties file: unknown and repeated keys, lost backslashes, and stray text. */
 final class EntryChecker {
     private static final String XML_COMMENT = "<!--";
     private static final String XML_COMMENT_END = "-->";

@@ -47,8 +47,9 @@ public final class MemoryBudget {
             new Cost(LimitKeys.OUTBOUND_TOTAL_MAX, 1, 0.35));
 
     /**
-     * The part of the memory for a default limit without a share. It is not subtracted from the available memory, so
-     * that an optional feature does not reduce the limits of servers that do not use it.
+     * The fraction of the memory that a default limit can use if its {@link Cost} has no share. This fraction is not
+     * subtracted from the available memory, so that an optional feature does not reduce the limits of servers that do
+     * not use it.
      */
     private static final double UNSHARED_PART = 1.0 / 12;
 

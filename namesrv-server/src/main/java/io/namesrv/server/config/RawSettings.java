@@ -69,9 +69,10 @@ final class RawSettings {
     }
 
     /**
-     * Resolves the variables in a path. Earlier versions used the text of the setting as it was, for example with a
-     * blank at the end, and can have stored data there. If only that file exists, it stays in use. The server
-     * stores nothing in the files for TLS.
+     * Resolves the variables in a path. Earlier versions used the text of the setting literally, for example with a
+     * trailing blank, and may have stored data at that literal path. If the literal path exists and the resolved path
+     * does not, returns the literal path. TLS paths are always resolved, because the server stores no data in TLS
+     * files.
      */
     private String resolvePath(ConfigKey<?> key, RawValue rawValue, String path) throws ConfigException {
         String resolved = pathVariables.resolve(path);

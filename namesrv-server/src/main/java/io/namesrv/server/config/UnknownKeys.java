@@ -65,12 +65,15 @@ final class UnknownKeys {
             Map.entry("whitelist", "adminAllowCidrs"),
             Map.entry("allowcidrs", "adminAllowCidrs"));
 
-    /** What users write before a key in scripts, and in the environment and system properties of this server. */
+    /**
+     * Matches the prefixes that users copy from scripts, environment variables and system properties, such as
+     * {@code export} or {@code -D}.
+     */
     private static final Pattern PREFIX = Pattern.compile(
             "^(?:(?:export|set)\\s+)?(?:-D)?(?:rocketmq[._])?(?:(?:namesrv|nameserver)(?:[._]?conf(?:ig)?(?=[._]))?[._]?)?",
             Pattern.CASE_INSENSITIVE);
 
-    /** A separator, also from a Chinese keyboard, after which the value begins. */
+    /** Matches the separator between a key and its value, including the full-width forms of Chinese keyboards. */
     private static final Pattern SEPARATOR = Pattern.compile("\\s*([=:\uFF1D\uFF1A])\\s*");
 
     /** Matches only at the start of a word, so that {@code compressLevel} does not count as SSL. */
@@ -155,7 +158,10 @@ final class UnknownKeys {
         return RESTRICTION.matcher(name).find();
     }
 
-    /** Returns whether the value restricts nothing. The test mode of TLS trusts all peers, so it is the reverse. */
+    /**
+     * Returns whether the value turns the restriction off. The TLS test mode trusts all peers, so for this setting the
+     * result is true if the value turns the mode on.
+     */
     private static boolean isHarmless(String name, String value) {
         return OFF.contains(value.toLowerCase(Locale.ROOT)) != name.equals(TlsKeys.TEST_MODE.name());
     }

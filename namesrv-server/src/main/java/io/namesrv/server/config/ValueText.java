@@ -10,7 +10,7 @@ final class ValueText {
     /** A comment after a value that contains no blanks, such as a number. */
     private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)(?:[#\uFF03]|//)");
 
-    /** What is probably a comment after a value that can contain any character, such as a path. */
+    /** Matches a probable comment after a free-form value, such as a path. */
     private static final Pattern PROBABLE_COMMENT = Pattern.compile("\\s[#\uFF03]|(?:^|\\s)(?:[#\uFF03;]|//)\\s");
 
     private ValueText() {}

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 record ValueType<T>(
         String name, String range, Function<String, Optional<String>> normalizer, Function<String, T> converter) {
     /**
-     * The separators of a list, also from a Chinese keyboard. Users confuse them, because some settings of
-     * RocketMQ use commas and others semicolons.
+     * The separators of a list, including the full-width forms of Chinese keyboards. Users confuse separators, because
+     * some settings of RocketMQ use commas and others semicolons.
      */
     private static final Pattern SEPARATOR = Pattern.compile("[,;\uFF0C\uFF1B\u3001]");
 

@@ -102,7 +102,10 @@ public final class EventLog {
         return events;
     }
 
-    /** Waits until there is an event after {@code seq} or {@code cancelled} returns true after {@link #wakeWaiting}. */
+    /**
+     * Waits until there is an event after {@code seq}, or until {@code cancelled} returns true. Call
+     * {@link #wakeWaiting} to make a waiting thread check {@code cancelled} again.
+     */
     synchronized void awaitAfter(long seq, BooleanSupplier cancelled) throws InterruptedException {
         while (next - 1 <= seq && !cancelled.getAsBoolean()) {
             wait();

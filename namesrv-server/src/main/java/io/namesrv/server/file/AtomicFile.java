@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A write creates {@code name.tmp} in the same directory, syncs it, keeps the previous file as {@code name.prev},
  * renames {@code name.tmp} to {@code name}, and syncs the directory. New files have mode 0600 and new directories 0700;
- * existing files keep their mode. A process of root gives new files the owner of the directory, and existing files keep
- * their owner. If {@code name} is a symbolic link, its target is replaced. If {@code name} cannot be replaced, for
- * example because it is mounted into a container, it is overwritten (see {@link InPlaceWriter}).
+ * existing files keep their mode. If the process runs as root, new files get the owner of the directory, and existing
+ * files keep their owner. If {@code name} is a symbolic link, its target is replaced. If {@code name} cannot be
+ * replaced, for example because it is mounted into a container, it is overwritten (see {@link InPlaceWriter}).
  *
  * <p>Not safe for concurrent writes by several threads or processes.
  */
@@ -192,7 +192,7 @@ public final class AtomicFile {
     }
 
     /**
-     * Returns the path to read the content from. This is another file if the process ended while it overwrote the file.
+     * Returns the path to read the content from. After an interrupted in-place write, this path is {@code name.new}.
      */
     public Path current() throws IOException {
         Path file = target();
@@ -210,8 +210,8 @@ public final class AtomicFile {
     }
 
     /**
-     * Completes a write that the end of the process has interrupted. Until then, this class ignores changes of the file
-     * by other programs.
+     * Completes a write that was interrupted when the process ended. Until the write is completed, this class ignores
+     * changes that other programs make to the file.
      */
     public void completePendingWrite() throws IOException {
         InPlaceWriter.completePendingWrite(target());

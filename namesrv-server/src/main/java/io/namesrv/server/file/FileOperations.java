@@ -110,7 +110,10 @@ public final class FileOperations {
         }
     }
 
-    /** Gives a new file or directory the owner of its directory, so that this user can use it after a run as root. */
+    /**
+     * Sets the owner of a new file or directory to the owner of its parent directory. That user then still has access
+     * after the server has run as root.
+     */
     private static void adoptOwnerOfDirectory(Path created) throws IOException {
         if (hasModes(created)) {
             copyOwner(directory(created), created);
@@ -136,8 +139,8 @@ public final class FileOperations {
     }
 
     /**
-     * Writes the content, copies owner and mode of the file that {@code file} will replace, if that exists, and syncs
-     * the file. Fails if the file has been replaced by a symbolic link.
+     * Writes the content to {@code file} and syncs it. Copies the owner and mode from {@code replaced} if that file
+     * exists. Fails if {@code file} has been replaced by a symbolic link.
      */
     static void fill(Path file, AtomicFile.Content content, Path replaced) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
@@ -150,7 +153,7 @@ public final class FileOperations {
         }
     }
 
-    /** Like the other method, but also reads the file back to verify it. */
+    /** Like {@link #fill(Path, AtomicFile.Content, Path)}, but also reads the file back to verify it. */
     static void fill(Path file, byte[] content, Path replaced) throws IOException {
         fill(file, channel -> writeAll(channel, ByteBuffer.wrap(content)), replaced);
 

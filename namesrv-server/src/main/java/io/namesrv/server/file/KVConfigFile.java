@@ -124,7 +124,10 @@ public final class KVConfigFile implements KVConfigManager.Store {
         }
     }
 
-    /** Returns the file next to the target of a symbolic link, because the directory of the link may be read-only. */
+    /**
+     * Returns the checksum file. If the settings file is a symbolic link, the checksum file is next to the link's
+     * target, because the directory of the link may be read-only.
+     */
     private AtomicFile checksums() throws IOException {
         Path target = FileOperations.followLinks(path);
         return AtomicFile.withoutBackup(AtomicFile.sibling(target, ".crc"));

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 final class KVConfigJson {
     private static final String CONFIG_TABLE = "configTable";
-    /** The forms that the JSON parsers of Apache's NameServer accept too. */
+    /** Accepts unquoted field names, as the JSON parsers of Apache's NameServer do. */
     private static final JSONReader.Feature[] LENIENT = {JSONReader.Feature.AllowUnQuotedFieldNames};
 
     private KVConfigJson() {}

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Damaged files, which are moved to {@code name.bad-<time>}. For each file, only the newest are retained. */
+/** Moves damaged files to {@code name.bad-<time>}. Retains only the newest damaged versions of each file. */
 public final class Quarantine {
     private static final Logger log = LoggerFactory.getLogger(Quarantine.class);
 

@@ -113,8 +113,9 @@ public record TextFile(String text, Charset charset, boolean hasByteOrderMark) {
     }
 
     /**
-     * Returns whether most of the two-byte characters are among the 3,755 common ones, which begin with B0 to D7. In
-     * ISO 8859-1, these bytes are capital letters and signs, so European text hardly ever contains such pairs.
+     * Returns whether most of the two-byte characters are among the 3,755 common Chinese characters, whose first byte
+     * is B0 to D7. In ISO 8859-1, these bytes are capital letters and signs, so European text hardly ever contains such
+     * pairs.
      */
     private static boolean hasCommonChineseCharacters(byte[] content) {
         int common = 0;

@@ -40,7 +40,7 @@ public final class YamlMap {
     private static final LoadSettings SETTINGS =
             LoadSettings.builder().setSchema(new CoreSchema()).build();
 
-    /** The number of letters at the start of a key by which a misspelt key is recognized. */
+    /** The number of leading letters that an unknown key must share with a known key to count as a misspelling. */
     private static final int MIN_COMMON_START = 4;
 
     private static final Pattern INDENTATION_WITH_TAB = Pattern.compile(" *\t");

@@ -8,7 +8,9 @@ public enum LogFormat {
     STDOUT,
     JSON;
 
-    /** Returns the format of an environment. The start scripts have already replaced invalid values. */
+    /**
+     * Returns the format that the environment variables select. The start scripts have already replaced invalid values.
+     */
     public static LogFormat of(Map<String, String> environment) {
         return switch (environment.getOrDefault("NAMESRV_LOG_FORMAT", "file")) {
             case "stdout" -> STDOUT;

@@ -55,7 +55,7 @@ public final class LogbackFile {
     /**
      * Configures the log of this process. Must be called before the first logger is created.
      *
-     * @return the error of the file, which the caller must log
+     * @return the error from loading the file, if any; the caller must log it
      */
     public static Optional<String> load(Map<String, String> environment) {
         String name = System.getProperty(FILE_PROPERTY);
@@ -88,7 +88,7 @@ public final class LogbackFile {
         }
     }
 
-    /** Loads the file or its built-in copy, and watches the file. Returns the error of the file. */
+    /** Loads the file or its built-in copy, and watches the file. Returns the error from loading the file, if any. */
     Optional<String> load() {
         Optional<String> error = file == null ? Optional.of("no such file") : configure(file, file);
         if (error.isPresent() && configureBuiltIn().isPresent() && file != null) {
@@ -138,7 +138,10 @@ public final class LogbackFile {
         return Optional.of(errors).filter(text -> !text.isEmpty());
     }
 
-    /** A reference to a missing appender is only a warning of Logback, but it disables a log. */
+    /**
+     * Returns whether a status counts as an error. Logback only warns about a reference to a missing appender, but this
+     * method treats the warning as an error because the mistake disables a log.
+     */
     private static boolean isError(Status status) {
         return status.getLevel() == Status.ERROR || status.getMessage().contains("could not be found");
     }
@@ -160,7 +163,10 @@ public final class LogbackFile {
         }
     }
 
-    /** Some errors, such as a missing file name pattern, end Logback's task with an exception and without an event. */
+    /**
+     * Handles a reload that ended without an event from Logback. This happens if Logback's reload task throws an
+     * exception, for example because a file name pattern is missing.
+     */
     private void checkEnded() {
         if (reading) {
             onChanged();

@@ -16,7 +16,7 @@ public final class WarningForwarder extends AppenderBase<ILoggingEvent> {
         this.listener = listener;
     }
 
-    /** Starts to forward. Returns a callback that ends it. */
+    /** Starts forwarding to the listener. Returns a callback that stops the forwarding. */
     public static Runnable forwardTo(Consumer<String> listener) {
         if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
             return () -> {};

@@ -44,7 +44,8 @@ public final class RouteTableMetrics {
     /**
      * Registers the time since the last heartbeat of each broker, for at most 1000 brokers.
      *
-     * @param brokers returns all brokers. They are selected by name, so that every scrape contains the same brokers.
+     * @param brokers returns all brokers. The exported brokers are selected by name, so that every scrape contains the
+     *     same brokers.
      */
     public static void registerBrokerAges(
             NamesrvMetrics metrics, Supplier<List<BrokerLiveInfo>> brokers, MonotonicClock clock) {

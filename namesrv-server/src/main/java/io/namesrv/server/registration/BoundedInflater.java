@@ -36,8 +36,8 @@ final class BoundedInflater extends InflaterInputStream {
     }
 
     /**
-     * Returns the next bytes, which are valid until the next call. Reads ahead. The buffer grows only as bytes are inflated,
-     * so that a forged length cannot cause a large allocation.
+     * Returns the next {@code length} bytes, which are valid until the next call. May inflate more bytes than
+     * requested. The buffer grows only as bytes are inflated, so that a forged length cannot cause a large allocation.
      */
     ByteBuffer next(int length) throws IOException {
         while (inflated.remaining() < length) {

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when and where registrations (103) are decoded. An unchanged registration is not decoded at all. A small one is
- * decoded on the calling thread. A large one waits for a thread of a separate executor, so that many of them at the same
- * time do not delay the heartbeats of other brokers.
+ * Decides when and where registrations (103) are decoded. An unchanged registration is not decoded at all. A small one
+ * is decoded on the calling thread. A large registration waits for a thread of a separate executor, so that a burst of
+ * large registrations does not delay the heartbeats of other brokers.
  *
  * <p>If a registration exceeds the memory quota for decoded bodies, it waits until other registrations have released
  * enough quota. Then it is decoded again from the start. A waiting registration occupies no thread and no quota. If the

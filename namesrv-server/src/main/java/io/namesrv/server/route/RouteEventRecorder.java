@@ -145,7 +145,10 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             }
         }
 
-        /** Records or counts a topic. The text is only built for the few topics of a large change that get an event. */
+        /**
+         * Records an event for a topic, or only counts the topic if the event limit is reached. Calls {@code text} only
+         * if an event is recorded.
+         */
         private void recordTopic(EventType type, String name, String broker, Supplier<String> text) {
             if (namedTopics++ < namedTopicsMax) {
                 EventDetails event = EventDetails.of(type, text.get()).topic(name);

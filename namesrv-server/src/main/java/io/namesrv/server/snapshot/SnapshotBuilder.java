@@ -152,7 +152,7 @@ final class SnapshotBuilder {
         }
     }
 
-    /** Returns the members of a group that have the cluster and the address of a change. */
+    /** Returns the members of a group whose cluster and address match the row {@code change}. */
     private List<SnapshotRow> membersAt(String brokerName, SnapshotRow change) {
         SnapshotRow group = groups.get(brokerName);
         if (group == null || !group.cluster.equals(change.cluster)) {

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Something that a {@link SnapshotLoader} has noticed. The server {@linkplain #handle handles} findings at startup. The
- * command line only reports them.
+ * A problem or progress message that a {@link SnapshotLoader} reports. The server {@linkplain #handle handles} findings
+ * at startup. The command line only reports them.
  *
  * @param path the file or directory
  * @param logText the log line; for a corrupt file, the reason

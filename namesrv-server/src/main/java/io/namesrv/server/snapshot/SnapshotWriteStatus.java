@@ -119,7 +119,7 @@ public final class SnapshotWriteStatus {
     }
 
     /**
-     * Returns the wall-clock time, in milliseconds, of the last successful write after which no kind of write failed; 0
+     * Returns the wall-clock time, in milliseconds, of the last successful write that left {@link #isFailing} false; 0
      * if there was none.
      */
     public long lastSuccess() {

@@ -55,8 +55,8 @@ final class SnapshotWriter implements Runnable {
     private static final long UNSAVED_BYTES_MAX = Math.min(64 << 20, HEAP / 32);
 
     /**
-     * If it takes one second to write a full snapshot, the next one starts at least this many seconds later. This pause
-     * prevents continuous writes when the routes change often.
+     * The minimum pause after a full snapshot, as a multiple of the time that it took to write. This pause prevents
+     * continuous writes when the routes change often.
      */
     private static final int FULL_PAUSE_FACTOR = 10;
 

@@ -6,7 +6,10 @@ import io.namesrv.server.snapshot.RouteSnapshotManager;
 /** Describes the phase of the server between startup and shutdown. */
 public record ServerPhase(ReadinessState state, RouteSnapshotManager snapshots, StartupGate startupGate) {
 
-    /** Returns whether the server is ready and accepts route queries. Before that, its tables can be incomplete. */
+    /**
+     * Returns whether the server is ready and accepts route queries. Until the server is ready, its route tables can be
+     * incomplete.
+     */
     public boolean servesRoutes() {
         return state.isReady() && startupGate.remainingMillis() == 0;
     }

@@ -26,7 +26,7 @@ public final class ThroughputSampler implements Runnable {
     private static final int INTERVALS_MAX = 60;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** The values of the counters by name, and of the buckets of {@link LatencyHistogram}, at one time. */
+    /** One sample: the counter values by name, and the bucket counts of {@link LatencyHistogram}. */
     record Sample(long nanos, Map<String, Long> counts, List<Long> latencies) {
         long count(String name) {
             return counts.getOrDefault(name, 0L);
@@ -91,7 +91,7 @@ public final class ThroughputSampler implements Runnable {
         return rates;
     }
 
-    /** Returns the increase per second of a counter in the last seconds, or since the start if that was later. */
+    /** Returns a counter's increase per second over the last {@code seconds}, or over the uptime if it is shorter. */
     synchronized double rate(String name, int seconds) {
         long nanos = sample(0).nanos() - sample(seconds).nanos();
         long increase = sample(0).count(name) - sample(seconds).count(name);
