@@ -86,11 +86,19 @@ record LocalJvm(ProcessHandle process, Duration timeout) implements ResourceUsag
 
     private String jcmd(String command) throws IOException {
         Path program = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        Process jcmd = new ProcessBuilder(program.toString(), Long.toString(process.pid()), command)
-                .redirectErrorStream(true)
-                .start();
-        CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(jcmd::destroyForcibly);
-        return new String(jcmd.getInputStream().readAllBytes(), ISO_8859_1);
+        // Newer JVMs stay paused until their output is read, and a pipe can fill up.
+        Path output = Files.createTempFile("namesrv-jcmd", ".txt");
+        try {
+            Process jcmd = new ProcessBuilder(program.toString(), Long.toString(process.pid()), command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start();
+            CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(jcmd::destroyForcibly);
+            jcmd.onExit().join();
+            return Files.readString(output, ISO_8859_1);
+        } finally {
+            Files.delete(output);
+        }
     }
 }
