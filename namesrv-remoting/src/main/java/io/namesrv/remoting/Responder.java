@@ -25,6 +25,6 @@ public interface Responder {
      */
     void finish(@Nullable RemotingCommand response, int frameBytes);
 
-    /** Sends a deferred response, whose request is not pending any more. Called on any thread. */
+    /** Sends a deferred response. Does not change the number of pending requests. Called on any thread. */
     void sendDeferred(RemotingCommand response);
 }

@@ -83,7 +83,7 @@ final class JsonFields {
                 .toList();
     }
 
-    /** Returns whether one of the fields contains a text, ignoring case; true if there is no text. */
+    /** Returns whether one of the fields contains {@code text}, ignoring case; true if {@code text} is absent. */
     static boolean anyContains(JSONObject object, Optional<String> text, String... names) {
         String searched = text.orElse("").toLowerCase(Locale.ROOT);
         return Stream.of(names)

@@ -182,7 +182,7 @@ final class RouteComparator {
         return differences.stream().allMatch(difference -> difference.kind().isNote());
     }
 
-    /** Returns whether a difference between permissions concerns clients, or only the inherit flag. */
+    /** Returns {@code INHERIT_FLAG} if the permissions differ only in that flag, otherwise {@code PERM}. */
     private static DifferenceKind permissionKind(String broker, Collection<RouteView> views) {
         long effective = views.stream()
                 .map(view -> queue(view, broker).perm() & ~PermName.INHERIT)

@@ -65,7 +65,7 @@ public final class ReloadingFile<T> {
         return Optional.ofNullable(error);
     }
 
-    /** Checks the file and parses it if it has changed. Logs an error once for each content. Not thread-safe. */
+    /** Checks the file and parses it if it has changed. Logs each invalid version once. Not thread-safe. */
     public void reload() {
         boolean changed = false;
         try {

@@ -126,7 +126,7 @@ public final class RouteChangeMonitor implements AutoCloseable {
         checkTopics(topics);
     }
 
-    /** Checks the waits for a broker's current topics. A topic that was just removed triggers its own check. */
+    /** Schedules a check of a broker's current topics. A topic that was just removed triggers its own check. */
     private void checkTopicsOfBroker(String brokerName) {
         if (queuedBrokers.add(brokerName)) {
             executor.execute(() -> {

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The change log of a full snapshot on disk, and the changes that are not written yet. Once a change is missing, the
+ * The change log of a full snapshot on disk, and the changes that are not written yet. If a change is lost, the
  * log is outdated: it accepts no more changes, and only the next full snapshot can persist the routes. Not thread-safe.
  */
 final class ChangeLogFile implements AutoCloseable {

@@ -86,7 +86,7 @@ public final class AddressView {
     }
 
     /**
-     * Returns a route with the addresses of this view. A group whose members are all omitted loses its queues.
+     * Returns a route with the addresses of this view. Omitted groups are removed together with their queues.
      *
      * @param actingMasterIds the registered IDs of the slaves that the route shows as masters, by broker name
      */
