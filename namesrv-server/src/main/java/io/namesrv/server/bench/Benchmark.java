@@ -2,20 +2,25 @@ package io.namesrv.server.bench;
 
 import io.namesrv.server.bench.Workload.Trait;
 import io.netty.util.concurrent.FastThreadLocalThread;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Runs workloads against several servers in turn. Only the creating thread may use it, except for {@link #cancel}. */
 public final class Benchmark implements AutoCloseable {
+    /** One server's part of a round. */
+    private interface Turn {
+        Map<Metric, Double> run() throws IOException;
+    }
+
+    private record Participant(String server, Turn turn) {}
+
     private final List<Target> targets;
     private final Timing timing;
     private final IoLoop loop;
@@ -28,7 +33,7 @@ public final class Benchmark implements AutoCloseable {
     }
 
     /**
-     * Runs a workload and then removes its brokers and topics from the servers, also after a failure.
+     * Runs a workload and then removes its brokers and topics from the servers, also after a failure. A server with a start command gets a new process for the workload, or for each round of a cold workload.
      *
      * @return the results, sorted by metric and then in the order of the servers; unknown values are omitted
      * @throws ConnectException if a server accepts no connection
@@ -52,54 +57,73 @@ public final class Benchmark implements AutoCloseable {
     }
 
     private List<Series> runTrials(Workload workload) throws IOException {
-        Layout layout = workload.layout();
-        List<Trial> trials = new ArrayList<>();
-        Closeable cleanup = () -> closeAll(trials.iterator());
-        try (EchoServer echo = new EchoServer(names, layout);
-                cleanup) {
+        boolean cold = workload.is(Trait.COLD);
+        try (TrialGroup group = new TrialGroup(loop, names, workload.layout(), timing)) {
+            List<Participant> participants = new ArrayList<>();
+            List<Trial> running = new ArrayList<>();
             for (Target target : targets) {
-                new Load(loop, target, 1, 1).close(); // fail before any server is changed
-                ResourceUsage usage = LocalJvm.listeningOn(target.address(), timing.timeout());
-                trials.add(new Trial(loop, target, usage, names, layout, timing));
+                if (cold && target.startCommand() != null) {
+                    participants.add(new Participant(target.name(), () -> runInNewProcess(workload, target)));
+                } else {
+                    Trial trial = group.open(target);
+                    running.add(trial);
+                    participants.add(new Participant(target.name(), turn(workload, trial, group)));
+                }
             }
             if (workload.is(Trait.READ_ONLY)) {
                 // The echo server is the first to warm up, because this also warms up the generator.
-                Trial limit = new Trial(loop, echo.target(), echo, names, layout, timing);
-                warmUp(workload, limit, trials);
-                for (Trial trial : trials) {
-                    sendHeartbeats(trials);
+                Turn echo = turn(workload, group.openEcho(), group);
+                warmUp(echo);
+                participants.add(new Participant(Target.ECHO, echo));
+                for (Trial trial : running) {
+                    group.sendHeartbeats();
                     trial.register();
                 }
-                trials.add(limit);
             }
-            if (workload.is(Trait.COLD)) {
-                return measure(workload, trials, 1);
+            if (cold) {
+                return measure(participants, running.isEmpty() ? timing.rounds() : 1);
             }
-            for (Trial trial : trials.subList(0, targets.size())) {
-                warmUp(workload, trial, trials);
+            for (Trial trial : running) {
+                warmUp(turn(workload, trial, group));
             }
-            return measure(workload, trials, timing.rounds());
+            return measure(participants, timing.rounds());
         }
     }
 
-    private void warmUp(Workload workload, Trial trial, List<Trial> trials) throws IOException {
+    private static Turn turn(Workload workload, Trial trial, TrialGroup group) {
+        return () -> {
+            group.sendHeartbeats();
+            return workload.round().run(trial);
+        };
+    }
+
+    private Map<Metric, Double> runInNewProcess(Workload workload, Target target) throws IOException {
+        try (TrialGroup group = new TrialGroup(loop, names, workload.layout(), timing)) {
+            Trial trial = group.open(target);
+            if (workload.is(Trait.READ_ONLY)) {
+                trial.register();
+            }
+            return workload.round().run(trial);
+        }
+    }
+
+    private void warmUp(Turn turn) throws IOException {
         long start = System.nanoTime();
         while (System.nanoTime() - start < timing.warmup().toNanos()) {
-            sendHeartbeats(trials);
-            workload.round().run(trial);
+            turn.run();
         }
     }
 
-    private static List<Series> measure(Workload workload, List<Trial> trials, int rounds) throws IOException {
+    private static List<Series> measure(List<Participant> participants, int rounds) throws IOException {
         Map<Metric, Map<String, List<Double>>> values = new EnumMap<>(Metric.class);
-        List<Trial> order = new ArrayList<>(trials);
+        List<Participant> order = new ArrayList<>(participants);
         for (int round = 0; round < rounds; round++) {
-            for (Trial trial : order) {
-                sendHeartbeats(trials);
-                workload.round()
-                        .run(trial)
+            for (Participant participant : order) {
+                participant
+                        .turn()
+                        .run()
                         .forEach((metric, value) -> values.computeIfAbsent(metric, key -> new LinkedHashMap<>())
-                                .computeIfAbsent(trial.server(), key -> new ArrayList<>())
+                                .computeIfAbsent(participant.server(), key -> new ArrayList<>())
                                 .add(value));
             }
             Collections.reverse(order);
@@ -111,23 +135,6 @@ public final class Benchmark implements AutoCloseable {
             }
         }));
         return results;
-    }
-
-    /** Sends heartbeats, so that brokers do not expire on the servers that wait for their turn. */
-    private static void sendHeartbeats(List<Trial> trials) throws IOException {
-        for (Trial trial : trials) {
-            trial.sendHeartbeats();
-        }
-    }
-
-    /** Closes every trial, even if some of them fail. */
-    private static void closeAll(Iterator<Trial> trials) throws IOException {
-        if (trials.hasNext()) {
-            Trial trial = trials.next();
-            try (trial) {
-                closeAll(trials);
-            }
-        }
     }
 
     /** Makes the current or next run clean up and fail. Thread-safe. */

@@ -10,6 +10,8 @@ public enum Metric {
     REGISTRATION_CPU("cpuMillisPerRegistration", "CPU ms/registration"),
     REGISTRATION_LOAD("percentOfPlannedRegistrations", "% of planned registrations"),
     REMOVAL_TIME("removalMillis", "removal ms"),
+    START_TIME("startMillis", "start ms"),
+    FIRST_RESPONSE("firstResponseMillis", "first response ms"),
     TOPIC_HEAP("heapMebibytes", "heap MiB"),
     CONNECTION_HEAP("heapBytesPerConnection", "heap bytes/connection");
 

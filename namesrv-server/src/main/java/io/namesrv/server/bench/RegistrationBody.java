@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32;
+import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 
 /** The body of a registration, as a broker of RocketMQ 5 encodes it. */
@@ -71,7 +72,9 @@ final class RegistrationBody {
 
     private static byte[] compressed(Names names, int[] topics, int revision) {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(body)))) {
+        Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION);
+        try (DataOutputStream out =
+                new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(body, deflater)))) {
             writeText(out, dataVersion(revision));
             out.writeInt(topics.length);
             for (int topic : topics) {
@@ -82,6 +85,8 @@ final class RegistrationBody {
             out.writeInt(0); // queue mappings
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } finally {
+            deflater.end();
         }
         return body.toByteArray();
     }

@@ -31,6 +31,7 @@ final class Trial implements Closeable {
     private final SplittableRandom random = new SplittableRandom(0);
     private @Nullable Load brokers;
     private @Nullable Double initialHeapBytes;
+    private double startMillis = Double.NaN;
 
     Trial(IoLoop loop, Target target, ResourceUsage usage, Names names, Layout layout, Timing timing) {
         this.loop = loop;
@@ -42,8 +43,24 @@ final class Trial implements Closeable {
         brokerRequests = new BrokerRequests(names, layout);
     }
 
-    String server() {
+    private String server() {
         return target.name();
+    }
+
+    void recordStartTime(Duration startTime) {
+        startMillis = startTime.toNanos() / 1e6;
+    }
+
+    /** Also measures the first query, because an open port does not show that the server is ready. */
+    Map<Metric, Double> start() throws IOException {
+        try (Load client = new Load(loop, target, 1, 1)) {
+            client.sendOnce(routeQuery(layout.topics()), 1);
+            return Map.of(
+                    Metric.START_TIME,
+                    startMillis,
+                    Metric.FIRST_RESPONSE,
+                    client.latencies().quantileMillis(1));
+        }
     }
 
     /** Registers the brokers unless they are registered, and returns their connections. */
@@ -91,6 +108,7 @@ final class Trial implements Closeable {
 
     Map<Metric, Double> firstRegistrations() throws IOException {
         Requests registrations = brokerRequests.registrations(Content.UNCHANGED);
+        loop.runFor(timing.leadIn()); // the rest of the start or of the previous removal must not count
         brokers = new Load(loop, target, layout.brokers(), 1);
         double cpuBefore = usage.cpuNanos();
         long start = System.nanoTime();

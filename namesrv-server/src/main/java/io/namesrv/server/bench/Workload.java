@@ -19,8 +19,10 @@ public final class Workload {
          * The rounds only query routes. The brokers register before the first round, and the echo server takes part.
          */
         READ_ONLY,
-        /** Measures a server that has just started: there is one round and no warm-up. */
+        /** Measures a server that has just started, without a warm-up. A server without a start command has only one round. */
         COLD,
+        /** Measures the start itself, so the servers need start commands. */
+        START,
         /** Measures the growth of the heap, which the tables and garbage of earlier workloads would hide. */
         HEAP
     }
@@ -53,6 +55,7 @@ public final class Workload {
             new Workload("removal", FULL_64, Trial::removal),
             new Workload("heap-connections", SMALL, trial -> trial.connectionHeap(5000), Trait.HEAP),
             new Workload("heap-topics", new Layout(100_000, 4, 16), Trial::topicHeap, Trait.HEAP),
+            new Workload("cold-start", SMALL, Trial::start, Trait.COLD, Trait.START),
             new Workload("cold-route", SMALL, trial -> trial.sequentialQueries(1000), Trait.COLD, Trait.READ_ONLY),
             new Workload("cold-register", FULL_64, Trial::firstRegistrations, Trait.COLD));
 
@@ -80,18 +83,27 @@ public final class Workload {
     /**
      * Returns the workloads with these names. The first word of a name, such as {@code route}, selects a group.
      *
-     * @throws IllegalArgumentException if a name is unknown, or if a workload for a new server is not the first
+     * @throws IllegalArgumentException if a name is unknown
      */
     public static List<Workload> select(List<String> names) {
-        List<Workload> selected =
-                names.stream().flatMap(name -> named(name).stream()).distinct().toList();
-        for (int i = 1; i < selected.size(); i++) {
-            Workload workload = selected.get(i);
-            if (!workload.canFollow(selected.get(i - 1))) {
+        return names.stream().flatMap(name -> named(name).stream()).distinct().toList();
+    }
+
+    /**
+     * Checks that servers without a start command can run the workloads in this order.
+     *
+     * @throws IllegalArgumentException if a workload needs a new process
+     */
+    public static void checkNoStartNeeded(List<Workload> workloads) {
+        for (int i = 0; i < workloads.size(); i++) {
+            Workload workload = workloads.get(i);
+            if (workload.is(Trait.START)) {
+                throw new IllegalArgumentException(workload.name + " needs --start");
+            }
+            if (i > 0 && !workload.canFollow(workloads.get(i - 1))) {
                 throw new IllegalArgumentException(workload.name + " needs newly started servers and must run first");
             }
         }
-        return selected;
     }
 
     private boolean canFollow(Workload previous) {

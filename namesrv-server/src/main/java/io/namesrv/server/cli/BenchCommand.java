@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command {@code bench}: measures running name servers. */
+/** The command {@code bench}: measures name servers. */
 @Command(
         name = "bench",
         description =
@@ -48,7 +48,7 @@ final class BenchCommand implements Callable<Integer> {
             defaultValue = "route-64x1,route-16x32,register-unchanged,register-changed",
             completionCandidates = WorkloadNames.class,
             description =
-                    "${COMPLETION-CANDIDATES}; or the groups route, register and heap (default: ${DEFAULT-VALUE})")
+                    "${COMPLETION-CANDIDATES}; or the groups route, register, heap and cold (default: ${DEFAULT-VALUE})")
     private List<String> workloads = List.of();
 
     @Option(
@@ -73,6 +73,13 @@ final class BenchCommand implements Callable<Integer> {
                     + " (default: ${DEFAULT-VALUE})")
     private double warmup;
 
+    @Option(
+            names = "--start",
+            paramLabel = "COMMAND",
+            description = "shell command that starts a server; once for each HOST:PORT, in the same order. Each"
+                    + " workload, and each round of a cold workload, then gets a new process")
+    private List<String> startCommands = List.of();
+
     @Option(names = "--allow-remote", description = "allow addresses other than loopback")
     private boolean allowRemote;
 
@@ -95,20 +102,34 @@ final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CliException {
         try {
-            List<Target> targets = new ArrayList<>();
-            for (String address : RemotingClientOptions.parseAddresses(servers)) {
-                targets.add(Target.resolve(address, allowRemote));
+            List<Workload> selected = Workload.select(workloads);
+            if (startCommands.isEmpty()) {
+                Workload.checkNoStartNeeded(selected);
             }
-            if (targets.isEmpty()) {
-                throw new IllegalArgumentException("expected: at least one HOST:PORT");
-            }
-            run(targets, Workload.select(workloads), timing());
+            run(targets(), selected, timing());
             return ExitCode.SUCCESS;
         } catch (ConnectException | UnknownHostException e) {
             throw new CliException(ExitCode.UNREACHABLE, String.valueOf(e.getMessage()), e);
         } catch (IOException | IllegalArgumentException e) {
             throw new CliException(ExitCode.FAILURE, String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private List<Target> targets() throws UnknownHostException {
+        List<String> addresses = RemotingClientOptions.parseAddresses(servers);
+        if (addresses.isEmpty()) {
+            throw new IllegalArgumentException("expected: at least one HOST:PORT");
+        }
+        if (!startCommands.isEmpty() && startCommands.size() != addresses.size()) {
+            throw new IllegalArgumentException("number of --start options: " + startCommands.size() + " (expected: "
+                    + addresses.size() + ", one for each server)");
+        }
+        List<Target> targets = new ArrayList<>();
+        for (int i = 0; i < addresses.size(); i++) {
+            Target target = Target.resolve(addresses.get(i), allowRemote);
+            targets.add(startCommands.isEmpty() ? target : target.startedBy(startCommands.get(i)));
+        }
+        return targets;
     }
 
     private Timing timing() {
@@ -129,8 +150,11 @@ final class BenchCommand implements Callable<Integer> {
         try (Benchmark benchmark = new Benchmark(targets, timing)) {
             Runnable awaitCleanup = () -> {
                 benchmark.cancel();
-                ended.completeOnTimeout(false, TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                        .join();
+                if (!ended.completeOnTimeout(false, TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                        .join()) {
+                    // The cleanup hangs. The servers of --start must not outlive the command.
+                    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+                }
             };
             Runtime.getRuntime().addShutdownHook(new Thread(awaitCleanup, "bench-cleanup"));
             for (Workload workload : selected) {

@@ -66,6 +66,10 @@ final class BenchCommandTest {
                         "heap-topics needs newly started servers and must run first",
                         "-w heap-topics,heap-connections",
                         "heap-connections needs newly started servers and must run first",
+                        "-w cold",
+                        "cold-start needs --start",
+                        "--start true --start true",
+                        "number of --start options: 2 (expected: 1, one for each server)",
                         "127.0.0.1:x",
                         "127.0.0.1:x: expected HOST:PORT")
                 .forEach((options, message) ->
