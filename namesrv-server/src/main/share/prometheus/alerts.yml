@@ -110,6 +110,14 @@ groups:
         annotations:
           summary: 'A certificate of {{ $labels.instance }} expires within 30 days'
           description: 'TLS connections fail after the certificate has expired. mqnamesrv doctor shows the details.'
+      - alert: NamesrvViewsInvalid
+        expr: rocketmq_namesrv_views_valid == 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The address views of {{ $labels.instance }} are invalid or conflict with a broker'
+          description: 'Clients can get outdated or wrong addresses, and the server may not start again. mqnamesrv status shows the cause.'
       - alert: NamesrvLayoutRisk
         expr: rocketmq_namesrv_check_findings{check="topic_on_one_broker"} > 0 or rocketmq_namesrv_check_findings{check="broker_without_topics"} > 0 or rocketmq_namesrv_check_findings{check="uneven_queues"} > 0 or rocketmq_namesrv_check_findings{check="write_perm_withheld"} > 0
         for: 60m

@@ -13,6 +13,8 @@ import io.namesrv.server.metrics.GrafanaBoard;
 import io.namesrv.server.metrics.MetricFamily;
 import io.namesrv.server.metrics.SampleLine;
 import io.namesrv.server.metrics.ScrapedPage;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the names, types and labels of all metric families in both formats, and metrics that are rarely above 0. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -135,7 +138,9 @@ class MetricFamiliesDaemonTest {
     }
 
     @Test
-    void dashboard_and_alert_rules_use_existing_metrics() throws Exception {
+    void dashboard_and_alert_rules_use_existing_metrics(@TempDir Path directory) throws Exception {
+        Path views = Files.writeString(directory.resolve("views.yml"), "views: []");
+        daemon.with("addressViewsFile", views).restart();
         Set<String> names = text().families().values().stream()
                 .flatMap(family -> family.samples().stream())
                 .map(SampleLine::name)
