@@ -122,11 +122,24 @@ public final class RequestExecutor {
         if (!acquireSlot()) {
             return false;
         }
+        executeInSlot(task);
+        return true;
+    }
+
+    /**
+     * Queues the remaining work of a request that another executor has accepted. The task counts towards {@link
+     * #queueSize()} until it starts, but is never rejected.
+     */
+    public void handOver(Runnable task) {
+        queueSize.incrementAndGet();
+        executeInSlot(task);
+    }
+
+    private void executeInSlot(Runnable task) {
         execute(() -> {
             releaseSlot();
             task.run();
         });
-        return true;
     }
 
     /** Acquires a queue slot. Returns false if the queue is full or the executor is closed. */

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -22,6 +25,22 @@ class RequestExecutorTest {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    @Test
+    void handed_over_tasks_count_as_queued_and_are_not_rejected() {
+        RequestExecutor single = RequestExecutor.pooled("single", 1, 1, Duration.ZERO);
+        CompletableFuture<Void> blocker = new CompletableFuture<>();
+        List<Integer> sizes = new CopyOnWriteArrayList<>();
+        single.execute(blocker::join);
+
+        single.handOver(() -> sizes.add(single.queueSize()));
+        single.handOver(() -> sizes.add(single.queueSize()));
+        sizes.add(single.queueSize());
+        blocker.complete(null);
+
+        assertThat(single.close(Duration.ofMinutes(1))).isTrue();
+        assertThat(sizes).containsExactly(2, 1, 0);
     }
 
     @Test

@@ -97,7 +97,7 @@ final class AdminModule {
                 monitors.watchdog(),
                 monitors.scanner(),
                 sampler,
-                context.allExecutors(),
+                context.executors().all(),
                 state.damagedFiles(),
                 remoting.viewsLoader());
         peerComparison = createPeerComparison(config, tls);

@@ -103,7 +103,10 @@ final class NamesrvProcessors {
                 context.eventLog(),
                 rejectionListener);
         var registration = new QueuedRegistrationProcessor(
-                registrations, inboundQuota, executors.registrations()::execute, REGISTRATION_MAX_WAIT);
+                registrations,
+                inboundQuota,
+                context.requestStats().measuredHandOver(executors.registrations()),
+                REGISTRATION_MAX_WAIT);
         var broker = new BrokerProcessor(state.routes(), bodies, routeModule.changePublisher());
         table.orderedAsync(RequestCode.REGISTER_BROKER, registration)
                 .bodyPool(

@@ -4,6 +4,7 @@ import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The executors for the groups of requests. The groups have separate threads and queues, so that they cannot block
@@ -44,5 +45,9 @@ record RequestExecutors(
                         config.get(ConfigKeys.CLIENT_REQUEST_THREAD_POOL_QUEUE_CAPACITY),
                         MAX_QUEUE_TIME),
                 RequestExecutor.pooled("bulk", BULK_THREADS, queueCapacity, MAX_QUEUE_TIME));
+    }
+
+    List<RequestExecutor> all() {
+        return List.of(liveness, registrations, routes, bulk);
     }
 }

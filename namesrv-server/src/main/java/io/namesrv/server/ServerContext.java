@@ -2,7 +2,6 @@ package io.namesrv.server;
 
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.PauseAwareClock;
-import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.LoadedConfig;
@@ -12,7 +11,6 @@ import io.namesrv.server.metrics.NamesrvMetrics;
 import io.namesrv.server.status.ReadinessState;
 import io.namesrv.server.status.RequestStats;
 import java.time.Clock;
-import java.util.List;
 
 /**
  * The components that all parts of the server share.
@@ -43,17 +41,9 @@ record ServerContext(
                 new PauseAwareClock(monotonicClock),
                 new ReadinessState(config.get(ConfigKeys.LISTEN_PORT)),
                 new EventLog(config.get(ConfigKeys.EVENTS_CAPACITY), Clock.systemUTC()),
-                new RequestStats(dynamicConfig, all(executors)),
+                new RequestStats(dynamicConfig, executors.all()),
                 new NamesrvMetrics(),
                 executors,
                 new Schedulers());
-    }
-
-    List<RequestExecutor> allExecutors() {
-        return all(executors);
-    }
-
-    private static List<RequestExecutor> all(RequestExecutors executors) {
-        return List.of(executors.liveness(), executors.routes(), executors.bulk());
     }
 }

@@ -14,9 +14,11 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
@@ -85,6 +87,19 @@ public final class RequestStats implements RequestObserver {
 
     private void applySettings(NamesrvConfig config) {
         slowMillis = config.get(ConfigKeys.SLOW_REQUEST_MILLIS).toMillis();
+    }
+
+    /** Returns an executor that {@linkplain RequestExecutor#handOver hands tasks over} and records how long they wait. */
+    public Executor measuredHandOver(RequestExecutor executor) {
+        LatencyHistogram waits =
+                Objects.requireNonNull(lanes.get(executor.name())).waits();
+        return task -> {
+            long queuedAt = System.nanoTime();
+            executor.handOver(() -> {
+                waits.add(1, System.nanoTime() - queuedAt);
+                task.run();
+            });
+        };
     }
 
     @Override

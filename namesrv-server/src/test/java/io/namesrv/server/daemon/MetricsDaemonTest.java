@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.daemon.TestBroker.Topic;
 import io.namesrv.server.metrics.SampleLine;
 import io.namesrv.server.metrics.ScrapedPage;
 import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,19 @@ class MetricsDaemonTest {
                         "process_max_fds",
                         "process_resident_memory_bytes",
                         "process_start_time_seconds");
+    }
+
+    @Test
+    void only_large_registrations_wait_in_the_registrations_queue() throws Exception {
+        Topic[] topics =
+                IntStream.range(0, 500).mapToObj(i -> new Topic("t" + i)).toArray(Topic[]::new);
+
+        daemon.register(master().topics(topics), TestBroker.numbered(2));
+
+        await().untilAsserted(() -> assertThat(scrape())
+                .containsEntry("rocketmq_namesrv_queue_wait_seconds_count{lane=\"liveness\"}", 2.0)
+                .containsEntry("rocketmq_namesrv_queue_wait_seconds_count{lane=\"registrations\"}", 1.0)
+                .containsEntry("rocketmq_namesrv_queue_size{lane=\"registrations\"}", 0.0));
     }
 
     @Test
