@@ -8,15 +8,17 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.protocol.TopicJson;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 
 /**
@@ -26,51 +28,95 @@ import java.util.function.IntConsumer;
 final class SnapshotBuilder {
     private static final int PROGRESS_INTERVAL = 1_000;
 
+    // Estimates of the heap in bytes that the rows of a full snapshot need in the builder and in its result.
+    private static final int TOPIC_BYTES = 200;
+    private static final int QUEUE_BYTES = 16;
+    private static final int DIFFERENT_QUEUE_BYTES = 144;
+    private static final int BYTES_PER_JSON_BYTE = 4;
+
+    private final long maxBytes;
     private final IntConsumer progress;
     private final TopicQueueParseCache parseCache = new TopicQueueParseCache();
 
     /**
-     * The names of the topics in {@link #topics}, grouped by broker group. The set of a group can contain topics that
+     * The names of the topics in {@link #topics}, grouped by broker group. The list of a group can contain duplicates, and topics that
      * the group no longer has. This index is built on first use.
      */
-    private final Map<String, Set<String>> topicsByBroker = new HashMap<>();
+    private final Map<String, List<String>> topicsByBroker = new HashMap<>();
 
     private boolean indexed;
     private long changes;
+    private long rowBytes;
     private final Map<String, SnapshotRow> groups = new TreeMap<>();
     private final Map<String, SortedMap<Long, SnapshotRow>> members = new HashMap<>();
     private final Map<String, List<TopicQueueEntry>> topics = new LinkedHashMap<>();
     private final Map<String, Map<String, TopicQueueMappingInfo>> mappings = new HashMap<>();
 
     /**
-     * Creates an empty builder.
+     * Creates an empty builder that uses at most half of the heap for a full snapshot.
      *
      * @param progress called at intervals with the number of topics read so far
      */
     SnapshotBuilder(IntConsumer progress) {
-        this.progress = progress;
+        this(progress, Runtime.getRuntime().maxMemory() / 2);
     }
 
-    /** Reads the payload of a full snapshot file. */
-    void readPayload(byte[] content, int offset, int length) {
-        JsonReader reader = newReader(content, offset, length);
-        reader.beginObject();
-        while (reader.nextMember()) {
-            switch (reader.name()) {
-                case "groups" -> forEachRow(reader, () -> addGroup(SnapshotRow.of(reader, parseCache)));
-                case "topics" -> forEachRow(reader, () -> addTopic(SnapshotRow.of(reader, parseCache)));
-                case "mappings" -> forEachRow(reader, () -> putMapping(reader));
-                default -> reader.skip();
+    SnapshotBuilder(IntConsumer progress, long maxBytes) {
+        this.progress = progress;
+        this.maxBytes = maxBytes;
+    }
+
+    /**
+     * Reads the payload of a full snapshot file.
+     *
+     * @throws IOException if the input cannot be read, or if the rows need too much memory
+     */
+    void readPayload(InputStream input) throws IOException {
+        JsonStream json = new JsonStream(input, parseCache.names, (int) Math.min(maxBytes / 8, 1 << 30));
+        json.begin('{');
+        while (json.next('}')) {
+            switch (json.name()) {
+                case "groups" -> readRows(json, this::readRow, this::addGroup);
+                case "topics" -> readTopics(json);
+                case "mappings" -> readRows(json, SnapshotBuilder::readMapping, this::putMapping);
+                default -> json.skip();
             }
         }
-        reader.end();
+        json.end();
     }
 
-    private static void forEachRow(JsonReader reader, Runnable readRow) {
-        reader.beginArray();
-        while (reader.nextElement()) {
-            readRow.run();
+    private <T> void readRows(JsonStream json, Function<JsonReader, T> parser, Consumer<T> action) throws IOException {
+        json.begin('[');
+        while (json.next(']')) {
+            long start = json.offset();
+            action.accept(json.value(parser));
+            reserve(BYTES_PER_JSON_BYTE * (json.offset() - start));
         }
+    }
+
+    /** Topics share their queue entries, so they need much less memory than their JSON. */
+    private void readTopics(JsonStream json) throws IOException {
+        json.begin('[');
+        while (json.next(']')) {
+            SnapshotRow row = json.value(this::readRow);
+            addTopic(row);
+            reserve(TOPIC_BYTES + 2L * row.topic.length() + (long) QUEUE_BYTES * row.queues.size());
+        }
+    }
+
+    private void reserve(long bytes) throws IOException {
+        rowBytes += bytes;
+        if (rowBytes + (long) DIFFERENT_QUEUE_BYTES * parseCache.differentQueues() > maxBytes) {
+            throw new IOException("the routes are too large for this heap: they need more than " + maxBytes + " bytes");
+        }
+    }
+
+    private SnapshotRow readRow(JsonReader reader) {
+        return SnapshotRow.of(reader, parseCache);
+    }
+
+    private static TopicQueueMappingInfo readMapping(JsonReader reader) {
+        return TopicJson.readMapping(reader, () -> {});
     }
 
     private void addGroup(SnapshotRow row) {
@@ -96,7 +142,7 @@ final class SnapshotBuilder {
      */
     void apply(byte[] content, int offset, int length, long expectedNumber) throws BadContentException {
         JsonReader reader = newReader(content, offset, length);
-        SnapshotRow change = SnapshotRow.of(reader, parseCache);
+        SnapshotRow change = readRow(reader);
         reader.end();
         if (change.n != expectedNumber) {
             throw new BadContentException("line " + expectedNumber + " has the number " + change.n);
@@ -118,7 +164,7 @@ final class SnapshotBuilder {
                 change.topics.forEach(topic -> putQueue(topic, queue));
             }
             case "removeQueue" -> removeQueue(change.topic, change.brokerName);
-            case "putMapping" -> putMapping(newReader(content, offset, length));
+            case "putMapping" -> putMapping(readMapping(newReader(content, offset, length)));
             case "removeMapping" -> mappingsOf(change.brokerName).remove(change.topic);
             default -> throw new BadContentException("line " + expectedNumber + " has an unknown operation");
         }
@@ -198,20 +244,19 @@ final class SnapshotBuilder {
             indexed = true;
             topics.forEach((topic, queues) -> queues.forEach(queue -> index(topic, queue)));
         }
-        topicsByBroker.getOrDefault(brokerName, Set.of()).forEach(topic -> removeQueue(topic, brokerName));
+        topicsByBroker.getOrDefault(brokerName, List.of()).forEach(topic -> removeQueue(topic, brokerName));
         topicsByBroker.remove(brokerName);
     }
 
     private void index(String topic, TopicQueueEntry queue) {
         if (indexed) {
             topicsByBroker
-                    .computeIfAbsent(queue.brokerName(), name -> new HashSet<>())
+                    .computeIfAbsent(queue.brokerName(), name -> new ArrayList<>())
                     .add(topic);
         }
     }
 
-    private void putMapping(JsonReader reader) {
-        TopicQueueMappingInfo mapping = TopicJson.readMapping(reader, () -> {});
+    private void putMapping(TopicQueueMappingInfo mapping) {
         mappingsOf(mapping.bname()).put(mapping.topic(), mapping);
     }
 

@@ -13,6 +13,8 @@ import io.namesrv.server.file.FileOperations;
 import io.namesrv.server.protocol.TopicJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +28,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 /**
  * Reads and writes full snapshots. The first line is a JSON header with the format, length and checksum of the payload,
@@ -37,6 +40,7 @@ final class SnapshotFile {
     static final int FORMAT = 1;
 
     private static final int HEADER_LENGTH = 256;
+    private static final int HEADER_LENGTH_MAX = 4096;
     private static final int CHUNK = 64 << 10;
     private static final int ENCODED_QUEUES_MAX = 4096;
 
@@ -174,14 +178,15 @@ final class SnapshotFile {
 
     // ---- reading
 
-    /** Reads the first line of a file. */
-    static Header header(byte[] content) throws BadContentException {
+    /** Reads the first line of a file, and no byte after it. */
+    static Header header(InputStream input) throws IOException, BadContentException {
+        byte[] content = new byte[HEADER_LENGTH_MAX];
         int end = 0;
-        while (end < content.length && content[end] != '\n') {
-            end++;
-        }
-        if (end == content.length) {
-            throw new BadContentException("the header line is missing");
+        for (int next = input.read(); next != '\n'; next = input.read()) {
+            if (next < 0 || end == content.length) {
+                throw new BadContentException("the header line is missing");
+            }
+            content[end++] = (byte) next;
         }
         String version = "";
         long seq = 0;
@@ -215,21 +220,32 @@ final class SnapshotFile {
         return new Header(format.getAsLong(), version, seq, savedAt, topics, length, checksum, end + 1);
     }
 
-    /** Verifies the payload of a file and reads it into a builder. The caller must have checked the format. */
-    static void read(byte[] content, Header header, SnapshotBuilder builder) throws BadContentException {
-        if (header.length() != content.length - header.end()) {
+    /**
+     * Reads the payload after the header into a builder and verifies it. The caller must have checked the format, and
+     * must discard the builder after an exception.
+     */
+    static void read(InputStream input, long fileBytes, Header header, SnapshotBuilder builder)
+            throws IOException, BadContentException {
+        if (header.length() != fileBytes - header.end()) {
             throw new BadContentException(
-                    "the payload has " + (content.length - header.end()) + " bytes, expected " + header.length());
+                    "the payload has " + (fileBytes - header.end()) + " bytes, expected " + header.length());
         }
-        String checksum = SnapshotChangeLog.checksum(content, header.end(), content.length - header.end());
-        if (!checksum.equals(header.checksum())) {
-            throw new BadContentException("the payload has a wrong checksum");
-        }
+        CheckedInputStream payload = new CheckedInputStream(input, new CRC32C());
         try {
-            builder.readPayload(content, header.end(), content.length - header.end());
-
+            builder.readPayload(payload);
         } catch (JsonFormatException e) {
             throw new BadContentException("the payload is invalid: " + e.getMessage());
+        } finally {
+            // Damage explains any other failure, so a wrong checksum replaces that exception.
+            verifyChecksum(payload, header);
+        }
+    }
+
+    private static void verifyChecksum(CheckedInputStream payload, Header header)
+            throws IOException, BadContentException {
+        payload.transferTo(OutputStream.nullOutputStream());
+        if (!HexFormat.of().toHexDigits((int) payload.getChecksum().getValue()).equals(header.checksum())) {
+            throw new BadContentException("the payload has a wrong checksum");
         }
     }
 }

@@ -3,6 +3,7 @@ package io.namesrv.server.snapshot;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -92,20 +93,21 @@ public final class SnapshotInspector {
         if (!Files.isRegularFile(file)) {
             throw new NoSuchFileException(file.toString(), null, "no such file");
         }
-        byte[] content = SnapshotLoader.readContent(file);
+        long bytes = Files.size(file);
         List<String> notes = new ArrayList<>();
         List<String> faults = new ArrayList<>();
         SnapshotBuilder builder = new SnapshotBuilder(topics -> {});
         Optional<Head> head = Optional.empty();
         Counts counts = Counts.NONE;
         if (CHANGES.matcher(nameOf(file)).matches()) {
-            SnapshotLoader.replay(file, content, builder).addTo(notes, faults);
+            SnapshotLoader.replay(file, SnapshotLoader.readContent(file), builder)
+                    .addTo(notes, faults);
         } else {
-            try {
-                SnapshotFile.Header header = SnapshotFile.header(content);
+            try (InputStream input = Files.newInputStream(file)) {
+                SnapshotFile.Header header = SnapshotFile.header(input);
                 head = Optional.of(new Head(header.format(), header.version(), header.seq(), header.savedAt()));
                 checkFormat(header.format());
-                SnapshotFile.read(content, header, builder);
+                SnapshotFile.read(input, bytes, header, builder);
                 counts = Counts.of(builder.build());
                 Matcher name = FULL.matcher(nameOf(file));
                 if (name.matches()) {
@@ -117,7 +119,7 @@ public final class SnapshotInspector {
                 faults.add(file + ": " + e.getMessage());
             }
         }
-        return new FileReport(file, content.length, head, counts, builder.changes(), notes, faults);
+        return new FileReport(file, bytes, head, counts, builder.changes(), notes, faults);
     }
 
     private static String nameOf(Path file) {

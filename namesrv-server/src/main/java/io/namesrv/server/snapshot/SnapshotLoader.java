@@ -25,8 +25,6 @@ final class SnapshotLoader {
     /** If the wall clock was set back by more than this time since the server last ran, the snapshot is not loaded. */
     private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(5);
 
-    private static final int FIRST_LINE_MAX = 4096;
-
     /** The minimum time between two progress messages in the log. */
     private static final long PROGRESS_NANOS = 1_000_000_000;
 
@@ -87,10 +85,8 @@ final class SnapshotLoader {
                 loadedNumber = seq;
                 return Optional.of(builder.build());
             } catch (BadContentException e) {
-
                 findings.accept(SnapshotFinding.corrupt(directory.full(seq), e));
             } catch (IOException e) {
-
                 findings.accept(SnapshotFinding.unreadable(directory.full(seq), e));
             }
         }
@@ -167,8 +163,7 @@ final class SnapshotLoader {
         for (long seq : fulls) {
             Path file = directory.full(seq);
             try (InputStream input = Files.newInputStream(file)) {
-                long format =
-                        SnapshotFile.header(input.readNBytes(FIRST_LINE_MAX)).format();
+                long format = SnapshotFile.header(input).format();
                 if (format > SnapshotFile.FORMAT) {
                     newerFormats.add(seq);
                     findings.accept(new SnapshotFinding(
@@ -186,17 +181,18 @@ final class SnapshotLoader {
 
     private void readFull(long seq, SnapshotBuilder builder) throws IOException, BadContentException {
         Path file = directory.full(seq);
-        byte[] content = readContent(file);
-        SnapshotFile.Header header = SnapshotFile.header(content);
-        progress = new LoadProgress(0, header.topics());
-        findings.accept(
-                SnapshotFinding.progress(file, "loading route snapshot file=" + file + " bytes=" + content.length));
-        SnapshotFile.read(content, header, builder);
+        long bytes = Files.size(file);
+        try (InputStream input = Files.newInputStream(file)) {
+            SnapshotFile.Header header = SnapshotFile.header(input);
+            progress = new LoadProgress(0, header.topics());
+            findings.accept(SnapshotFinding.progress(file, "loading route snapshot file=" + file + " bytes=" + bytes));
+            SnapshotFile.read(input, bytes, header, builder);
+        }
         reportProgress(builder.topics());
     }
 
     /**
-     * Reads a file. Rejects files that are too large for the maximum heap size of this process. Returns an empty array
+     * Reads a change log. Rejects files that are too large for the maximum heap size of this process. Returns an empty array
      * if the file does not exist.
      */
     static byte[] readContent(Path file) throws IOException {

@@ -42,10 +42,10 @@ final class TopicQueueParseCache {
         int start = reader.position();
         int hash = 0;
         int end = start;
-        while (end < text.length && text[end] != '}') {
+        while (end < reader.limit() && text[end] != '}') {
             hash = hash * 31 + text[end++];
         }
-        end = Math.min(end + 1, text.length); // this end is wrong if a name contains a brace; checked below
+        end = Math.min(end + 1, reader.limit()); // this end is wrong if a name contains a brace; checked below
         int slot = (hash ^ (hash >>> 12)) & (SLOTS - 1);
         CachedQueue cached = cache[slot];
         if (cached != null && Arrays.equals(cached.json, 0, cached.json.length, text, start, end)) {
@@ -59,10 +59,12 @@ final class TopicQueueParseCache {
         return queue;
     }
 
-    /** Returns the same instance for equal rows, for up to {@value #SLOTS} different rows. */
+    /** Returns the same instance for equal rows. */
     TopicQueueEntry intern(TopicQueueEntry queue) {
-        return shared.size() < SLOTS
-                ? shared.computeIfAbsent(queue, first -> first)
-                : shared.getOrDefault(queue, queue);
+        return shared.computeIfAbsent(queue, first -> first);
+    }
+
+    int differentQueues() {
+        return shared.size();
     }
 }

@@ -7,8 +7,11 @@ import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.route.RouteInvariants;
 import io.namesrv.core.testing.ResourceAssertions;
 import io.namesrv.server.file.AtomicFile.BadContentException;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,9 +67,10 @@ class SnapshotFuzzTest {
         return file.toByteArray();
     }
 
-    private static void assertHeaderIsReadOrBad(byte[] file) {
+    private static void assertHeaderIsReadOrBad(byte[] file) throws IOException {
         try {
-            assertThat(SnapshotFile.header(file).end()).isLessThanOrEqualTo(file.length);
+            assertThat(SnapshotFile.header(new ByteArrayInputStream(file)).end())
+                    .isLessThanOrEqualTo(file.length);
         } catch (BadContentException e) {
             assertThat(e).hasMessageContaining("header line");
         }
@@ -74,11 +78,13 @@ class SnapshotFuzzTest {
 
     private static Optional<SnapshotBuilder> read(byte[] file) {
         SnapshotBuilder builder = new SnapshotBuilder(topics -> {});
-        try {
-            SnapshotFile.read(file, SnapshotFile.header(file), builder);
+        try (InputStream input = new ByteArrayInputStream(file)) {
+            SnapshotFile.read(input, file.length, SnapshotFile.header(input), builder);
             return Optional.of(builder);
         } catch (BadContentException ignored) {
             return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
