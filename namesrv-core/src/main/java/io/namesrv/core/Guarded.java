@@ -7,7 +7,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 
 /**
- * Mutable state that can only be accessed under a read-write lock.
+ * Mutable state that is protected by a read-write lock.
  *
  * <p>The functions that callers pass to this class run under the lock. They may only do calculations and change maps.
  * They must not do I/O, write logs, encode data, call listeners or acquire another lock. Their results must be
@@ -42,6 +42,14 @@ public final class Guarded<S> {
         } finally {
             targetLock.unlock();
         }
+    }
+
+    /**
+     * Runs a query without the lock, possibly during a change. The query may only call methods that are documented as
+     * safe for this purpose, and must detect whether it has seen a part of an unfinished change.
+     */
+    public <R> R readOptimistically(Function<? super S, ? extends R> query) {
+        return query.apply(state);
     }
 
     /** Runs a change under the write lock. No query and no other change runs at the same time. */

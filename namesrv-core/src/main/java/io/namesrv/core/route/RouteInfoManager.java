@@ -24,6 +24,7 @@ import io.namesrv.core.data.RestoreResult;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteChangeBatch;
+import io.namesrv.core.data.RouteLayout;
 import io.namesrv.core.data.RouteListing;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableLimits;
@@ -34,7 +35,6 @@ import io.namesrv.core.data.SystemTopics;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.TopicState;
-import io.namesrv.core.data.TopicVersion;
 import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.data.WritePermResult;
 import io.namesrv.core.route.RegistrationCache.CachedRegistration;
@@ -85,6 +85,7 @@ import org.jspecify.annotations.Nullable;
  * its first change, so a rejected request changes nothing. After the lock has been released, the caller uses the
  * returned result to write logs, send notifications and close connections. Each operation that changes something
  * increases the version by one. Heartbeats and renewed registrations change no route, so they only need the read lock.
+ * {@link #tryLayout} first reads without the lock, and validates the result with the version of the topic.
  *
  * <p><b>Removal of brokers.</b> A broker is removed when it unregisters, when the connection of its last registration
  * closes, or when it sends no heartbeat within its timeout. Before a closed connection or a timeout removes a broker,
@@ -93,11 +94,14 @@ import org.jspecify.annotations.Nullable;
  * do not remove brokers.
  */
 public final class RouteInfoManager {
+    /** The versions of all tables and of the broker groups after a completed operation. */
+    private record Versions(long tables, long groups) {}
+
     final Guarded<RouteTables> tables = new Guarded<>(new RouteTables());
     private final PauseAwareClock clock;
     private final RouteTableLimits limits;
     private final BrokerIdentityPolicy identity;
-    private volatile long published;
+    private volatile Versions published = new Versions(0, 0);
     private volatile int pendingChanges;
 
     /** Creates empty tables with no limits and a clock that does not detect pauses. */
@@ -341,27 +345,30 @@ public final class RouteInfoManager {
 
     /** Returns the route of a topic and its {@linkplain #topicVersion version}, both read in one atomic operation. */
     public VersionedRoute versionedRoute(String topic, boolean supportActingMaster) {
-        return tables.read(t -> TopicRouteQuery.find(t, topic, version(t, topic), supportActingMaster));
+        return tables.read(t ->
+                TopicRouteQuery.build(t, TopicRouteQuery.layout(t, topic), t.topicVersion(topic), supportActingMaster));
     }
 
     /**
-     * Like {@link #versionedRoute}, but returns an empty result if the route might be large or the lock is not
-     * available immediately.
+     * Returns the layout of a topic after the last completed operation. Does not block. The result can be empty while a
+     * write operation holds the lock, mainly for unknown topics and for the topics that the operation changes.
      */
-    public Optional<VersionedRoute> trySmallRoute(String topic, boolean supportActingMaster) {
-        return tables.tryRead(t -> TopicRouteQuery.isSmall(t, topic)
-                        ? Optional.of(TopicRouteQuery.find(t, topic, version(t, topic), supportActingMaster))
+    public Optional<RouteLayout> tryLayout(String topic) {
+        Versions versions = published;
+        Optional<RouteLayout> layout = tables.readOptimistically(
+                t -> TopicRouteQuery.layoutAt(t, topic, versions.tables(), versions.groups()));
+        return layout.isPresent() ? layout : tables.tryRead(t -> TopicRouteQuery.layout(t, topic));
+    }
+
+    /**
+     * Returns the route for a layout, with the version of the tables. Does not block. Returns an empty result if a write
+     * operation holds the lock, or if a broker group has changed since the layout was read.
+     */
+    public Optional<VersionedRoute> tryRoute(RouteLayout layout, boolean supportActingMaster) {
+        return tables.tryRead(t -> t.groupsVersion == layout.groupsVersion()
+                        ? Optional.of(TopicRouteQuery.build(t, layout, t.version, supportActingMaster))
                         : Optional.<VersionedRoute>empty())
                 .flatMap(route -> route);
-    }
-
-    /** Returns the version of a topic, or an empty result if a write operation holds the lock. Does not block. */
-    public Optional<TopicVersion> tryTopicVersion(String topic) {
-        return tables.tryRead(t -> version(t, topic));
-    }
-
-    private static TopicVersion version(RouteTables t, String topic) {
-        return new TopicVersion(t.topicVersion(topic), t.version);
     }
 
     /**
@@ -419,7 +426,7 @@ public final class RouteInfoManager {
             try {
                 return operation.apply(t);
             } finally {
-                published = t.version;
+                published = new Versions(t.version, t.groupsVersion);
                 pendingChanges = t.changeLog.size();
             }
         });
@@ -435,7 +442,7 @@ public final class RouteInfoManager {
      * returned, but may not include an operation that is still running.
      */
     public long publishedVersion() {
-        return published;
+        return published.tables();
     }
 
     /**

@@ -50,7 +50,7 @@ final class RouteTables {
     final Map<BrokerAddrInfo, List<String>> filterServerTable = new HashMap<>();
 
     /** static topic → broker name → queue mapping; the inner maps are immutable. */
-    final Map<String, SortedMap<String, TopicQueueMappingInfo>> topicQueueMappingInfoTable = new HashMap<>();
+    final Map<String, SortedMap<String, TopicQueueMappingInfo>> topicQueueMappingInfoTable = new ConcurrentHashMap<>();
 
     /** The names of the brokers whose topics are shown to clients without the write bit. Immutable. */
     Set<String> writeWithheld = Set.of();
@@ -63,6 +63,9 @@ final class RouteTables {
 
     /** The version of the last change. */
     long version;
+
+    /** The version of the last change of an entry in {@code brokerAddrTable}. */
+    long groupsVersion;
 
     /** The estimated heap usage of all tables except {@code topicQueueTable}, see {@link RouteTableSizeEstimator}. */
     long otherBytes;
@@ -183,9 +186,12 @@ final class RouteTables {
         return Optional.ofNullable(mappings(topic).get(brokerName));
     }
 
-    /** Returns the mappings of a topic by broker name; empty unless the topic is static. */
+    /** Returns the mappings of a topic by broker name; empty unless the topic is static. Safe for optimistic reads. */
     SortedMap<String, TopicQueueMappingInfo> mappings(String topic) {
-        return topicQueueMappingInfoTable.getOrDefault(topic, Collections.emptySortedMap());
+        // Most servers have no static topics and need not hash the name.
+        return topicQueueMappingInfoTable.isEmpty()
+                ? Collections.emptySortedMap()
+                : topicQueueMappingInfoTable.getOrDefault(topic, Collections.emptySortedMap());
     }
 
     /** Returns the brokers whose last registration came over this connection. */

@@ -187,7 +187,7 @@ final class RouteTransaction {
         if (before != null && before.data().equals(after)) {
             return;
         }
-        tables.brokerAddrTable.put(after.brokerName(), newGroupEntry(after));
+        putGroup(after);
         if (before != null && !before.data().cluster().equals(after.cluster())) {
             removeFromIndex(tables.clusterAddrTable, before.data().cluster(), brokerName);
         }
@@ -197,9 +197,11 @@ final class RouteTransaction {
         record(brokerName, new GroupEdit(Optional.ofNullable(before).map(BrokerGroupEntry::data), Optional.of(after)));
     }
 
-    private BrokerGroupEntry newGroupEntry(BrokerData group) {
-        return new BrokerGroupEntry(
-                group, tables.filterMembers(group, row -> row.state().isVisible()), version);
+    private void putGroup(BrokerData group) {
+        Optional<BrokerData> visible =
+                tables.filterMembers(group, row -> row.state().isVisible());
+        tables.brokerAddrTable.put(group.brokerName(), new BrokerGroupEntry(group, visible, version));
+        tables.groupsVersion = version;
     }
 
     private void removeGroup(String brokerName) {
@@ -208,6 +210,7 @@ final class RouteTransaction {
             return;
         }
         removeFromIndex(tables.clusterAddrTable, before.data().cluster(), brokerName);
+        tables.groupsVersion = version;
         tables.topicQueueTable.removeAll(brokerName, version).ifPresent(edits::add);
         for (String topic : List.copyOf(tables.mappedTopicsOfBroker.getOrDefault(brokerName, Set.of()))) {
             setMapping(topic, brokerName, null);
@@ -230,7 +233,7 @@ final class RouteTransaction {
     }
 
     private void bumpGroupVersion(String brokerName) {
-        tables.brokerAddrTable.computeIfPresent(brokerName, (name, group) -> newGroupEntry(group.data()));
+        tables.group(brokerName).ifPresent(this::putGroup);
     }
 
     /** Replaces the set of brokers whose write permission is withheld. The brokers need not be registered. */
@@ -314,6 +317,7 @@ final class RouteTransaction {
         if (before.equals(Optional.ofNullable(after))) {
             return;
         }
+        bumpVersion(topic); // first, see TopicEntry
         SortedMap<String, TopicQueueMappingInfo> mappings = new TreeMap<>(tables.mappings(topic));
         tables.otherBytes -= before.map(RouteTableSizeEstimator::of).orElse(0L);
         if (after == null) {
@@ -331,7 +335,6 @@ final class RouteTransaction {
         } else {
             tables.topicQueueMappingInfoTable.put(topic, Collections.unmodifiableSortedMap(mappings));
         }
-        bumpVersion(topic);
         record(brokerName, new MappingEdit(topic, before, Optional.ofNullable(after)));
     }
 

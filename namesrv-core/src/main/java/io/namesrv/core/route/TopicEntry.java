@@ -5,14 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topic in {@code topicQueueTable} with its queues. The entry is mutable and must not be used outside the lock. Its
- * queue list is immutable and may be used outside the lock.
+ * A topic in {@code topicQueueTable} with its queues. The entry is mutable, but its queue list is immutable.
+ *
+ * <p>Safe for optimistic reads: a transaction sets the version before it changes the queues or mappings of the topic.
  */
 final class TopicEntry {
     private final String topic;
     private final int hash;
-    private List<TopicQueueEntry> queues = List.of();
-    private long version;
+    private volatile List<TopicQueueEntry> queues = List.of();
+    private volatile long version;
 
     /**
      * Creates an entry without queues.
@@ -39,7 +40,7 @@ final class TopicEntry {
 
     /**
      * Returns the queues, one entry per broker group, sorted by broker name. The list is immutable, and empty only
-     * while the topic is being added.
+     * while the topic is being added and after its removal.
      */
     List<TopicQueueEntry> queues() {
         return queues;
@@ -51,8 +52,8 @@ final class TopicEntry {
     }
 
     void set(List<TopicQueueEntry> newQueues, long atVersion) {
-        queues = newQueues;
         version = atVersion;
+        queues = newQueues;
     }
 
     void bumpVersion(long atVersion) {

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * all topics and one set for each of its brokers. For example, with 100,000 topics that each exist on 16 brokers, the
  * sets of the brokers have 1.6 million entries in total.
  *
- * <p>Not thread-safe. The iterator does not support removal.
+ * <p>Not thread-safe, but {@code get} is safe for optimistic reads: during a change, it can miss an entry or return a
+ * removed entry. The iterator does not support removal.
  */
 final class TopicHashSet extends AbstractCollection<TopicEntry> {
     private static final int MIN_CAPACITY = 8;
@@ -66,11 +67,12 @@ final class TopicHashSet extends AbstractCollection<TopicEntry> {
      */
     @Nullable
     TopicEntry get(String topic, int hash) {
-        int index = hash & (slots.length - 1);
-        TopicEntry row = slots[index];
+        @Nullable TopicEntry[] current = slots; // read once, because of optimistic reads
+        int index = hash & (current.length - 1);
+        TopicEntry row = current[index];
         while (row != null && !row.matches(topic, hash)) {
-            index = (index + 1) & (slots.length - 1);
-            row = slots[index];
+            index = (index + 1) & (current.length - 1);
+            row = current[index];
         }
         return row;
     }

@@ -25,7 +25,7 @@ final class TopicQueueTable {
     private int restored;
     private long bytes;
 
-    /** Returns the entry of a topic, or null if no broker has it. */
+    /** Returns the entry of a topic, or null if no broker has it. For optimistic reads, see {@link TopicHashSet}. */
     @Nullable
     TopicEntry get(String topic) {
         return rows.get(topic);

@@ -4,9 +4,9 @@ import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.RouteLayout;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
-import io.namesrv.core.data.TopicVersion;
 import io.namesrv.core.data.VersionedRoute;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,31 +21,41 @@ import java.util.Optional;
  * so they need no correction when a master returns.
  */
 final class TopicRouteQuery {
-    private static final int SMALL_GROUPS_MAX = 64;
-
     private TopicRouteQuery() {}
 
-    /** Returns whether a route is certainly small, without building it. */
-    static boolean isSmall(RouteTables tables, String topic) {
+    static RouteLayout layout(RouteTables tables, String topic) {
         TopicEntry row = tables.topicQueueTable.get(topic);
-        return row == null
-                || (row.queues().size() <= SMALL_GROUPS_MAX
-                        && tables.filterServerTable.isEmpty()
-                        && tables.mappings(topic).isEmpty());
+        return layout(tables, topic, row == null ? List.of() : row.queues(), tables.groupsVersion);
     }
 
-    static VersionedRoute find(RouteTables tables, String topic, TopicVersion version, boolean supportActingMaster) {
-        TopicEntry row = tables.topicQueueTable.get(topic);
-        if (row == null) {
-            return new VersionedRoute(version, Optional.empty(), Map.of());
-        }
+    private static RouteLayout layout(
+            RouteTables tables, String topic, List<TopicQueueEntry> queues, long groupsVersion) {
         boolean forReplication = topic.startsWith(TopicRouteData.SYNC_BROKER_MEMBER_PREFIX);
+        return new RouteLayout(queues, tables.mappings(topic), forReplication, groupsVersion);
+    }
+
+    /**
+     * Returns the layout that a topic had after a completed transaction. Returns an empty result if the topic was not
+     * found, or if a later transaction has begun to change it. Safe for optimistic reads.
+     */
+    static Optional<RouteLayout> layoutAt(RouteTables tables, String topic, long version, long groupsVersion) {
+        TopicEntry row = tables.topicQueueTable.get(topic);
+        // An entry with version 0 is still being created.
+        if (row == null || row.version() == 0) {
+            return Optional.empty();
+        }
+        RouteLayout layout = layout(tables, topic, row.queues(), groupsVersion);
+        return row.version() <= version ? Optional.of(layout) : Optional.empty();
+    }
+
+    static VersionedRoute build(RouteTables tables, RouteLayout layout, long version, boolean supportActingMaster) {
+        boolean forReplication = layout.forReplication();
         boolean substitute = supportActingMaster && !forReplication;
-        List<QueueData> queueDatas = new ArrayList<>(row.queues().size());
-        List<BrokerData> brokerDatas = new ArrayList<>(row.queues().size());
+        List<QueueData> queueDatas = new ArrayList<>(layout.queues().size());
+        List<BrokerData> brokerDatas = new ArrayList<>(layout.queues().size());
         Map<String, List<String>> filterServers = new HashMap<>();
         Map<String, Long> actingMasterIds = new HashMap<>();
-        for (TopicQueueEntry queue : row.queues()) {
+        for (TopicQueueEntry queue : layout.queues()) {
             BrokerGroupEntry group = tables.brokerAddrTable.get(queue.brokerName());
             if (group == null) {
                 continue;
@@ -65,11 +75,11 @@ final class TopicRouteQuery {
             addFilterServers(tables, data, filterServers);
         }
         if (queueDatas.isEmpty()) {
-            return new VersionedRoute(version, Optional.empty(), Map.of());
+            return new VersionedRoute(version, layout, Optional.empty(), Map.of());
         }
         TopicRouteData route = new TopicRouteData(
-                List.copyOf(queueDatas), List.copyOf(brokerDatas), Map.copyOf(filterServers), tables.mappings(topic));
-        return new VersionedRoute(version, Optional.of(route), Map.copyOf(actingMasterIds));
+                List.copyOf(queueDatas), List.copyOf(brokerDatas), Map.copyOf(filterServers), layout.mappings());
+        return new VersionedRoute(version, layout, Optional.of(route), Map.copyOf(actingMasterIds));
     }
 
     private static QueueData toQueueData(TopicQueueEntry queue, boolean withheld) {

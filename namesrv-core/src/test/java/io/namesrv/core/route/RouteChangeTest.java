@@ -33,13 +33,14 @@ import io.namesrv.core.data.RouteChange.MappingEdit;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.OrderEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
+import io.namesrv.core.data.RouteLayout;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
-import io.namesrv.core.data.TopicVersion;
 import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -272,12 +273,16 @@ class RouteChangeTest {
     void route_is_returned_with_its_version() {
         tables.register(master());
         tables.register(slave());
+        List<TopicQueueEntry> queues =
+                tables.routes.topic("orders").orElseThrow().queues();
+        RouteLayout layout = new RouteLayout(queues, Collections.emptySortedMap(), false, 2);
+        RouteLayout noQueues = new RouteLayout(List.of(), Collections.emptySortedMap(), false, 2);
 
         assertThat(tables.routes.versionedRoute("orders", false))
-                .isEqualTo(new VersionedRoute(
-                        new TopicVersion(2, 2), tables.routes.pickupTopicRouteData("orders", false), Map.of()));
+                .isEqualTo(
+                        new VersionedRoute(2, layout, tables.routes.pickupTopicRouteData("orders", false), Map.of()));
         assertThat(tables.routes.versionedRoute("unknown", false))
-                .isEqualTo(new VersionedRoute(new TopicVersion(-3, 2), Optional.empty(), Map.of()));
+                .isEqualTo(new VersionedRoute(-3, noQueues, Optional.empty(), Map.of()));
         assertThat(tables.routes.topic("orders").orElseThrow().queues())
                 .map(TopicQueueEntry::brokerName)
                 .containsExactly(BROKER);

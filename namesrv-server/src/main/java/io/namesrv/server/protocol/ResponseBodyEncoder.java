@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /**
  * Encodes response bodies as UTF-8 JSON. The members of JSON objects are in alphabetical order, and absent members are
- * omitted. Broker groups and queues are written directly, because each cache miss of a route query encodes them.
+ * omitted. Broker groups and queues are written directly, because {@link RouteFragment} needs them separately.
  *
  * <p>Maps with numeric keys can be written in two forms, see {@link Dialect}. Java clients can read both forms. A
  * client in another language may support only one of the two forms.
@@ -127,7 +127,7 @@ public final class ResponseBodyEncoder {
         return JSON.toJSONBytes(TopicJson.toJson(version));
     }
 
-    private static void appendGroup(StringBuilder json, BrokerData group, Dialect dialect) {
+    static void appendGroup(StringBuilder json, BrokerData group, Dialect dialect) {
         String quote = dialect == Dialect.STANDARD ? "\"" : "";
         json.append("{\"brokerAddrs\":{");
         group.brokerAddrs().forEach((id, address) -> {
@@ -143,7 +143,7 @@ public final class ResponseBodyEncoder {
         json.append('}');
     }
 
-    private static void appendQueue(StringBuilder json, QueueData queue, Dialect dialect) {
+    static void appendQueue(StringBuilder json, QueueData queue, Dialect dialect) {
         appendString(json.append("{\"brokerName\":"), queue.brokerName(), dialect);
         json.append(",\"perm\":").append(queue.perm());
         json.append(",\"readQueueNums\":").append(queue.readQueueNums());

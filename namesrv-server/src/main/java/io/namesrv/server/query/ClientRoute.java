@@ -39,7 +39,7 @@ record ClientRoute(
 
     /** Returns the version of the route, which does not depend on the zone or the view. */
     RouteVersion version() {
-        return new RouteVersion(epoch, stored.version().topic());
+        return new RouteVersion(epoch, stored.version());
     }
 
     /** Returns whether the view contains a broker of the topic. */

@@ -1,76 +1,78 @@
 package io.namesrv.server.query;
 
-import com.dynatrace.hash4j.hashing.Hasher64;
-import com.dynatrace.hash4j.hashing.Hashing;
+import io.namesrv.core.data.RouteLayout;
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.view.AddressView;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies a cached response by topic, address view and dialect. The topic is a range of UTF-8 bytes, so a lookup can
- * use the bytes of a request without creating a string. Each process uses a different hash seed, so that clients cannot
- * choose names with colliding hashes.
+ * Identifies an encoded route by its inputs, except for the versions, which {@link VersionedCache} checks. Queue
+ * entries, mappings and order configurations are compared by identity: they stay the same objects until they change, and
+ * the tables share equal queue entries. This is fast, and peers cannot choose inputs with colliding hashes.
  */
-final class ResponseKey {
-    private static final Hasher64 HASHER =
-            Hashing.komihash5_0(ThreadLocalRandom.current().nextLong());
+record ResponseKey(RouteLayout layout, String orderTopicConf, int viewId, Dialect dialect) {
+    private static final RouteLayout NO_QUEUES = new RouteLayout(List.of(), Collections.emptySortedMap(), false, 0);
 
-    private final byte[] bytes;
-    private final int start;
-    private final int end;
+    /** The estimated memory of a queue entry or of a mapped queue, in bytes. */
+    private static final int QUEUE_BYTES = 80;
 
-    /** The view and the dialect; negative for cluster information. */
-    private final int variant;
-
-    private final int hash;
-
-    private ResponseKey(byte[] bytes, int start, int end, int variant) {
-        this.bytes = bytes;
-        this.start = start;
-        this.end = end;
-        this.variant = variant;
-        this.hash = HASHER.hashBytesToInt(bytes, start, end - start) + variant;
-    }
-
-    /** Creates a key for a lookup. The bytes are not copied. */
-    static ResponseKey ofRoute(byte[] bytes, int start, int end, AddressView view, Dialect dialect) {
-        return new ResponseKey(bytes, start, end, variant(view, dialect));
-    }
-
-    static ResponseKey ofRoute(String topic, AddressView view, Dialect dialect) {
-        byte[] bytes = topic.getBytes(StandardCharsets.UTF_8);
-        return ofRoute(bytes, 0, bytes.length, view, dialect);
-    }
-
+    /** Returns the key of the cluster information. It cannot match a route, because every route has queues. */
     static ResponseKey ofClusters(AddressView view, Dialect dialect) {
-        return new ResponseKey(new byte[0], 0, 0, ~variant(view, dialect));
+        return new ResponseKey(NO_QUEUES, "", view.id(), dialect);
     }
 
-    private static int variant(AddressView view, Dialect dialect) {
-        return 2 * view.id() + (dialect == Dialect.STANDARD ? 1 : 0);
+    /** Returns the key of the fragment for the queues at this index. */
+    ResponseKey part(int index) {
+        return new ResponseKey(layout.part(index), "", viewId, dialect);
     }
 
-    int length() {
-        return end - start;
-    }
-
-    String topic() {
-        return new String(bytes, start, end - start, StandardCharsets.UTF_8);
+    /** Estimates the memory that this key retains after its topic has been removed from the tables. */
+    long retainedBytes() {
+        long queues = layout.queues().size();
+        for (TopicQueueMappingInfo mapping : layout.mappings().values()) {
+            queues += mapping.currIdMap().size();
+        }
+        return QUEUE_BYTES * queues + orderTopicConf.length();
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // see the class comment
     public boolean equals(@Nullable Object other) {
         return other instanceof ResponseKey key
-                && hash == key.hash
-                && variant == key.variant
-                && Arrays.equals(bytes, start, end, key.bytes, key.start, key.end);
+                && viewId == key.viewId
+                && dialect == key.dialect
+                && layout.forReplication() == key.layout.forReplication()
+                && layout.mappings() == key.layout.mappings()
+                && orderTopicConf == key.orderTopicConf
+                && haveSameEntries(layout.queues(), key.layout.queues());
+    }
+
+    @SuppressWarnings("ReferenceEquality") // see the class comment
+    private static boolean haveSameEntries(List<TopicQueueEntry> first, List<TopicQueueEntry> second) {
+        if (first == second) {
+            return true;
+        }
+        boolean same = first.size() == second.size();
+        for (int i = 0; same && i < first.size(); i++) {
+            same = first.get(i) == second.get(i);
+        }
+        return same;
     }
 
     @Override
     public int hashCode() {
+        int hash = 2 * viewId
+                + dialect.hashCode()
+                + System.identityHashCode(orderTopicConf)
+                + System.identityHashCode(layout.mappings());
+        List<TopicQueueEntry> queues = layout.queues();
+        for (int i = 0; i < queues.size(); i++) {
+            hash = 31 * hash + System.identityHashCode(queues.get(i));
+        }
         return hash;
     }
 }

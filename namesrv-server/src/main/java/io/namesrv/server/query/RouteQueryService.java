@@ -1,5 +1,6 @@
 package io.namesrv.server.query;
 
+import io.namesrv.core.data.RouteLayout;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.kv.KVConfigManager;
@@ -12,6 +13,9 @@ import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.view.AddressView;
 import io.namesrv.server.view.AddressViews;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -22,6 +26,9 @@ import java.util.Optional;
  * data than its version indicates, but never older data.
  */
 public final class RouteQueryService {
+    private static final TopicRouteData NO_BROKERS =
+            new TopicRouteData(List.of(), List.of(), Map.of(), Collections.emptySortedMap());
+
     private final RouteInfoManager routes;
     private final KVConfigManager kvConfig;
     private final DynamicConfig config;
@@ -85,34 +92,31 @@ public final class RouteQueryService {
                 route.version().number());
     }
 
-    /**
-     * Reads a route. The topics that brokers query to find their own group keep the registered addresses in every view.
-     */
     ClientRoute current(String topic, AddressView view) {
         String currentEpoch = epoch.current();
         NamesrvConfig settings = config.current();
         VersionedRoute route = routes.versionedRoute(topic, settings.get(ConfigKeys.SUPPORT_ACTING_MASTER));
-        return toClientRoute(topic, view, currentEpoch, settings, route);
-    }
-
-    /** Like {@link #current}, for I/O threads. Returns an empty result if the route can be large or the lock is not free. */
-    Optional<ClientRoute> trySmall(String topic, AddressView view) {
-        String currentEpoch = epoch.current();
-        NamesrvConfig settings = config.current();
-        return routes.trySmallRoute(topic, settings.get(ConfigKeys.SUPPORT_ACTING_MASTER))
-                .map(route -> toClientRoute(topic, view, currentEpoch, settings, route))
-                .filter(route -> route.orderTopicConf().isEmpty());
-    }
-
-    private ClientRoute toClientRoute(
-            String topic, AddressView view, String currentEpoch, NamesrvConfig settings, VersionedRoute route) {
         return new ClientRoute(
                 topic,
-                topic.startsWith(TopicRouteData.SYNC_BROKER_MEMBER_PREFIX) ? AddressView.NONE : view,
+                viewFor(route.layout(), view),
                 settings.get(ConfigKeys.ROUTE_DIFF_ENABLE),
                 currentEpoch,
                 route,
-                orderTopicConf(settings, topic));
+                orderTopicConf(topic));
+    }
+
+    /** Returns the view that applies to a route. Brokers that query their own group get the registered addresses. */
+    static AddressView viewFor(RouteLayout layout, AddressView clientView) {
+        return layout.forReplication() ? AddressView.NONE : clientView;
+    }
+
+    /**
+     * Returns the route for a layout, which has no brokers if clients see none. The result is empty if {@link
+     * RouteInfoManager#tryRoute} fails.
+     */
+    Optional<TopicRouteData> tryRoute(RouteLayout layout, AddressView view) {
+        return routes.tryRoute(layout, config.get(ConfigKeys.SUPPORT_ACTING_MASTER))
+                .map(stored -> view.apply(stored.route().orElse(NO_BROKERS), stored.actingMasterIds()));
     }
 
     RouteVersion version(String topic) {
@@ -138,8 +142,9 @@ public final class RouteQueryService {
         epoch.next();
     }
 
-    private String orderTopicConf(NamesrvConfig settings, String topic) {
-        if (!settings.get(ConfigKeys.ORDER_MESSAGE_ENABLE)) {
+    /** Returns the order configuration in the route of a topic; empty if there is none. */
+    String orderTopicConf(String topic) {
+        if (!config.get(ConfigKeys.ORDER_MESSAGE_ENABLE)) {
             return "";
         }
         return kvConfig.getKVConfig(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, topic)

@@ -7,7 +7,7 @@ import io.namesrv.server.view.AddressView;
  * Equal versions guarantee equal responses.
  *
  * @param epoch the part of the version that all topics share, as in {@link RouteEpoch}
- * @param number the version number of the topic, as in {@link io.namesrv.core.data.TopicVersion#topic()}
+ * @param number the version number of the topic, as in {@link io.namesrv.core.data.VersionedRoute#version()}
  */
 record RouteVersion(String epoch, long number) {
     /**

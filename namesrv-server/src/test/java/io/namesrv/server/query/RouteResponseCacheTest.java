@@ -9,6 +9,7 @@ import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.Registration.TopicTable;
 import io.namesrv.core.data.TopicConfig;
+import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.protocol.FastHeaderParser;
@@ -109,6 +110,11 @@ class RouteResponseCacheTest {
         List<TopicConfig> configs = topics.stream()
                 .map(topic -> new TopicConfig(topic, queues, queues, 6, 0))
                 .toList();
+        register(
+                broker, new TopicTable(new DataVersion(0, 0, queues), topics.size() + 2, configs, Set.of(), List.of()));
+    }
+
+    private void register(int broker, TopicTable table) {
         routes.registerBroker(
                 new Registration(
                         new Registration.Broker(
@@ -120,7 +126,7 @@ class RouteResponseCacheTest {
                                 ActingMasterSupport.UNSPECIFIED,
                                 "",
                                 120_000),
-                        new TopicTable(new DataVersion(0, 0, queues), topics.size() + 2, configs, Set.of(), List.of()),
+                        table,
                         FilterServers.NONE),
                 PEER,
                 false);
@@ -129,14 +135,14 @@ class RouteResponseCacheTest {
     @Test
     void response_is_cached_until_the_topic_changes() {
         register(1, 4, List.of("t1", "t2"));
-        assertThat(find("t1")).isNull();
+        assertAssembled("t1");
         byte[] body = encode("t1");
 
         assertThat(find("t1")).extracting(PreparedResponse::body).isSameAs(body);
         assertThat(encode("t1")).isSameAs(body);
 
         register(1, 5, List.of("t1"));
-        assertThat(find("t1")).isNull();
+        assertAssembled("t1");
         assertThat(new String(encode("t1"), StandardCharsets.UTF_8)).contains("\"readQueueNums\":5");
     }
 
@@ -145,7 +151,7 @@ class RouteResponseCacheTest {
         register(1, 4, List.of("t1"));
         byte[] body = encode("t1");
 
-        register(2, 4, List.of("t2"));
+        register(1, 5, List.of("t2"));
 
         assertThat(find("t1")).extracting(PreparedResponse::body).isSameAs(body);
     }
@@ -157,9 +163,8 @@ class RouteResponseCacheTest {
 
         epoch.next();
 
-        assertThat(find("t1")).isNull();
-        encode("t1");
-        assertThat(find("t1")).isNotNull();
+        assertAssembled("t1");
+        assertThat(isCached("t1")).isTrue();
     }
 
     @Test
@@ -168,9 +173,7 @@ class RouteResponseCacheTest {
         encode("t1");
         routes.deleteTopic("t1", PEER);
 
-        PreparedResponse response = find("t1");
-
-        assertThat(response == null || response.code() == 17).isTrue();
+        assertThat(find("t1")).extracting(PreparedResponse::code).isEqualTo(17);
     }
 
     @Test
@@ -242,24 +245,51 @@ class RouteResponseCacheTest {
     }
 
     @Test
-    void eviction_keeps_entries_that_are_used() {
-        List<String> topics = new ArrayList<>();
-        for (int i = 0; i < 4_000; i++) {
-            topics.add("topic-" + i);
-        }
-        register(1, 4, topics);
+    void assembled_route_omits_the_groups_that_the_view_omits(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("views.yml"),
+                "views: [{name: a, port: 1, unmapped: omit, brokers: {b2: '10.9.9.9:10911'}}]");
+        AddressView view = AddressViewsFile.read(file, TestConfig.of()).get(0);
+        String groupTopic = TopicRouteData.SYNC_BROKER_MEMBER_PREFIX + "b1";
+        register(1, 4, List.of("t1", "hidden", groupTopic));
+        register(2, 4, List.of("t1"));
+        register(3, 4, List.of("t1"));
 
-        for (String topic : topics) {
-            encode("topic-0");
-            find("topic-0");
-            encode(topic);
+        for (String topic : List.of("t1", groupTopic)) {
+            assertThat(cache.find(view, parseHeader(new RouteQuery(topic, STANDARD, Optional.empty()))))
+                    .extracting(PreparedResponse::body)
+                    .isEqualTo(queryService.current(topic, view).body(STANDARD));
+        }
+        assertThat(cache.find(view, parseHeader(new RouteQuery("hidden", STANDARD, Optional.empty()))))
+                .isNull();
+    }
+
+    @Test
+    void topics_with_equal_queues_share_one_entry() {
+        register(1, 4, List.of("t1"));
+        register(2, 4, List.of("t1", "t2"));
+        register(1, 4, List.of("t2"));
+        byte[] body = encode("t1");
+
+        assertThat(find("t2")).extracting(PreparedResponse::body).isSameAs(body);
+    }
+
+    @Test
+    void eviction_keeps_entries_that_are_used() {
+        List<TopicConfig> topics = IntStream.range(0, 4_000)
+                .mapToObj(i -> new TopicConfig("topic-" + i, i, 4, 6, 0))
+                .toList();
+        register(1, new TopicTable(new DataVersion(0, 0, 1), topics.size(), topics, Set.of(), List.of()));
+        encode("topic-0");
+
+        for (int i = 1; i < topics.size(); i++) {
+            assertAssembled("topic-" + i);
+            assertThat(isCached("topic-0")).isTrue();
             assertThat(cache.bytes()).isLessThanOrEqualTo(BYTES_MAX);
         }
 
-        assertThat(cache.bytes()).isGreaterThan(BYTES_MAX / 2);
-        assertThat(isCached("topic-0")).isTrue();
+        assertThat(isCached("topic-3950")).isTrue();
         assertThat(isCached("topic-1")).isFalse();
-        assertThat(isCached("topic-3999")).isTrue();
     }
 
     private boolean isCached(String topic) {
@@ -267,64 +297,34 @@ class RouteResponseCacheTest {
         return response != null && !response.isCacheMiss();
     }
 
-    private void fillCache() {
-        List<String> topics =
-                IntStream.range(0, 4_000).mapToObj(i -> "topic-" + i).toList();
-        register(100, 4, topics);
-        topics.forEach(this::encode);
+    /** Asserts that a query misses the cache, but gets the current route on the fast path. */
+    private void assertAssembled(String topic) {
+        assertThat(find(topic))
+                .extracting(PreparedResponse::isCacheMiss, PreparedResponse::body)
+                .containsExactly(
+                        true, queryService.current(topic, AddressView.NONE).body(STANDARD));
     }
 
     @Test
-    void full_cache_encodes_most_misses_without_storing_them() {
-        fillCache();
-        register(1, 4, List.of("t1"));
-        byte[] expected = queryService.current("t1", AddressView.NONE).body(STANDARD);
-        int encoded = 0;
-
-        for (int i = 0; i < 4_000; i++) {
-            PreparedResponse response = find("t1");
-            if (response != null) {
-                assertThat(response.body()).isEqualTo(expected);
-                assertThat(response.isCacheMiss()).isTrue();
-                encoded++;
-            }
-        }
-
-        assertThat(encoded).isBetween(3_600, 3_999);
-        assertThat(find("unknown")).extracting(PreparedResponse::code).isEqualTo(17);
-    }
-
-    @Test
-    void cache_that_is_full_of_outdated_entries_stores_every_miss() {
-        fillCache();
-        routes.connectionClosed(PEER);
-        register(1, 4, List.of("t1", "t2", "t3"));
-        encode("t1");
-        encode("t2");
-
-        assertThat(IntStream.range(0, 10).mapToObj(i -> find("t3"))).containsOnlyNulls();
-    }
-
-    @Test
-    void full_cache_leaves_large_routes_to_the_processor() {
-        fillCache();
-        IntStream.range(0, 65).forEach(broker -> register(broker, 4, List.of("t1")));
+    void large_route_is_left_to_the_processor_and_then_cached() {
+        IntStream.range(0, 400).forEach(broker -> register(broker, 4, List.of("t1")));
 
         assertThat(find("t1")).isNull();
+        assertThat(encode("t1")).isSameAs(encode("t1"));
     }
 
     @Test
-    void updated_topic_replaces_its_entry() {
+    void change_of_a_group_replaces_the_entries() {
         register(1, 4, List.of("t1"));
         encode("t1");
         long initialBytes = cache.bytes();
 
-        for (int queues = 11; queues < 99; queues++) {
-            register(1, queues, List.of("t1"));
-            encode("t1");
+        for (int round = 0; round < 10; round++) {
+            routes.withholdWritePerm(round % 2 == 0 ? Set.of("b1") : Set.of());
+            assertAssembled("t1");
         }
 
-        assertThat(cache.bytes()).isBetween(initialBytes, initialBytes + 10);
+        assertThat(cache.bytes()).isEqualTo(initialBytes);
     }
 
     /**

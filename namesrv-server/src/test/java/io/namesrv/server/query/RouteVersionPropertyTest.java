@@ -11,6 +11,7 @@ import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.Registration.TopicTable;
 import io.namesrv.core.data.TopicConfig;
+import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.testing.CallingThreadPool;
@@ -42,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -108,7 +110,7 @@ class RouteVersionPropertyTest {
                     .load());
             RouteEpoch epoch = new RouteEpoch(Clock.fixed(Instant.ofEpochMilli(1), ZoneOffset.UTC));
             queryService = new RouteQueryService(routes, kvConfig, config, epoch, new AddressViews());
-            cache = new RouteResponseCache(routes, epoch, queryService, 10_000);
+            cache = new RouteResponseCache(routes, epoch, queryService, 40_000);
             watchers = new RouteWatchers(
                     routes,
                     queryService,
@@ -235,13 +237,18 @@ class RouteVersionPropertyTest {
                             topics.size() + 1,
                             topics,
                             Set.of("x"),
-                            List.of()),
+                            random.nextInt(10) == 0 ? List.of(mapping(name)) : List.of()),
                     pick(List.of(FilterServers.NONE, new FilterServers(true, List.of("f")))));
             RegisterBrokerResult result = routes.registerBroker(registration, PEER, random.nextBoolean());
             if (result instanceof Registered registered) {
                 publisher.registered(registered, "test");
             }
             return registration;
+        }
+
+        private TopicQueueMappingInfo mapping(String brokerName) {
+            return new TopicQueueMappingInfo(
+                    pick(TOPICS), "scope", 1, brokerName, random.nextInt(1000), false, new TreeMap<>(Map.of(0, 0)));
         }
 
         private Object changeOrderConfig() {

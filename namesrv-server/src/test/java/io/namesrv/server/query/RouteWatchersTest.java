@@ -66,7 +66,7 @@ class RouteWatchersTest {
                 new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE);
         RouteEpoch epoch = new RouteEpoch(Clock.systemUTC());
         queryService = new RouteQueryService(routes, kvConfig, config, epoch, new AddressViews());
-        cache = new RouteResponseCache(routes, epoch, queryService, 10_000);
+        cache = new RouteResponseCache(routes, epoch, queryService, 40_000);
         watchers = new RouteWatchers(
                 routes,
                 queryService,
