@@ -1,5 +1,6 @@
 package io.namesrv.core.data;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -10,8 +11,8 @@ import java.util.function.Consumer;
  * heartbeat.
  *
  * @param version the version of the tables after the change; each change with edits increases it by one
- * @param peer the connection whose request or closing caused the change; empty for expiration scans and configuration
- *     changes
+ * @param peer the connection whose request or closing caused the change; empty for expiration scans, configuration
+ *     changes, and several connections that closed together
  * @param edits the changed rows, in order
  */
 public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer, List<Edit> edits) {
@@ -61,15 +62,27 @@ public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer
             implements Edit {}
 
     /**
-     * All rows of {@code topicQueueTable} of a removed broker group. The rows share one edit, because creating an edit
-     * for each row would cost several times as much as the removal itself.
+     * All rows of {@code topicQueueTable} of removed broker groups. The rows share one edit, because creating an edit
+     * for each row would cost many times as much as the removal itself.
      *
-     * @param queues the removed queues, in the order of {@code topics}
+     * @param topics the affected topics, without duplicates
+     * @param queues the removed queues of each topic, in the order of {@code topics}
+     * @param rowCount the total size of the lists in {@code queues}
      */
-    public record GroupQueuesRemoval(List<String> topics, List<TopicQueueEntry> queues) implements Edit {
-        /** Returns the edit that describes the removed row at this index. */
-        public QueueEdit row(int index) {
-            return new QueueEdit(topics.get(index), Optional.of(queues.get(index)), Optional.empty());
+    public record GroupQueuesRemoval(List<String> topics, List<List<TopicQueueEntry>> queues, int rowCount)
+            implements Edit {
+        /** Returns an edit for each removed row, but at most {@code limit} edits. */
+        public List<QueueEdit> rows(int limit) {
+            List<QueueEdit> rows = new ArrayList<>();
+            for (int i = 0; i < topics.size(); i++) {
+                for (TopicQueueEntry queue : queues.get(i)) {
+                    if (rows.size() >= limit) {
+                        return rows;
+                    }
+                    rows.add(new QueueEdit(topics.get(i), Optional.of(queue), Optional.empty()));
+                }
+            }
+            return rows;
         }
     }
 
@@ -109,9 +122,7 @@ public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer
     public int rowCount() {
         int count = 0;
         for (Edit edit : edits) {
-            count += edit instanceof GroupQueuesRemoval removal
-                    ? removal.topics().size()
-                    : 1;
+            count += edit instanceof GroupQueuesRemoval removal ? removal.rowCount() : 1;
         }
         return count;
     }

@@ -214,16 +214,22 @@ public final class RouteInfoManager {
      * connections and usually reconnect soon.
      */
     public BrokerRemovalResult connectionClosed(ConnectionId connection) {
-        Optional<ConnectionId> peer = Optional.of(connection);
-        boolean hasNoBrokers = tables.read(t -> t.brokersOn(connection).isEmpty());
+        return connectionsClosed(Set.of(connection));
+    }
+
+    /** Does the same as {@link #connectionClosed} for several connections, in one transaction. */
+    public BrokerRemovalResult connectionsClosed(Set<ConnectionId> connections) {
+        Optional<ConnectionId> peer =
+                connections.size() == 1 ? Optional.of(connections.iterator().next()) : Optional.empty();
+        boolean hasNoBrokers = tables.read(t -> t.brokersOn(connections).isEmpty());
         if (hasNoBrokers) {
             return noRemoval(Cause.CONNECTION_CLOSED, peer);
         }
         PauseAwareClock.Reading now = clock.read();
         return write(t -> now.inGrace()
                 ? BrokerRemoval.markProvisional(
-                        t, t.brokersOn(connection), Cause.CONNECTION_CLOSED, peer, now.resumedAt())
-                : BrokerRemoval.apply(t, t.brokersOn(connection), Cause.CONNECTION_CLOSED, peer));
+                        t, t.brokersOn(connections), Cause.CONNECTION_CLOSED, peer, now.resumedAt())
+                : BrokerRemoval.apply(t, t.brokersOn(connections), Cause.CONNECTION_CLOSED, peer));
     }
 
     /**

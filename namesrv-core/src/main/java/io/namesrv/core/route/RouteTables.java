@@ -194,11 +194,15 @@ final class RouteTables {
                 : topicQueueMappingInfoTable.getOrDefault(topic, Collections.emptySortedMap());
     }
 
-    /** Returns the brokers whose last registration came over this connection. */
-    List<BrokerLiveInfo> brokersOn(ConnectionId connection) {
-        return brokersOfConnection.getOrDefault(connection, Set.of()).stream()
-                .map(brokerLiveTable::get)
-                .toList();
+    /** Returns the brokers whose last registration came over one of these connections. */
+    List<BrokerLiveInfo> brokersOn(Set<ConnectionId> connections) {
+        List<BrokerLiveInfo> brokers = new ArrayList<>();
+        for (ConnectionId connection : connections) {
+            for (BrokerAddrInfo key : brokersOfConnection.getOrDefault(connection, Set.of())) {
+                brokers.add(brokerLiveTable.get(key));
+            }
+        }
+        return brokers;
     }
 
     /**

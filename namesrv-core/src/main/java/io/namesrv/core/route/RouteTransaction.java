@@ -133,15 +133,27 @@ final class RouteTransaction {
         record(row.brokerName(), new MemberEdit(Optional.of(row), Optional.empty()));
     }
 
-    /** Removes registered brokers and updates their groups. */
+    /**
+     * Removes registered brokers and updates their groups. A group without members is removed with its queues and
+     * mappings, and a cluster is removed with its last group.
+     */
     void removeAndRegroup(List<BrokerLiveInfo> rows) {
-        rows.forEach(this::removeBroker);
-        for (String brokerName :
-                rows.stream().map(BrokerLiveInfo::brokerName).distinct().toList()) {
-            tables.group(brokerName)
-                    .ifPresent(group ->
-                            regroup(group.cluster(), group.brokerName(), tables.addrsOf(group, remaining -> true)));
+        Map<String, BrokerData> groups = new LinkedHashMap<>();
+        for (BrokerLiveInfo row : rows) {
+            removeBroker(row);
+            tables.group(row.brokerName()).ifPresent(group -> groups.put(group.brokerName(), group));
         }
+        Map<String, BrokerData> emptyGroups = new LinkedHashMap<>();
+        for (BrokerData group : groups.values()) {
+            SortedMap<Long, String> addrs = tables.addrsOf(group, remaining -> true);
+            if (addrs.isEmpty()) {
+                emptyGroups.put(group.brokerName(), group);
+            } else {
+                regroup(group.cluster(), group.brokerName(), addrs);
+            }
+        }
+        tables.topicQueueTable.removeAll(emptyGroups.keySet(), version).ifPresent(edits::add);
+        emptyGroups.values().forEach(this::removeGroup);
     }
 
     /**
@@ -174,14 +186,9 @@ final class RouteTransaction {
 
     /**
      * Sets the members of a group. The acting-master flag and the zone are taken from the member with the smallest id.
-     * If there are no members, removes the group with its queues and mappings, and also removes the cluster if it has
-     * no other group.
+     * There must be at least one member.
      */
     void regroup(String cluster, String brokerName, SortedMap<Long, String> addrs) {
-        if (addrs.isEmpty()) {
-            removeGroup(brokerName);
-            return;
-        }
         BrokerData after = tables.groupOf(cluster, brokerName, addrs);
         BrokerGroupEntry before = tables.brokerAddrTable.get(after.brokerName());
         if (before != null && before.data().equals(after)) {
@@ -204,18 +211,15 @@ final class RouteTransaction {
         tables.groupsVersion = version;
     }
 
-    private void removeGroup(String brokerName) {
-        BrokerGroupEntry before = tables.brokerAddrTable.remove(brokerName);
-        if (before == null) {
-            return;
-        }
-        removeFromIndex(tables.clusterAddrTable, before.data().cluster(), brokerName);
+    private void removeGroup(BrokerData group) {
+        String brokerName = group.brokerName();
+        tables.brokerAddrTable.remove(brokerName);
         tables.groupsVersion = version;
-        tables.topicQueueTable.removeAll(brokerName, version).ifPresent(edits::add);
+        removeFromIndex(tables.clusterAddrTable, group.cluster(), brokerName);
         for (String topic : List.copyOf(tables.mappedTopicsOfBroker.getOrDefault(brokerName, Set.of()))) {
             setMapping(topic, brokerName, null);
         }
-        record(brokerName, new GroupEdit(Optional.of(before.data()), Optional.empty()));
+        record(brokerName, new GroupEdit(Optional.of(group), Optional.empty()));
     }
 
     /** Sets the filter servers of a broker. An empty list removes the filter servers. */

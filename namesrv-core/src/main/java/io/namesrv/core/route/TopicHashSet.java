@@ -149,6 +149,12 @@ final class TopicHashSet extends AbstractCollection<TopicEntry> {
         }
     }
 
+    /** Returns the entries with nulls between them. This is much faster than a copy that uses the iterator. */
+    @Nullable
+    TopicEntry[] copySlots() {
+        return slots.clone();
+    }
+
     @Override
     public int size() {
         return size;

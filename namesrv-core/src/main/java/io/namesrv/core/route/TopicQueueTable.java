@@ -8,8 +8,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,44 +134,71 @@ final class TopicQueueTable {
         if (topics.rows().isEmpty()) {
             byBroker.remove(removed.brokerName());
         }
-        removeQueue(row, removed, queueLists.transition(row.queues(), removed, null), version);
-    }
-
-    /** Removes the queues of all topics on a broker group. Returns an empty result if the group has no topics. */
-    @SuppressWarnings("ReferenceEquality") // lists are shared, and immutable
-    Optional<GroupQueuesRemoval> removeAll(String brokerName, long version) {
-        BrokerTopics topics = byBroker.remove(brokerName);
-        if (topics == null) {
-            return Optional.empty();
-        }
-        List<String> names = new ArrayList<>(topics.rows().size());
-        List<TopicQueueEntry> queues = new ArrayList<>(topics.rows().size());
-        bytes -= RouteTableSizeEstimator.DIFFERENT_QUEUE * topics.differentQueues();
-        // Consecutive topics usually share their queue list, and then also its replacement.
-        List<TopicQueueEntry> previous = List.of();
-        List<TopicQueueEntry> remaining = List.of();
-        TopicQueueEntry removed = null;
-        for (TopicEntry row : topics.rows()) {
-            if (removed == null || row.queues() != previous) {
-                previous = row.queues();
-                removed = Objects.requireNonNull(row.find(brokerName), "queues of a topic in the index of the broker");
-                remaining = queueLists.transition(previous, removed, null);
-            }
-            removeQueue(row, removed, remaining, version);
-            names.add(row.topic());
-            queues.add(removed);
-        }
-        return Optional.of(
-                new GroupQueuesRemoval(Collections.unmodifiableList(names), Collections.unmodifiableList(queues)));
-    }
-
-    private void removeQueue(TopicEntry row, TopicQueueEntry removed, List<TopicQueueEntry> remaining, long version) {
-        row.set(remaining, version);
         restored -= removed.restored() ? 1 : 0;
         bytes -= RouteTableSizeEstimator.QUEUE;
+        setRemaining(row, queueLists.transition(row.queues(), removed, null), version);
+    }
+
+    /**
+     * Removes the queues of all topics on these broker groups, and writes each topic only once. Returns an empty result
+     * if the groups have no topics.
+     */
+    Optional<GroupQueuesRemoval> removeAll(Set<String> brokerNames, long version) {
+        List<TopicHashSet> indexes = new ArrayList<>();
+        int rowCount = 0;
+        for (String brokerName : brokerNames) {
+            BrokerTopics topics = byBroker.remove(brokerName);
+            if (topics != null) {
+                indexes.add(topics.rows());
+                rowCount += topics.rows().size();
+                bytes -= RouteTableSizeEstimator.DIFFERENT_QUEUE * topics.differentQueues();
+            }
+        }
+        if (rowCount == 0) {
+            return Optional.empty();
+        }
+        bytes -= RouteTableSizeEstimator.QUEUE * rowCount;
+        Removal removal = new Removal(brokerNames, version);
+        // If the groups share topics, their indexes together can be much larger than the table.
+        for (TopicHashSet candidates : rowCount > rows.size() ? List.of(rows) : indexes) {
+            for (TopicEntry row : candidates.copySlots()) {
+                if (row != null) {
+                    removal.apply(row);
+                }
+            }
+        }
+        return Optional.of(new GroupQueuesRemoval(
+                Collections.unmodifiableList(removal.topics), Collections.unmodifiableList(removal.queues), rowCount));
+    }
+
+    private void setRemaining(TopicEntry row, List<TopicQueueEntry> remaining, long version) {
+        row.set(remaining, version);
         if (remaining.isEmpty()) {
             rows.remove(row);
             bytes -= RouteTableSizeEstimator.ofTopic(row.topic());
+        }
+    }
+
+    /** Removes the queues of broker groups from topics, and collects the removed rows. */
+    private final class Removal {
+        final List<String> topics = new ArrayList<>();
+        final List<List<TopicQueueEntry>> queues = new ArrayList<>();
+        private final QueueListSplitter splitter;
+        private final long version;
+
+        Removal(Set<String> brokerNames, long version) {
+            this.splitter = new QueueListSplitter(brokerNames);
+            this.version = version;
+        }
+
+        void apply(TopicEntry row) {
+            QueueListSplitter.Split split = splitter.split(row.queues());
+            if (!split.removed().isEmpty()) {
+                topics.add(row.topic());
+                queues.add(split.removed());
+                restored -= split.restored();
+                setRemaining(row, split.remaining(), version);
+            }
         }
     }
 }

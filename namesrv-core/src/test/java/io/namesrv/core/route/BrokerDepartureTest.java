@@ -345,7 +345,8 @@ class BrokerDepartureTest {
                     false);
         }
 
-        BrokerRemoval.apply(tables, tables.brokersOn(new ConnectionId(3)), Cause.CONNECTION_CLOSED, Optional.empty());
+        BrokerRemoval.apply(
+                tables, tables.brokersOn(Set.of(new ConnectionId(3))), Cause.CONNECTION_CLOSED, Optional.empty());
 
         assertThat(tables.brokersOfConnection).isEmpty();
         assertThat(tables.topicQueueTable.byBroker.keySet()).isEmpty();

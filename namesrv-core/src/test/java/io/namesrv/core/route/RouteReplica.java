@@ -74,9 +74,7 @@ final class RouteReplica {
                     queue.before().map(RouteReplica::describe),
                     queue.after().map(RouteReplica::describe));
         } else if (edit instanceof GroupQueuesRemoval removal) {
-            for (int i = 0; i < removal.topics().size(); i++) {
-                apply(removal.row(i));
-            }
+            removal.rows(Integer.MAX_VALUE).forEach(this::apply);
         } else if (edit instanceof MappingEdit mapping) {
             String name = mapping.after()
                     .or(mapping::before)

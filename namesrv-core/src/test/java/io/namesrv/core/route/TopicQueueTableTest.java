@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
+import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Random;
@@ -63,6 +65,21 @@ class TopicQueueTableTest {
     }
 
     @Test
+    void topics_still_share_their_lists_after_groups_are_removed() {
+        for (int broker = 0; broker < BROKERS; broker++) {
+            for (int topic = 0; topic < 500; topic++) {
+                put("topic-" + topic, queue(broker, topic % 3).asRestored());
+            }
+        }
+        int lists = objects(true).size();
+
+        table.removeAll(Set.of("broker-1", "broker-4"), 2);
+
+        assertThat(objects(true)).hasSize(lists);
+        assertThat(table.restored()).isEqualTo(500 * (BROKERS - 2));
+    }
+
+    @Test
     void unused_queue_entries_are_released() {
         put("orders", queue(1, 8));
         put("orders", queue(1, 4));
@@ -71,10 +88,10 @@ class TopicQueueTableTest {
         assertThat(table.bytes())
                 .isEqualTo(RouteTableSizeEstimator.ofTopic("orders")
                         + 2 * (RouteTableSizeEstimator.QUEUE + RouteTableSizeEstimator.DIFFERENT_QUEUE));
-        assertThat(table.removeAll("broker-1", 2))
-                .contains(new GroupQueuesRemoval(List.of("orders"), List.of(queue(1, 4))));
-        assertThat(table.removeAll("broker-2", 3))
-                .contains(new GroupQueuesRemoval(List.of("orders"), List.of(queue(2, 4))));
+        assertThat(table.removeAll(Set.of("broker-1"), 2))
+                .contains(new GroupQueuesRemoval(List.of("orders"), List.of(List.of(queue(1, 4))), 1));
+        assertThat(table.removeAll(Set.of("broker-2"), 3))
+                .contains(new GroupQueuesRemoval(List.of("orders"), List.of(List.of(queue(2, 4))), 1));
         assertThat(table.bytes()).isZero();
         assertThat(table.size()).isZero();
         assertThat(table.byBroker.keySet()).isEmpty();
@@ -93,12 +110,18 @@ class TopicQueueTableTest {
                 TopicQueueEntry current = row == null ? null : row.find("broker-" + broker);
                 assertThat(current).isEqualTo(expected.get(topic + " broker-" + broker));
                 if (random.nextInt(200) == 0) {
-                    table.removeAll("broker-" + broker, step).ifPresent(removal -> {
-                        for (int i = 0; i < removal.topics().size(); i++) {
-                            assertThat(removal.queues().get(i))
-                                    .isEqualTo(expected.remove(removal.topics().get(i) + " broker-" + broker));
+                    Set<String> names = new HashSet<>(Set.of("broker-" + broker));
+                    random.ints(random.nextInt(4), 0, BROKERS).forEach(other -> names.add("broker-" + other));
+                    table.removeAll(names, step).ifPresent(removal -> {
+                        assertThat(removal.topics()).doesNotHaveDuplicates();
+                        assertThat(removal.rows(Integer.MAX_VALUE)).hasSize(removal.rowCount());
+                        for (QueueEdit edit : removal.rows(Integer.MAX_VALUE)) {
+                            TopicQueueEntry removed = edit.before().orElseThrow();
+                            assertThat(names).contains(removed.brokerName());
+                            assertThat(removed).isEqualTo(expected.remove(edit.topic() + " " + removed.brokerName()));
                         }
                     });
+                    assertThat(expected.values()).noneMatch(queue -> names.contains(queue.brokerName()));
                     assertThat(table.topicCount("broker-" + broker)).isZero();
                 } else if (row != null && current != null && random.nextInt(3) == 0) {
                     table.remove(row, current, step);

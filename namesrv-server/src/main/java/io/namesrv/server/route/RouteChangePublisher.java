@@ -4,6 +4,7 @@ import io.namesrv.core.Listeners;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerRemovalResult;
 import io.namesrv.core.data.BrokerState;
+import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.HeartbeatResult;
 import io.namesrv.core.data.MinBrokerIdChange;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
@@ -19,6 +20,7 @@ import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.UntrustedText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -44,6 +46,11 @@ public final class RouteChangePublisher {
          */
         void changed(RouteChange change, String peer);
 
+        /** Like {@link #changed(RouteChange, String)}, for listeners that need the origin for each broker. */
+        default void changed(RouteChange change, ChangeOrigin origin) {
+            changed(change, origin.peer());
+        }
+
         /** Called when the minimum broker IDs of groups have changed. */
         default void minBrokerIdChanged(List<MinBrokerIdChange> changes, String peer) {}
     }
@@ -67,9 +74,9 @@ public final class RouteChangePublisher {
         listeners.add(listener);
     }
 
-    private void notifyListeners(RouteChange change, String peer) {
+    private void notifyListeners(RouteChange change, ChangeOrigin origin) {
         if (!change.isEmpty()) {
-            listeners.forEach(listener -> listener.changed(change, peer));
+            listeners.forEach(listener -> listener.changed(change, origin));
         }
     }
 
@@ -108,7 +115,14 @@ public final class RouteChangePublisher {
                 peer);
     }
 
-    /** Publishes the removal of brokers that unregistered or whose connection closed. */
+    /** Publishes the removal of the brokers of closed connections. */
+    public void connectionsClosed(BrokerRemovalResult result, Map<ConnectionId, String> remoteAddresses) {
+        ChangeOrigin origin = ChangeOrigin.ofClosed(result.change(), remoteAddresses);
+        changed(result.change(), origin);
+        publishMinBrokerIds(result.minBrokerIdChanges(), origin.peer());
+    }
+
+    /** Publishes the removal of brokers that unregistered or were evicted. */
     public void brokersRemoved(BrokerRemovalResult result, String peer) {
         changed(result.change(), peer);
         publishMinBrokerIds(result.minBrokerIdChanges(), peer);
@@ -148,7 +162,7 @@ public final class RouteChangePublisher {
 
     /** Publishes a change of a broker's write permission by an operator. */
     public void permissionChanged(String brokerName, WritePermResult result, String peer) {
-        notifyListeners(result.change(), peer);
+        notifyListeners(result.change(), new ChangeOrigin(peer));
         log.info(
                 "write permission changed cause={} broker={} topics={} from={}",
                 result.change().cause(),
@@ -159,7 +173,7 @@ public final class RouteChangePublisher {
 
     /** Publishes the deletion of a topic by an operator. */
     public void topicDeleted(String topic, RouteChange change, String peer) {
-        notifyListeners(change, peer);
+        notifyListeners(change, new ChangeOrigin(peer));
         log.info(
                 "topic deleted topic={} rows={} from={}",
                 UntrustedText.sanitizeForLog(topic),
@@ -169,18 +183,22 @@ public final class RouteChangePublisher {
 
     /** Publishes a change: notifies the listeners, and logs the changes of brokers and topics. */
     public void changed(RouteChange change, String peer) {
+        changed(change, new ChangeOrigin(peer));
+    }
+
+    private void changed(RouteChange change, ChangeOrigin origin) {
         if (change.isEmpty()) {
             return;
         }
-        notifyListeners(change, peer);
+        notifyListeners(change, origin);
         int added = 0;
         int modified = 0;
         int removed = 0;
         for (Edit edit : change.edits()) {
             if (edit instanceof MemberEdit member) {
-                logMember(member, change, peer);
+                logMember(member, change, origin.peerOf(member));
             } else if (edit instanceof GroupQueuesRemoval removal) {
-                removed += removal.topics().size();
+                removed += removal.rowCount();
             } else if (edit instanceof QueueEdit queue) {
                 if (queue.before().isEmpty()) {
                     added++;
@@ -199,7 +217,7 @@ public final class RouteChangePublisher {
                     modified,
                     removed,
                     change.version(),
-                    peer);
+                    origin.peer());
         }
     }
 

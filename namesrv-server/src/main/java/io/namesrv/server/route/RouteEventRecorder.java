@@ -46,7 +46,12 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
 
     @Override
     public void changed(RouteChange change, String peer) {
-        new ChangeRecorder(change, peer).recordChange();
+        changed(change, new ChangeOrigin(peer));
+    }
+
+    @Override
+    public void changed(RouteChange change, ChangeOrigin origin) {
+        new ChangeRecorder(change, origin).recordChange();
     }
 
     @Override
@@ -62,7 +67,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
     /** Records the events of one change. */
     private final class ChangeRecorder {
         private final RouteChange change;
-        private final String peer;
+        private final ChangeOrigin origin;
         private final Map<EventType, Integer> omittedTopics = new EnumMap<>(EventType.class);
 
         /** The number of topics that lost their write permission, by broker name. */
@@ -74,9 +79,9 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
         private int namedTopics;
         private int namedTopicsMax = TOPICS_MAX;
 
-        ChangeRecorder(RouteChange change, String peer) {
+        ChangeRecorder(RouteChange change, ChangeOrigin origin) {
             this.change = change;
-            this.peer = peer;
+            this.origin = origin;
         }
 
         void recordChange() {
@@ -114,17 +119,17 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             if (edit.before().isEmpty() || edit.after().isEmpty()) {
                 namedTopicsMax = TOPICS_OF_BROKER_MAX;
             }
-            record(describeMemberEdit(edit, change.cause()).broker(broker));
+            eventLog.record(
+                    describeMemberEdit(edit, change.cause()).broker(broker).by(origin.peerOf(edit)));
         }
 
         private void recordRemoval(GroupQueuesRemoval removal) {
-            int count = removal.topics().size();
-            int index = 0;
-            while (index < count && namedTopics < namedTopicsMax) {
-                recordQueueEdit(removal.row(index++));
+            List<QueueEdit> named = removal.rows(namedTopicsMax - namedTopics);
+            for (QueueEdit row : named) {
+                recordQueueEdit(row);
             }
-            if (index < count) {
-                omittedTopics.merge(EventType.TOPIC_DELETED, count - index, Integer::sum);
+            if (named.size() < removal.rowCount()) {
+                omittedTopics.merge(EventType.TOPIC_DELETED, removal.rowCount() - named.size(), Integer::sum);
             }
         }
 
@@ -164,7 +169,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
         }
 
         private void record(EventDetails event) {
-            eventLog.record(event.by(peer));
+            eventLog.record(event.by(origin.peer()));
         }
     }
 
