@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +36,20 @@ class ChineseDocsTest {
         return DocsTest.pages().stream()
                 .filter(page -> page.startsWith(CHINESE))
                 .toList();
+    }
+
+    @Test
+    void pages_for_operators_are_translated() throws IOException {
+        assertThat(translations())
+                .map(page -> page.getFileName().toString())
+                .contains(
+                        "README.md",
+                        "install.md",
+                        "migrate.md",
+                        "operate.md",
+                        "replace.md",
+                        "runbooks.md",
+                        "security.md");
     }
 
     @ParameterizedTest
