@@ -77,6 +77,7 @@
     <selenium.version>4.52.0</selenium.version>
     <auto-service.version>1.1.1</auto-service.version>
     <kubernetes-client.version>24.0.0</kubernetes-client.version>
+    <fabric8.version>7.9.0</fabric8.version>
     <gson.version>2.13.2</gson.version>
 
     <errorprone.version>2.42.0</errorprone.version>
@@ -205,6 +206,11 @@
         <groupId>io.kubernetes</groupId>
         <artifactId>client-java-api</artifactId>
         <version>${kubernetes-client.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>openshift-model-monitoring</artifactId>
+        <version>${fabric8.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>

@@ -1,6 +1,6 @@
 # Number of name servers. Every broker must list all of them in namesrvAddr.
 replicas: 3
-# DNS domain of the cluster, for the addresses that Helm prints after the installation.
+# DNS domain of the cluster, for the addresses of the pods.
 clusterDomain: cluster.local
 
 image:
@@ -38,6 +38,12 @@ affinity: {}
 terminationGracePeriodSeconds: 60
 # Number of pods that draining nodes can evict at the same time.
 maxUnavailable: 1
+
+peers:
+  # Sets comparePeers to all pods (2 to 15): they report different routes, and a new pod loads the routes of another one.
+  enabled: true
+  # Secret with accessKey and secretKey in the key tools.yml. With acl.secretName, the pods have no peers without it.
+  secretName: ""
 
 persistence:
   # Stores routes, key/value settings and settings changed at run time in a volume. If false, they are lost with the pod.

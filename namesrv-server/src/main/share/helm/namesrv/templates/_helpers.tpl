@@ -29,6 +29,19 @@ labels:
 {{- end }}
 {{- end }}
 
+{{/* Why the chart does not set comparePeers; empty if it does. */}}
+{{- define "namesrv.noPeersReason" -}}
+{{- if not .Values.peers.enabled -}}
+peers.enabled is false
+{{- else if hasKey .Values.settings "comparePeers" -}}
+settings.comparePeers is set
+{{- else if or (lt (int .Values.replicas) 2) (gt (int .Values.replicas) 15) -}}
+replicas is not between 2 and 15
+{{- else if and .Values.acl.secretName (not .Values.peers.secretName) -}}
+acl.secretName is set without peers.secretName
+{{- end }}
+{{- end }}
+
 {{/* The ports of the address views, as a YAML list. */}}
 {{- define "namesrv.viewPorts" -}}
 {{- range .Values.addressViews.views }}
@@ -45,6 +58,9 @@ labels:
       "aclEnable" (not (empty .Values.acl.secretName)) "aclFile" (and .Values.acl.secretName "/etc/namesrv/acl/namesrv_acl.yml") }}
 {{- range $key, $value := $fixed }}
 {{ $key }}={{ $value }}
+{{- end }}
+{{- if not (include "namesrv.noPeersReason" .) }}
+comparePeers={{ include "namesrv.addresses" . }}
 {{- end }}
 {{- range $key, $value := .Values.settings }}
 {{- if hasKey $fixed $key }}
@@ -68,6 +84,16 @@ labels:
 -Dtls.server.need.client.auth={{ .Values.tls.clientAuth }}
 -Dtls.server.authClient=true
 -Dtls.server.trustCertPath=/etc/namesrv/tls/ca.crt
+{{- end }}
+{{- /* The pods connect to each other, so they must meet their own requirements for clients. */}}
+{{- if eq .Values.tls.mode "enforcing" }}
+-Dtls.enable=true
+{{- if eq .Values.tls.clientAuth "require" }}
+-Dtls.client.certPath=/etc/namesrv/tls/tls.crt
+-Dtls.client.keyPath=/etc/namesrv/tls/tls.key
+-Dtls.client.authServer=true
+-Dtls.client.trustCertPath=/etc/namesrv/tls/ca.crt
+{{- end }}
 {{- end }}
 {{- end }}
 

@@ -1,4 +1,4 @@
-{{- $secrets := dict "acl" .Values.acl.secretName "tls" .Values.tls.secretName -}}
+{{- $secrets := dict "acl" .Values.acl.secretName "peers" .Values.peers.secretName "tls" .Values.tls.secretName -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -93,7 +93,12 @@ spec:
             {{- range $name, $secret := $secrets }}
             {{- if $secret }}
             - name: {{ $name }}
+              {{- if eq $name "peers" }}
+              mountPath: /home/rocketmq/rocketmq-current/conf/tools.yml
+              subPath: tools.yml
+              {{- else }}
               mountPath: /etc/namesrv/{{ $name }}
+              {{- end }}
             {{- end }}
             {{- end }}
       volumes:
@@ -111,6 +116,10 @@ spec:
           secret:
             secretName: {{ quote $secret }}
             defaultMode: 288 # octal 0440
+            {{- if eq $name "peers" }}
+            # Reports a missing key, for which subPath would mount an empty directory.
+            items: [{key: tools.yml, path: tools.yml}]
+            {{- end }}
         {{- end }}
         {{- end }}
   {{- if .Values.persistence.enabled }}

@@ -73,12 +73,10 @@ final class HelmChartTest {
     }
 
     @Test
-    void built_in_objects_match_the_kubernetes_schemas() throws Exception {
+    void objects_match_the_kubernetes_schemas() throws Exception {
         for (var objects : List.of(defaults, changed, chart.objects("--set", "persistence.enabled=false"))) {
             for (Map<?, ?> object : objects.values()) {
-                if (!"monitoring.coreos.com/v1".equals(object.get("apiVersion"))) {
-                    assertThat(KubernetesSchema.violations(object)).isEmpty();
-                }
+                assertThat(KubernetesSchema.violations(object)).isEmpty();
             }
         }
     }
@@ -91,6 +89,57 @@ final class HelmChartTest {
                         "Service.spec.ports[].port: missing",
                         "Service.spec.ports[].prot: unknown",
                         "Service.spec.selector.*: expected String");
+        assertThat(KubernetesSchema.violations((Map<?, ?>) yaml("""
+                apiVersion: monitoring.coreos.com/v1
+                kind: PrometheusRule
+                spec: {groups: [{name: a, rules: [{exp: up, for: 5}]}]}
+                """)))
+                .containsExactly(
+                        "PrometheusRule.spec.groups[].rules[].exp: unknown",
+                        "PrometheusRule.spec.groups[].rules[].for: expected String");
+    }
+
+    @Test
+    void pods_are_peers_of_each_other() {
+        for (var objects : List.of(defaults, changed)) {
+            assertThat(comparePeers(objects))
+                    .containsExactly((String) at(objects.get("ConfigMap/namesrv"), "data.namesrvAddr"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"peers.enabled=false", "replicas=1", "replicas=16", "acl.secretName=accounts"})
+    void pods_have_no_peers_if_they_cannot_compare(String value) throws Exception {
+        assertThat(comparePeers(chart.objects("--set", value))).isEmpty();
+    }
+
+    @Test
+    void setting_replaces_the_peers() throws Exception {
+        assertThat(comparePeers(chart.objects("--set", "settings.comparePeers=old:9876")))
+                .containsExactly("old:9876");
+    }
+
+    private static List<String> comparePeers(Map<String, Map<?, ?>> objects) {
+        String properties = (String) at(objects.get("ConfigMap/namesrv"), "data['namesrv.properties']");
+        return properties
+                .lines()
+                .filter(line -> line.startsWith("comparePeers="))
+                .map(line -> line.split("=", 2)[1])
+                .toList();
+    }
+
+    @Test
+    void pods_have_an_account_and_a_certificate_for_their_peers() {
+        Object container = at(changed.get("StatefulSet/namesrv"), "spec.template.spec.containers[0]");
+
+        assertThat(at(container, "volumeMounts[?(@.name == 'peers')]")).isEqualTo(yaml("""
+                - {name: peers, mountPath: /home/rocketmq/rocketmq-current/conf/tools.yml, subPath: tools.yml}
+                """));
+        assertThat(((String) at(container, "env[0].value")).split(" ", -1))
+                .contains(
+                        "-Dtls.enable=true",
+                        "-Dtls.client.certPath=/etc/namesrv/tls/tls.crt",
+                        "-Dtls.client.authServer=true");
     }
 
     /** Returns the path of each value, and the line above it. The file has two levels and one line per value. */
@@ -128,6 +177,7 @@ final class HelmChartTest {
     @CsvSource({
         "settings.listenPort=1, settings.listenPort: the chart manages this setting",
         "tls.clientAuth=require, tls.clientAuth requires tls.secretName",
+        "serviceMonitor.interval=30sec, interval",
         "acl.secretNmae=accounts, secretNmae"
     })
     void invalid_value_is_rejected(String value, String message) throws Exception {

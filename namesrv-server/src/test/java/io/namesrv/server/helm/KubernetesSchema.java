@@ -6,13 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import javax.lang.model.SourceVersion;
 
 /**
  * Finds unknown fields, missing fields and wrong types in a Kubernetes object. The schemas are the model classes of the
- * official Java client, which are generated from the OpenAPI document of one Kubernetes release.
+ * official Java client, which are generated from the OpenAPI document of one Kubernetes release. The objects of the
+ * Prometheus Operator are checked with Fabric8's model classes, which do not mark required fields.
  */
 final class KubernetesSchema {
     private static final String MODELS = "io.kubernetes.client.openapi.models";
+    private static final String OPERATOR_MODELS = "io.fabric8.openshift.api.model.monitoring.v1";
 
     private final List<String> violations = new ArrayList<>();
 
@@ -21,7 +24,9 @@ final class KubernetesSchema {
     static List<String> violations(Map<?, ?> object) throws ReflectiveOperationException {
         KubernetesSchema schema = new KubernetesSchema();
         String kind = (String) object.get("kind");
-        schema.check(kind, object, Class.forName(MODELS + ".V1" + kind));
+        String prefix =
+                "monitoring.coreos.com/v1".equals(object.get("apiVersion")) ? OPERATOR_MODELS + "." : MODELS + ".V1";
+        schema.check(kind, object, Class.forName(prefix + kind));
         return schema.violations;
     }
 
@@ -35,7 +40,7 @@ final class KubernetesSchema {
             for (Object item : entries.values()) {
                 check(path + ".*", item, ((ParameterizedType) type).getActualTypeArguments()[1]);
             }
-        } else if (expected.getPackageName().equals(MODELS) && value instanceof Map<?, ?> fields) {
+        } else if (isModel(expected) && value instanceof Map<?, ?> fields) {
             checkFields(path, fields, expected);
         } else if (!isScalarOf(expected, value)) {
             violations.add(path + ": expected " + expected.getSimpleName());
@@ -43,7 +48,7 @@ final class KubernetesSchema {
     }
 
     private void checkFields(String path, Map<?, ?> fields, Class<?> model) throws ReflectiveOperationException {
-        for (Object name : (Set<?>) model.getField("openapiRequiredFields").get(null)) {
+        for (Object name : requiredFields(model)) {
             if (!fields.containsKey(name)) {
                 violations.add(path + "." + name + ": missing");
             }
@@ -54,11 +59,22 @@ final class KubernetesSchema {
                 check(
                         path + "." + name,
                         field.getValue(),
-                        model.getDeclaredField(name).getGenericType());
+                        model.getDeclaredField(SourceVersion.isKeyword(name) ? "_" + name : name)
+                                .getGenericType());
             } catch (NoSuchFieldException e) {
                 violations.add(path + "." + name + ": unknown");
             }
         }
+    }
+
+    private static boolean isModel(Class<?> type) {
+        return type.getPackageName().equals(MODELS) || type.getPackageName().startsWith("io.fabric8.");
+    }
+
+    private static Set<?> requiredFields(Class<?> model) throws ReflectiveOperationException {
+        return model.getPackageName().equals(MODELS)
+                ? (Set<?>) model.getField("openapiRequiredFields").get(null)
+                : Set.of();
     }
 
     private static boolean isScalarOf(Class<?> expected, Object value) {

@@ -1,4 +1,4 @@
-# Changes every value of the chart, except persistence.enabled, on which other values depend.
+# Changes every value of the chart, except peers.enabled and persistence.enabled, on which other values depend.
 replicas: 5
 clusterDomain: example.test
 image: {repository: mq/namesrv, tag: "2", pullPolicy: Always, pullSecrets: [{name: registry}]}
@@ -14,6 +14,7 @@ tolerations: [{key: mq, operator: Exists}]
 affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone}]}}
 terminationGracePeriodSeconds: 90
 maxUnavailable: 2
+peers: {enabled: true, secretName: peer-account}
 persistence: {enabled: true, size: 2Gi, storageClass: fast}
 tls: {secretName: certificate, mode: enforcing, clientAuth: require}
 acl: {secretName: accounts}
