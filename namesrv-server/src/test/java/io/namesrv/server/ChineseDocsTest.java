@@ -119,11 +119,11 @@ class ChineseDocsTest {
         return facts;
     }
 
-    /** Returns the English page for a Chinese page, and any other file unchanged. */
+    /** Returns the English version of a Chinese page or picture, and any other file unchanged. */
     private static Path original(Path file) {
         if (!file.startsWith(CHINESE)) {
             return file;
         }
-        return DocsTest.ROOT.resolve(file.endsWith("README.md") ? "" : "docs").resolve(file.getFileName());
+        return DocsTest.ROOT.resolve(file.endsWith("README.md") ? "" : "docs").resolve(CHINESE.relativize(file));
     }
 }

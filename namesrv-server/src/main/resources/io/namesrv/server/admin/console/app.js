@@ -205,7 +205,8 @@ function showTokenDialog(rejected) {
       setToken(input.value);
       openPage();
     },
-  }, h('h2', {id: 'token'}, t`Token required`), rejected && h('p', null, t`Invalid token.`),
+  }, h('h2', {id: 'token'}, t`Token required`), h('p', null, t`Enter the value of this setting of the name server.`),
+  rejected && h('p', null, t`Invalid token.`),
   h('label', null, 'adminToken ', input), h('button', null, t`Sign in`)));
   document.body.append(dialog);
   dialog.showModal();

@@ -11,7 +11,7 @@ export function brokers(page) {
       response.items.map(broker => {
         const [alive, age] = state(broker);
         return {key: `${broker.cluster} ${broker.name} ${broker.id}`, cells: [[brokerLink(broker.name), `/${broker.id} ${broker.role}`],
-          h('span', {class: 'name'}, broker.cluster), copyable(broker.addr, t`address`), alive, t`${age} ago`, number(broker.topics), broker.writable ? t`yes` : t`no`]};
+          h('span', {class: 'name'}, broker.cluster), copyable(broker.addr, t`address`), alive, t`${age} ago`, number(broker.topics), broker.id === 0 && broker.writable ? t`yes` : t`no`]};
       })),
     response.next && h('p', {class: 'muted'}, t`Showing the first ${number(response.items.length)} of ${number(response.total)}.`),
     response.gone.length > 0 && [h('h2', null, t`Offline brokers`), table(t`Offline brokers`, [t`Broker`, t`Cluster`, t`Address`, t`Since`, t`Reason`],

@@ -11,7 +11,7 @@ export function config(page) {
     const shown = (all || filter ? settings : changed).filter(({key, value, doc}) => `${key} ${value} ${doc}`.toLowerCase().includes(filter));
     page.render(t`Configuration`,
       page.filters(toggle(all, [[false, t`Changed`, changed.length], [true, t`All`, settings.length]], value => page.setQuery({all: value && 'yes'}))),
-      shown.length ? table(t`Settings`, [t`Key`, t`Value`, t`Source`, t`Default`, t`Description`], shown.map(setting => ({key: setting.key, cells: [
+      shown.length ? table(t`Settings`, [[t`Key`, 'key'], [t`Value`, 'value'], [t`Source`, 'value'], [t`Default`, 'value'], t`Description`], shown.map(setting => ({key: setting.key, cells: [
         h('span', {class: 'name'}, setting.key), h('code', null, text(setting.value)), setting.source, h('code', null, text(setting.default)),
         [setting.doc, setting.mutable && [' ', badge('muted', t`can be changed at runtime`)]]]})))
         : h('p', null, filter ? t`No matching settings.` : t`All settings have their default values.`));

@@ -33,11 +33,13 @@ function summary(status, brokers, lost) {
 }
 
 /** Returns the heading: problems first. */
-function headline(status, brokers, lost) {
+function headline(status, brokers, groups, lost) {
   if (status.phase === 'loading') return t`Loading saved routes`;
   const late = brokers.filter(broker => rank([broker]) < 2);
   const problem = rank(late) === 0 ? t`overdue` : t`late`;
+  const masterless = groups.filter(({members}) => !hasMaster(members));
   const problems = [
+    masterless.length === 1 ? t`${masterless[0].name} has no master` : masterless.length && t`${count(masterless.length, 'group')} have no master`,
     late.length === 1 ? t`${late[0].name} is ${problem}` : late.length && t`${number(late.length)} of ${count(brokers.length, 'broker')} are ${problem}`,
     lost.length === 1 ? t`${lost[0].broker} is offline` : lost.length && t`${count(lost.length, 'broker')} are offline`,
   ].filter(Boolean);
@@ -55,7 +57,7 @@ function groupsOf(brokers) {
     if (!groups.has(key)) groups.set(key, {key, cluster: broker.cluster, name: broker.name, members: []});
     groups.get(key).members.push(broker);
   }
-  const ranks = new Map([...groups.values()].map(group => [group, rank(group.members)]));
+  const ranks = new Map([...groups.values()].map(group => [group, hasMaster(group.members) ? rank(group.members) : 0]));
   return [...ranks.keys()].sort((a, b) => ranks.get(a) - ranks.get(b));
 }
 
@@ -63,16 +65,17 @@ function groupsOf(brokers) {
 const FULL_SIZE_MAX = 12;
 
 const hasMaster = members => members.some(member => member.id === 0);
+const isReadOnly = ([first]) => first.topics > 0 && !first.writable;
 
 const groupCard = ({key, name, members}, compact) => h('article', {'data-key': key, class: compact ? 'group compact' : 'group'},
   h('h3', null, brokerLink(name), !compact && [' ',
-    !hasMaster(members) && badge('warn', t`no master`),
-    members[0].topics > 0 && !members[0].writable && badge('muted', t`read-only`)]),
+    !hasMaster(members) && badge('warn', t`no master`), ' ',
+    isReadOnly(members) && badge('muted', t`read-only`)]),
   h('ul', null, members.map(member => heartbeat(member))));
 
 function clusterSection(name, groups) {
   const brokers = groups.reduce((sum, group) => sum + group.members.length, 0);
-  const healthy = groups.length > FULL_SIZE_MAX ? groups.filter(({members}) => rank(members) === 3 && hasMaster(members)) : [];
+  const healthy = groups.length > FULL_SIZE_MAX ? groups.filter(({members}) => rank(members) === 3 && hasMaster(members) && !isReadOnly(members)) : [];
   return h('section', {'data-key': `cluster ${name}`, class: 'cluster'},
     h('h2', null, h('span', {class: 'name'}, name), ' ', h('small', null, `${count(groups.length, 'group')}, ${count(brokers, 'broker')}`)),
     h('div', {class: 'groups'}, groups.filter(group => !healthy.includes(group)).map(group => groupCard(group))),
@@ -88,7 +91,7 @@ const isUnregistered = event => event.kind === 'broker_unregistered';
 const offlineSection = events => events.length > 0 && h('section', {class: 'gone', 'data-key': 'gone'},
   h('h2', null, t`Offline brokers`),
   h('ul', null, events.slice(0, OFFLINE_MAX).map(event => h('li', {'data-key': event.seq}, isUnregistered(event) ? badge('muted', t`Unregistered`) : badge('error', t`Lost`), ' ',
-    brokerLink(event.broker), `/${event.id} `, time(event.at), ' ', event.text))),
+    brokerLink(event.broker), `/${event.id} `, time(event.at), ' ', !isUnregistered(event) && event.text))),
   events.length > OFFLINE_MAX && h('a', {href: url('brokers')}, t`All ${number(events.length)} offline brokers`));
 
 const firstSteps = () => h('p', {'data-key': 'first'}, t`To register a broker, set its ${h('code', null, 'namesrvAddr')} to this server: `,
@@ -101,7 +104,7 @@ export function overview(page) {
     if (!brokers || !status) return;
     const groups = groupsOf(brokers), clusters = new Map();
     groups.forEach(group => clusters.set(group.cluster, [...clusters.get(group.cluster) ?? [], group]));
-    page.render(headline(status, brokers, lost),
+    page.render(headline(status, brokers, groups, lost),
       h('div', {id: 'summary'}, summary(status, brokers, lost)),
       h('div', {class: 'columns'},
         h('div', null,

@@ -8,18 +8,19 @@ const shellQuoted = text => /^[\w.%-]+$/.test(text) ? text : `'${text.replaceAll
 
 function queueTable(topic) {
   const brokers = new Map(topic.brokers.map(broker => [broker.name, broker]));
-  return table(t`Queues`, [t`Broker`, t`Cluster`, [t`Write queues`, 'n'], [t`Read queues`, 'n'], t`Permission`, t`Addresses`],
+  return table(t`Queues`, [t`Broker`, t`Cluster`, [t`Write queues`, 'n'], [t`Read queues`, 'n'], [t`Permission`, 'wrap'], t`Addresses`],
     topic.queues.map(queue => ({key: queue.broker, cells: [
       brokerLink(queue.broker), brokers.get(queue.broker)?.cluster ?? '', number(queue.write), number(queue.read),
       [permission(queue.perm), (queue.declaredPerm ?? queue.perm) !== queue.perm && [' ', badge('warn', t`broker setting: ${permission(queue.declaredPerm)}`)]],
-      Object.entries(brokers.get(queue.broker)?.addrs ?? {}).map(([id, address]) => h('div', null, `${id} `, copyable(address, t`address of id ${id}`))),
+      Object.entries(brokers.get(queue.broker)?.addrs ?? {}).map(([id, address]) => h('div', {class: 'address'}, `${id} `, copyable(address, t`address of id ${id}`))),
     ]})));
 }
 
+/** Failed steps come first, because a topic on many brokers has hundreds of steps. */
 const clientResponse = explanation => [
   h('h2', null, t`Client response`),
   h('p', null, explanation.code === 0 ? badge('ok', t`Code 0, ${number(explanation.bytes)} bytes`) : badge('error', t`Code ${explanation.code}`), ' ', explanation.remark),
-  h('ol', {class: 'steps'}, explanation.steps.filter(({step}) => step !== 'answer').map(step => h('li', null,
+  h('ol', {class: 'steps'}, explanation.steps.filter(({step}) => step !== 'answer').sort((a, b) => a.ok - b.ok).map(step => h('li', null,
     badge(step.ok ? 'ok' : 'error', step.ok ? t`OK` : t`Failed`), ' ', step.broker !== null && [brokerLink(step.broker), ': '], step.text))),
   explanation.body && h('details', null, h('summary', null, t`Response body`), h('pre', {tabindex: 0}, explanation.body)),
 ];
