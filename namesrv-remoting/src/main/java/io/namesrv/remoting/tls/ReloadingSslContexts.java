@@ -147,6 +147,9 @@ public final class ReloadingSslContexts {
     }
 
     private byte[] digestOfFiles() {
+        if (files().isEmpty()) {
+            return new byte[0]; // loading the security providers would delay the startup
+        }
         try {
             MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
             for (Path file : files()) {

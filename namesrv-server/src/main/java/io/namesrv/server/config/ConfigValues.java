@@ -85,7 +85,7 @@ public final class ConfigValues {
      */
     public List<String> changed() {
         return config.settings().values().stream()
-                .filter(setting -> !setting.source().equals(ConfigSource.DEFAULT))
+                .filter(setting -> config.isSet(setting.key()))
                 .map(setting ->
                         setting.key().name() + "=" + UntrustedText.sanitizeForLog(setting.displayValue()) + " source=\""
                                 + UntrustedText.sanitizeForLog(setting.source().toString()) + "\"")

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -55,8 +54,6 @@ final class PropertiesEditor {
     /** The key of a line that is no comment. */
     private static final Pattern KEY = Pattern.compile("^[ \t\f]*([^ \t\f=:#!][^ \t\f=:]*)");
 
-    private static final Pattern NATURAL_LINE = Pattern.compile("[^\r\n]*(?:\r\n|\r|\n)|[^\r\n]+");
-
     private PropertiesEditor() {}
 
     /**
@@ -85,6 +82,10 @@ final class PropertiesEditor {
         List<Entry> entries = new ArrayList<>();
         int lineNumber = 1;
         for (String line : logicalLines(text)) {
+            if (isComment(line) || line.equals("\n")) { // most lines; parsing them would delay the startup
+                lineNumber++;
+                continue;
+            }
             for (Map.Entry<String, String> entry : parse(line).entrySet()) {
                 entries.add(new Entry(lineNumber, entry.getKey(), entry.getValue(), line));
             }
@@ -93,8 +94,17 @@ final class PropertiesEditor {
         return entries;
     }
 
+    /** Returns the lines with their line ends. */
     private static List<String> naturalLines(String text) {
-        return NATURAL_LINE.matcher(text).results().map(MatchResult::group).toList();
+        List<String> lines = new ArrayList<>();
+        int start = 0;
+        for (String content : text.lines().toList()) {
+            int end = start + content.length();
+            end = Math.min(text.length(), end + (text.startsWith("\r\n", end) ? 2 : 1));
+            lines.add(text.substring(start, end));
+            start = end;
+        }
+        return lines;
     }
 
     /** Names the first line with a malformed escape sequence, but not its value, which can be secret. */
@@ -157,11 +167,10 @@ final class PropertiesEditor {
     private static List<String> logicalLines(String text) throws BadContentException {
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder();
-        Matcher natural = NATURAL_LINE.matcher(text);
-        while (natural.find()) {
-            boolean firstLine = line.isEmpty();
-            line.append(natural.group());
-            if (!isContinued(natural.group(), firstLine)) {
+        for (String natural : naturalLines(text)) {
+            boolean comment = line.isEmpty() && isComment(natural);
+            line.append(natural);
+            if (comment || !isContinued(natural)) {
                 lines.add(line.toString());
                 line.setLength(0);
             }
@@ -173,12 +182,18 @@ final class PropertiesEditor {
         return lines;
     }
 
-    private static boolean isContinued(String line, boolean firstLine) {
-        String content = line.replaceAll("[\r\n]+$", "");
-        String trimmed = content.replaceAll("^[ \t\f]+", "");
-        if (firstLine && (trimmed.startsWith("#") || trimmed.startsWith("!"))) {
-            return false;
+    private static boolean isComment(String line) {
+        for (int i = 0; i < line.length(); i++) {
+            char c = line.charAt(i);
+            if (c != ' ' && c != '\t' && c != '\f') {
+                return c == '#' || c == '!';
+            }
         }
+        return false;
+    }
+
+    private static boolean isContinued(String line) {
+        String content = line.replace("\r", "").replace("\n", "");
         int backslashes = 0;
         while (backslashes < content.length() && content.charAt(content.length() - 1 - backslashes) == '\\') {
             backslashes++;

@@ -104,14 +104,14 @@ public final class TlsOptionsLoader {
             values.put(known.get(), value, source);
             return true;
         }
-        Optional<String> suggestion = SpellingSuggestion.among(TlsKeys.NAMES, name);
-        if (!name.startsWith("tls.")
-                && (suggestion.isEmpty() || !MISSPELT_PREFIX.matcher(name).lookingAt())) {
+        boolean misspelt = name.startsWith("tls.")
+                || (MISSPELT_PREFIX.matcher(name).lookingAt()
+                        && SpellingSuggestion.among(TlsKeys.NAMES, name).isPresent());
+        if (!misspelt) {
             return false;
         }
         problems.error(
-                "unknown setting " + UntrustedText.sanitizeForLog(name)
-                        + suggestion.map(key -> " (did you mean " + key + "?)").orElse(""),
+                "unknown setting " + UntrustedText.sanitizeForLog(name) + SpellingSuggestion.hint(TlsKeys.NAMES, name),
                 source);
         return true;
     }
