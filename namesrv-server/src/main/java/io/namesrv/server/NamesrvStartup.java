@@ -68,7 +68,7 @@ public final class NamesrvStartup {
                 case VERSION -> System.out.println(BuildInfo.describe());
                 case PRINT_CONFIG -> printConfig(arguments.configFile());
                 case RUN -> {
-                    Optional<String> logError = LogbackFile.load(System.getenv());
+                    Optional<String> logError = configureLog();
                     new NamesrvStartup(new StartupConsole(LogFormat.of(System.getenv())))
                             .run(arguments.configFile(), logError);
                 }
@@ -77,6 +77,15 @@ public final class NamesrvStartup {
             System.err.println(e.getMessage());
             System.err.print(CommandLineArguments.USAGE);
             System.exit(BAD_ARGUMENTS);
+        }
+    }
+
+    /** Loads the Logback file and returns its error, if any. */
+    private static Optional<String> configureLog() {
+        try (LibraryPreloader preloader = new LibraryPreloader()) {
+            LogbackFile.initializeSlf4j();
+            preloader.preloadNetty();
+            return LogbackFile.load(System.getenv());
         }
     }
 

@@ -53,7 +53,22 @@ public final class LogbackFile {
     }
 
     /**
-     * Configures the log of this process. Must be called before the first logger is created.
+     * Initializes SLF4J without the Logback file, because SLF4J would print a stack trace if the file is broken. Must be
+     * called before the first logger is created.
+     */
+    public static void initializeSlf4j() {
+        String name = System.getProperty(FILE_PROPERTY);
+        if (name != null) {
+            System.setProperty(FILE_PROPERTY, "io/namesrv/server/logging/logback-none.xml");
+        }
+        var ignored = LoggerFactory.getILoggerFactory();
+        if (name != null) {
+            System.setProperty(FILE_PROPERTY, name);
+        }
+    }
+
+    /**
+     * Configures the log of this process. Must be called after {@link #initializeSlf4j}.
      *
      * @return the error from loading the file, if any; the caller must log it
      */
@@ -62,14 +77,10 @@ public final class LogbackFile {
         if (name == null) {
             return Optional.empty(); // the server was started without its start script
         }
-        // SLF4J would load the file immediately, and print a stack trace if it is broken.
-        System.setProperty(FILE_PROPERTY, "io/namesrv/server/logging/logback-none.xml");
-        boolean logback = LoggerFactory.getILoggerFactory() instanceof LoggerContext;
-        System.setProperty(FILE_PROPERTY, name);
-        if (!logback) {
+        if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
             return Optional.empty();
         }
-        return new LogbackFile((LoggerContext) LoggerFactory.getILoggerFactory(), find(name), LogFormat.of(environment))
+        return new LogbackFile(context, find(name), LogFormat.of(environment))
                 .load()
                 .map(error -> "cannot use the Logback file, using the built-in one file=" + name + " error=" + error);
     }
