@@ -1,5 +1,7 @@
 package io.namesrv.server.process;
 
+import io.namesrv.remoting.netty.ClientOptions;
+import io.namesrv.remoting.netty.RemotingClient;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -7,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,15 +18,17 @@ import java.util.stream.Stream;
 
 /**
  * Creates the class data archive {@code lib/namesrv.jsa} of a distribution. The archive contains the parsed classes of
- * the server, so that the server starts faster. The archive is valid only for one JDK and for unchanged jar files at
+ * the server, so that the server starts faster. From JDK 25 on, it is an ahead-of-time (AOT) cache, in which the classes
+ * are already linked. The archive is valid only for one JDK and for unchanged jar files at
  * the same path, so each installation must create its own.
  *
  * <p>The builder starts the server of the distribution on a free loopback port, sends it common requests ({@link
- * TrainingRequests}), and stops it. The JVM writes the archive when it exits.
+ * TrainingRequests}), and stops it. The JVM writes the archive when it exits. A second server acts as its bootstrap peer.
  */
 public final class CdsArchiveBuilder {
     private static final Pattern STARTED = Pattern.compile("boot success\\..*, address (\\S+:\\d+)\\R");
-    private static final long LIMIT_SECONDS = 60;
+    private static final long LIMIT_SECONDS = 120;
+    private static final int AOT_SINCE_JDK = 25;
 
     private final Path distribution;
 
@@ -91,8 +97,24 @@ public final class CdsArchiveBuilder {
     }
 
     private void run(Path home, Path archive) throws IOException, InterruptedException {
-        Process daemon = start(home, archive);
-        Runtime.getRuntime().addShutdownHook(new Thread(daemon::destroyForcibly));
+        Path peerHome = Files.createDirectory(home.resolve("peer"));
+        Process peer = start(peerHome, "-XX:TieredStopAtLevel=1", Map.of("NAMESRV_CONF_ADMIN_PORT", "0"));
+        try (RemotingClient broker = new RemotingClient(ClientOptions.DEFAULT, Optional::empty)) {
+            String peerAddress = awaitStarted(peer, peerHome);
+            TrainingRequests.registerBroker(broker.connection(peerAddress));
+            train(home, archive, peerAddress);
+        } finally {
+            peer.destroyForcibly().waitFor();
+        }
+    }
+
+    private void train(Path home, Path archive, String peerAddress) throws IOException, InterruptedException {
+        // Cached adapters are machine code, and a container image can run on another CPU than it was built on.
+        String option = Runtime.version().feature() >= AOT_SINCE_JDK
+                ? "-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:AOTCacheOutput="
+                : "-XX:ArchiveClassesAtExit=";
+        Process daemon =
+                start(home, option + home.relativize(archive), Map.of("NAMESRV_CONF_BOOTSTRAP_PEERS", peerAddress));
         try {
             TrainingRequests.sendAll(awaitStarted(daemon, home));
             daemon.destroy();
@@ -111,7 +133,7 @@ public final class CdsArchiveBuilder {
      * Starts the server with {@code bin/mqnamesrv}. The server inherits only the environment variables that the script
      * needs to find Java.
      */
-    private Process start(Path home, Path archive) throws IOException {
+    private Process start(Path home, String jvmOptions, Map<String, String> settings) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                         "sh", distribution.resolve("bin/mqnamesrv").toString())
                 .directory(home.toFile())
@@ -122,9 +144,11 @@ public final class CdsArchiveBuilder {
         builder.environment().put("NAMESRV_CONF_BIND_ADDRESS", "127.0.0.1");
         builder.environment().put("NAMESRV_CONF_LISTEN_PORT", "0");
         // Use relative paths: the script splits this value at blanks, and an absolute path can contain them.
-        builder.environment()
-                .put("JAVA_OPT", "-XX:ArchiveClassesAtExit=" + home.relativize(archive) + " -Duser.home=.");
-        return builder.start();
+        builder.environment().put("JAVA_OPT", jvmOptions + " -Duser.home=.");
+        builder.environment().putAll(settings);
+        Process server = builder.start();
+        Runtime.getRuntime().addShutdownHook(new Thread(server::destroyForcibly));
+        return server;
     }
 
     /** Waits until the server has started, and returns its address. */

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.zip.DeflaterOutputStream;
 
@@ -29,7 +30,15 @@ final class TrainingRequests {
     private static final Map<String, String> KEY = Map.of("namespace", "n1", "key", "k1");
     private static final String DATA_VERSION = "{\"counter\":%d,\"stateVersion\":0,\"timestamp\":1700000000000}";
 
+    /** Enough for a body that counts as large. */
+    private static final int TOPICS = 1_000;
+
     private TrainingRequests() {}
+
+    /** Registers a broker, which stays registered until the connection closes. */
+    static void registerBroker(ManagedConnection connection) {
+        connection.send(register(plainBody(1)), LIMIT).join();
+    }
 
     /** Sends all requests one after the other, with both header formats. */
     static void sendAll(String address) {
@@ -78,10 +87,14 @@ final class TrainingRequests {
     }
 
     private static byte[] plainBody(int counter) {
+        StringJoiner topics = new StringJoiner(",");
+        for (int i = 0; i < TOPICS; i++) {
+            topics.add("""
+                    "NAME":{"attributes":{},"order":false,"perm":6,"readQueueNums":4,"topicFilterType":"SINGLE_TAG",\
+                    "topicName":"NAME","topicSysFlag":0,"writeQueueNums":4}""".replace("NAME", "t" + i));
+        }
         return """
-                {"filterServerList":[],"topicConfigSerializeWrapper":{"dataVersion":%s,"topicConfigTable":{"t1":{\
-                "attributes":{},"order":false,"perm":6,"readQueueNums":4,"topicFilterType":"SINGLE_TAG","topicName":"t1",\
-                "topicSysFlag":0,"writeQueueNums":4}}}}""".formatted(DATA_VERSION.formatted(counter)).getBytes(UTF_8);
+                {"filterServerList":[],"topicConfigSerializeWrapper":{"dataVersion":%s,"topicConfigTable":{%s}}}""".formatted(DATA_VERSION.formatted(counter), topics).getBytes(UTF_8);
     }
 
     private static byte[] compressedBody(int counter) {

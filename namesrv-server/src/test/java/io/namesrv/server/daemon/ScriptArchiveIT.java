@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -29,7 +32,7 @@ final class ScriptArchiveIT {
 
     @Test
     void daemon_loads_its_classes_from_the_archive() throws Exception {
-        assertThat(countArchivedClasses()).isGreaterThan(1000);
+        assertThat(countArchivedClasses()).isGreaterThan(300);
     }
 
     /**
@@ -38,6 +41,21 @@ final class ScriptArchiveIT {
     @Test
     void archive_of_other_jars_is_ignored_without_a_message() throws Exception {
         scripts.useCopyAt(home.resolve("copy"));
+
+        assertThat(countArchivedClasses()).isZero();
+    }
+
+    /** Otherwise, the server would run its previous code after an upgrade in the same directory. */
+    @Test
+    void archive_is_ignored_after_a_jar_has_changed() throws Exception {
+        Path lib = scripts.useCopyAt(home.resolve("copy")).root().resolve("lib");
+        assertThat(scripts.run("sh", "mqnamesrv", "class-archive").exitCode()).isZero();
+        assertThat(countArchivedClasses()).isPositive();
+
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib, "namesrv-server-*.jar");
+                FileSystem jar = FileSystems.newFileSystem(jars.iterator().next())) {
+            Files.writeString(jar.getPath("added"), "content");
+        }
 
         assertThat(countArchivedClasses()).isZero();
     }
@@ -64,7 +82,7 @@ final class ScriptArchiveIT {
     }
 
     /**
-     * Starts the daemon, which must print no error, and returns the number of classes that it loaded from the archive.
+     * Starts the daemon, which must print no error, and returns the number of its own classes that it loaded from the archive.
      */
     private long countArchivedClasses() throws IOException, InterruptedException {
         Path classes = home.resolve("classes");
@@ -76,7 +94,7 @@ final class ScriptArchiveIT {
             assertThat(daemon.awaitExit().err()).isEmpty();
         }
         try (var lines = Files.lines(classes)) {
-            return lines.filter(line -> line.endsWith("shared objects file (top)"))
+            return lines.filter(line -> line.contains(" io.namesrv.") && line.contains("source: shared objects file"))
                     .count();
         }
     }

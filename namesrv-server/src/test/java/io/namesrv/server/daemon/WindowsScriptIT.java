@@ -26,7 +26,7 @@ final class WindowsScriptIT {
 
     /** Paths, and options that depend on the machine. */
     private static final Pattern MACHINE_SPECIFIC = Pattern.compile(
-            "-Xm[sx]\\w+|-XX:(\\w+RAMPercentage=.*|\\+Use\\w+GC|SharedArchiveFile=.*)|-Duser\\.home=.*|%\\w+%");
+            "-Xm[sx]\\w+|-Xshare:auto|-XX:(\\w+RAMPercentage=.*|\\+Use\\w+GC|SharedArchiveFile=.*)|-Duser\\.home=.*|%\\w+%");
 
     @TempDir
     private Path home;
