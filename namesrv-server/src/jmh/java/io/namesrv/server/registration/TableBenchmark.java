@@ -1,6 +1,5 @@
 package io.namesrv.server.registration;
 
-import com.dynatrace.hash4j.hashing.HashValue128;
 import io.namesrv.core.data.ActingMasterSupport;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.DataVersion;
@@ -103,8 +102,8 @@ public class TableBenchmark {
     }
 
     @Benchmark
-    public HashValue128 hashBody() {
-        return UndecodedRegistration.HASHER.hashBytesTo128Bits(json);
+    public long hashBody() {
+        return UndecodedRegistration.checksum(ByteBuffer.wrap(json));
     }
 
     @Benchmark

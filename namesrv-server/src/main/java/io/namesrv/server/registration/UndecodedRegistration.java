@@ -1,25 +1,17 @@
 package io.namesrv.server.registration;
 
-import com.dynatrace.hash4j.hashing.HashValue128;
-import com.dynatrace.hash4j.hashing.Hasher128;
-import com.dynatrace.hash4j.hashing.Hashing;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import io.namesrv.server.protocol.RequestHeaders.RegisterBroker;
 import java.nio.ByteBuffer;
-import java.security.SecureRandom;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 
 /** A registration (103) with a parsed header and an unparsed body. */
 final class UndecodedRegistration {
-    /**
-     * The parts of a registration that are compared to detect a change. The hash is not cryptographic: a caller who knew
-     * the seed could build two bodies with the same hash, and the server would treat the second as a repetition.
-     */
-    record Fingerprint(RegisterBroker header, int callerVersion, int bodyLength, HashValue128 bodyHash) {}
-
-    /** Hashes bodies with a seed that differs in each process. */
-    static final Hasher128 HASHER = Hashing.xxh3_128(new SecureRandom().nextLong());
+    /** The parts of a registration that are compared to detect a change. */
+    record Fingerprint(RegisterBroker header, int callerVersion, int bodyLength, long bodyChecksum) {}
 
     /** The minimum size of a large body, in bytes. */
     private static final int LARGE_BODY = 32 << 10;
@@ -34,11 +26,21 @@ final class UndecodedRegistration {
     private UndecodedRegistration(RegisterBroker header, RemotingCommand request) {
         this.header = header;
         this.request = request;
-        this.fingerprint = request.readBody(body -> new Fingerprint(
-                header,
-                request.version(),
-                body.limit(),
-                HASHER.hashBytesTo128Bits(body.array(), body.arrayOffset(), body.limit())));
+        this.fingerprint =
+                request.readBody(body -> new Fingerprint(header, request.version(), body.limit(), checksum(body)));
+    }
+
+    /**
+     * Returns a 64-bit checksum that consists of two CRCs with different polynomials. Unlike a hash in Java code, CRCs
+     * are fast before the JIT compiler has run. A caller can construct a collision, so that a change is ignored, but
+     * repeating the data version has the same effect.
+     */
+    static long checksum(ByteBuffer body) {
+        CRC32 high = new CRC32();
+        high.update(body.duplicate());
+        CRC32C low = new CRC32C();
+        low.update(body.duplicate());
+        return high.getValue() << 32 | low.getValue();
     }
 
     static UndecodedRegistration from(RemotingCommand request) throws RemotingCommandException {

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and replays changes of the route tables. Each change is a line of the form {@code
@@ -50,7 +51,13 @@ final class SnapshotChangeLog {
      */
     private final Map<TopicQueueEntry, List<String>> stagedQueues = new LinkedHashMap<>();
 
+    /** The names in {@link #stagedQueues}. Filled on demand, because the topics of a new broker need no lookup. */
     private final Set<String> stagedTopics = new HashSet<>();
+
+    /** The entry that was staged last, and its topics; null if nothing is staged. */
+    private @Nullable TopicQueueEntry lastQueue;
+
+    private List<String> lastTopics = new ArrayList<>();
 
     /**
      * Creates an empty log.
@@ -83,7 +90,7 @@ final class SnapshotChangeLog {
         }
         for (Edit edit : change.edits()) {
             if (edit instanceof QueueEdit queue && queue.after().isPresent()) {
-                stage(queue.topic(), queue.after().get());
+                stage(queue, queue.after().get());
             } else {
                 flushStaged();
                 add(edit, removedGroups);
@@ -92,14 +99,29 @@ final class SnapshotChangeLog {
         flushStaged();
     }
 
-    private void stage(String topic, TopicQueueEntry queue) {
-        boolean sameBroker = stagedQueues.isEmpty()
-                || stagedQueues.keySet().iterator().next().brokerName().equals(queue.brokerName());
-        if (!sameBroker || stagedTopics.contains(topic)) {
+    @SuppressWarnings("ReferenceEquality") // consecutive topics usually share their entry, whose hash is expensive
+    private void stage(QueueEdit edit, TopicQueueEntry queue) {
+        if (lastQueue != null && (!lastQueue.brokerName().equals(queue.brokerName()) || isStaged(edit))) {
             flushStaged();
         }
-        stagedQueues.computeIfAbsent(queue, row -> new ArrayList<>()).add(topic);
-        stagedTopics.add(topic);
+        if (queue != lastQueue) {
+            lastQueue = queue;
+            lastTopics = stagedQueues.computeIfAbsent(queue, row -> new ArrayList<>());
+        }
+        lastTopics.add(edit.topic());
+        if (!stagedTopics.isEmpty()) {
+            stagedTopics.add(edit.topic());
+        }
+    }
+
+    private boolean isStaged(QueueEdit edit) {
+        if (edit.before().isEmpty()) {
+            return false;
+        }
+        if (stagedTopics.isEmpty()) {
+            stagedQueues.values().forEach(stagedTopics::addAll);
+        }
+        return stagedTopics.contains(edit.topic());
     }
 
     private void flushStaged() {
@@ -110,6 +132,7 @@ final class SnapshotChangeLog {
         });
         stagedQueues.clear();
         stagedTopics.clear();
+        lastQueue = null;
     }
 
     private void putQueues(TopicQueueEntry queue, List<String> topics) {
