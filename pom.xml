@@ -59,7 +59,6 @@
     <netty.version>4.2.22.Final</netty.version>
     <jmh.version>1.37</jmh.version>
     <groovy.version>5.1.3</groovy.version>
-    <hash4j.version>0.30.0</hash4j.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <fastjson2.version>2.0.66</fastjson2.version>
@@ -109,11 +108,6 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-pkitesting</artifactId>
         <version>${netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.dynatrace.hash4j</groupId>
-        <artifactId>hash4j</artifactId>
-        <version>${hash4j.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -25,10 +25,6 @@
       <artifactId>fastjson2</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.dynatrace.hash4j</groupId>
-      <artifactId>hash4j</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.namesrv</groupId>
       <artifactId>namesrv-core</artifactId>
     </dependency>

@@ -68,10 +68,6 @@
                   <shadedPattern>io.namesrv.embedded.shaded.fastjson2</shadedPattern>
                 </relocation>
                 <relocation>
-                  <pattern>com.dynatrace.hash4j</pattern>
-                  <shadedPattern>io.namesrv.embedded.shaded.hash4j</shadedPattern>
-                </relocation>
-                <relocation>
                   <pattern>org.snakeyaml</pattern>
                   <shadedPattern>io.namesrv.embedded.shaded.snakeyaml</shadedPattern>
                 </relocation>
