@@ -52,6 +52,7 @@ record CommandLineArguments(Action action, Optional<Path> configFile) {
               bench                    measure name servers under load, also Apache's
               class-archive            create a class data archive for shorter starts
               completion               print the Bash completion script
+            Without a command, mqnamesrv starts the name server. To stop it, run: mqshutdown namesrv
             """;
 
     /**

@@ -181,7 +181,7 @@ final class AdminClient {
         }
         String reason = failure instanceof SocketTimeoutException
                 ? "no response within " + READ_TIMEOUT.toSeconds() + " seconds"
-                : String.valueOf(failure.getMessage());
+                : failure.getMessage() + " (is this the adminPort of a running name server?)";
         return new CliException(ExitCode.FAILURE, baseUrl + ": " + reason, failure);
     }
 

@@ -121,6 +121,11 @@ final class CompareCommand implements Callable<Integer> {
         addresses.addAll(others);
         if (RemotingClientOptions.parseAddresses(addresses).size() == 1) {
             addresses.add(0, localAddress());
+            if (RemotingClientOptions.parseAddresses(addresses).size() == 1) {
+                throw new CliException(
+                        ExitCode.FAILURE,
+                        addresses.get(0) + " is the name server on this machine: add the address of another one");
+            }
         }
         return new ServerComparator(
                 RemotingClientOptions.parseAddresses(addresses),

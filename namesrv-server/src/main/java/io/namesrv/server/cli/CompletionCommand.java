@@ -16,6 +16,8 @@ final class CompletionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         cliContext.terminal().printRaw(AutoComplete.bash(NamesrvCli.NAME, NamesrvCli.withAllCommands(cliContext)));
+        // docs/install.md recommends a link with the name namesrv.
+        cliContext.terminal().line("complete -F _complete_" + NamesrvCli.NAME + " -o default namesrv");
         return ExitCode.SUCCESS;
     }
 }

@@ -40,7 +40,7 @@ final class DrainCommand implements Callable<Integer> {
     private String broker;
 
     @Option(
-            names = "--on",
+            names = {"-n", "--on"},
             paramLabel = "HOST:PORT",
             required = true,
             description = "all name servers, separated by ';' (default port: 9876)")
@@ -87,7 +87,7 @@ final class DrainCommand implements Callable<Integer> {
                 DrainResultPrinter.lines(result, cliContext.clock().instant()).forEach(terminal::line);
             }
             terminal.flush();
-            if (wait && result.lastSuccess().isPresent()) {
+            if (wait && result.known() && result.lastSuccess().isPresent()) {
                 waitUntil(result.lastSuccess().get().plus(ROUTE_REFRESH_TIME));
             }
             return exitCode(result);

@@ -62,6 +62,9 @@ final class DrainResultPrinter {
                     + " cannot use it. To remove the name, run: mqnamesrv drain " + broker + " --undo --on \"" + storing
                     + "\"");
         }
+        if (!result.known()) {
+            return lines;
+        }
         result.lastSuccess().ifPresent(last -> {
             Instant refreshedAt = last.plus(DrainCommand.ROUTE_REFRESH_TIME);
             long remainingSeconds = Math.max(

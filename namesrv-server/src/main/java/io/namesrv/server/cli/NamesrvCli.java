@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
@@ -108,13 +109,18 @@ public final class NamesrvCli {
                 .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(terminal, e));
     }
 
-    /** Returns a hint with the most similar known option, or an empty string. */
+    /** Returns a hint for an unknown option, or an empty string. */
     private static String suggestOption(ParameterException e) {
-        return e instanceof UnmatchedArgumentException unknown && unknown.isUnknownOption()
-                ? SpellingSuggestion.hint(
-                        e.getCommandLine().getCommandSpec().optionsMap().keySet(),
-                        unknown.getUnmatched().get(0))
-                : "";
+        if (!(e instanceof UnmatchedArgumentException unknown) || !unknown.isUnknownOption()) {
+            return "";
+        }
+        String option = unknown.getUnmatched().get(0);
+        Set<String> known = e.getCommandLine().getCommandSpec().optionsMap().keySet();
+        if (option.equals("-n") && known.contains("--admin")) { // mqadmin selects the server with -n
+            return " (use --admin HOST:PORT with the adminPort of the name server)";
+        }
+        // Any two short options differ in only one letter.
+        return option.length() > 2 ? SpellingSuggestion.hint(known, option) : "";
     }
 
     private static int reportFailure(Terminal terminal, Exception e) {

@@ -265,7 +265,10 @@ public final class PreflightCheck {
         } catch (IOException | IllegalArgumentException e) {
             String problem = key + ": cannot listen on " + address + ":" + port;
             Optional<String> occupant = isLocalAddress(address) ? findOccupant(key, address, port) : Optional.empty();
-            findings.add(occupant.map(running -> new Finding(Level.WARNING, problem + " while " + running))
+            findings.add(occupant.map(running -> new Finding(
+                            Level.WARNING,
+                            problem + " while " + running
+                                    + " (expected if you are about to replace or restart that server)"))
                     .orElseGet(() -> new Finding(level, problem + ": " + e.getMessage())));
         }
     }

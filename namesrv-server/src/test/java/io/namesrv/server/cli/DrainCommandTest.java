@@ -98,6 +98,20 @@ class DrainCommandTest {
     }
 
     @Test
+    void unknown_broker_is_reported_without_waiting_for_producers() throws Exception {
+        try (FakeNamesrv server = server(RemotingCommand.success().withExtField("wipeTopicCount", "0"))) {
+            Result end = new CliInvocation(Path.of("none"))
+                    .clock(new AdvancingClock())
+                    .run("drain", "typo", "-n", server.address(), "--wait");
+
+            assertThat(end).isEqualTo(new Result(1, """
+                    %s: write permission removed, 0 topics (the broker is not registered)
+                    No name server knows a broker typo, check the name.
+                    """.formatted(server.address()), ""));
+        }
+    }
+
+    @Test
     void wait_prints_a_countdown() throws Exception {
         try (FakeNamesrv server = server(RemotingCommand.success().withExtField("wipeTopicCount", "1"))) {
             Result end = drain(server, "--wait", "--no-impact");

@@ -78,6 +78,23 @@ final class NamesrvCliTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"-x,''", "-n,' (use --admin HOST:PORT with the adminPort of the name server)'"})
+    void unknown_short_option_is_not_treated_as_a_misspelling(String option, String hint) {
+        assertThat(run("status", option))
+                .isEqualTo(new Result(
+                        1, "", "Unknown option: '" + option + "'" + hint + "\nsee mqnamesrv status --help\n"));
+    }
+
+    @Test
+    void comparison_of_the_local_server_with_itself_is_rejected() {
+        Result end = new CliInvocation(home).with("listenPort", 9886).run("compare", "127.0.0.1:9886");
+
+        assertThat(end)
+                .isEqualTo(new Result(
+                        1, "", "127.0.0.1:9886 is the name server on this machine: add the address of another one\n"));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "route,Missing required parameter: 'TOPIC'",
         "explain,Missing required parameter: 'TOPIC'",
@@ -152,6 +169,7 @@ final class NamesrvCliTest {
         assertThat(end.exitCode()).isZero();
         assertThat(end.out())
                 .contains("complete -F _complete_mqnamesrv")
+                .endsWith("\ncomplete -F _complete_mqnamesrv -o default namesrv\n")
                 .contains("check-config")
                 .contains("--watch");
         assertThat(end.out()).contains("'-c'|'--configFile')\n      local IFS", "compgen -f");

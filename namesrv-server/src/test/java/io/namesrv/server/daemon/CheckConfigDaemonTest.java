@@ -25,11 +25,12 @@ final class CheckConfigDaemonTest {
                 .with("adminPort", running.controller().adminPort())
                 .run("check-config");
 
+        String hint = " (expected if you are about to replace or restart that server)\n";
         assertThat(end.out())
                 .contains("warning: listenPort: cannot listen on 127.0.0.1:" + running.port()
-                        + " while a name server responds there\n")
+                        + " while a name server responds there" + hint)
                 .contains("warning: adminPort: cannot listen on 127.0.0.1:"
-                        + running.controller().adminPort() + " while a name server responds there\n");
+                        + running.controller().adminPort() + " while a name server responds there" + hint);
         assertThat(end.exitCode()).isZero();
     }
 }

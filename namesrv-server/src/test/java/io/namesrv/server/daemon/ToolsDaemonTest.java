@@ -58,6 +58,16 @@ final class ToolsDaemonTest {
     }
 
     @Test
+    void query_to_the_listen_port_suggests_the_admin_port() {
+        Result result = run("status", "--admin", "127.0.0.1:" + daemon.port());
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.err()) // the JDK reports either a reset or the end of the stream
+                .startsWith("http://127.0.0.1:" + daemon.port() + ": ")
+                .endsWith(" (is this the adminPort of a running name server?)\n");
+    }
+
+    @Test
     void status_exits_with_1_after_a_failed_check_but_health_succeeds() {
         daemon.internals().setMemoryPressure(true);
 
