@@ -1,6 +1,5 @@
 package io.namesrv.core.data;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -17,10 +16,4 @@ public record RouteLayout(
         List<TopicQueueEntry> queues,
         SortedMap<String, TopicQueueMappingInfo> mappings,
         boolean forReplication,
-        long groupsVersion) {
-
-    /** Returns the layout of a topic that has only the queues at this index, and no mappings. */
-    public RouteLayout part(int index) {
-        return new RouteLayout(List.of(queues.get(index)), Collections.emptySortedMap(), forReplication, groupsVersion);
-    }
-}
+        long groupsVersion) {}

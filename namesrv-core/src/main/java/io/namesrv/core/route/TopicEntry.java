@@ -1,19 +1,21 @@
 package io.namesrv.core.route;
 
 import io.namesrv.core.data.TopicQueueEntry;
+import java.lang.invoke.VarHandle;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A topic in {@code topicQueueTable} with its queues. The entry is mutable, but its queue list is immutable.
  *
- * <p>Safe for optimistic reads: a transaction sets the version before it changes the queues or mappings of the topic.
+ * <p>Safe for optimistic reads: a transaction sets the version before it changes the queues or mappings of the topic, and
+ * the reader checks the version last. Fences order these accesses.
  */
 final class TopicEntry {
     private final String topic;
     private final int hash;
-    private volatile List<TopicQueueEntry> queues = List.of();
-    private volatile long version;
+    private List<TopicQueueEntry> queues = List.of();
+    private long version;
 
     /**
      * Creates an entry without queues.
@@ -52,12 +54,20 @@ final class TopicEntry {
     }
 
     void set(List<TopicQueueEntry> newQueues, long atVersion) {
-        version = atVersion;
+        bumpVersion(atVersion);
         queues = newQueues;
     }
 
     void bumpVersion(long atVersion) {
         version = atVersion;
+        VarHandle.releaseFence();
+    }
+
+    /** Returns whether the data of this topic that the caller has just read is not newer than this version. */
+    boolean isUnchangedSince(long tablesVersion) {
+        VarHandle.acquireFence();
+        long current = version; // 0 while the entry is being created
+        return current > 0 && current <= tablesVersion;
     }
 
     /** Returns the queues of the topic on a broker group, or null if the group does not have the topic. */

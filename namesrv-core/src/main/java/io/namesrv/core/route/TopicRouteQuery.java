@@ -40,12 +40,11 @@ final class TopicRouteQuery {
      */
     static Optional<RouteLayout> layoutAt(RouteTables tables, String topic, long version, long groupsVersion) {
         TopicEntry row = tables.topicQueueTable.get(topic);
-        // An entry with version 0 is still being created.
-        if (row == null || row.version() == 0) {
+        if (row == null) {
             return Optional.empty();
         }
         RouteLayout layout = layout(tables, topic, row.queues(), groupsVersion);
-        return row.version() <= version ? Optional.of(layout) : Optional.empty();
+        return row.isUnchangedSince(version) ? Optional.of(layout) : Optional.empty();
     }
 
     static VersionedRoute build(RouteTables tables, RouteLayout layout, long version, boolean supportActingMaster) {

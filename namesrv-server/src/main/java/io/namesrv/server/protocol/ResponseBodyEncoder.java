@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /**
  * Encodes response bodies as UTF-8 JSON. The members of JSON objects are in alphabetical order, and absent members are
- * omitted. Broker groups and queues are written directly, because {@link RouteFragment} needs them separately.
+ * omitted. Broker groups and queues are written directly, which is faster than the library.
  *
  * <p>Maps with numeric keys can be written in two forms, see {@link Dialect}. Java clients can read both forms. A
  * client in another language may support only one of the two forms.
@@ -143,7 +143,7 @@ public final class ResponseBodyEncoder {
         json.append('}');
     }
 
-    static void appendQueue(StringBuilder json, QueueData queue, Dialect dialect) {
+    private static void appendQueue(StringBuilder json, QueueData queue, Dialect dialect) {
         appendString(json.append("{\"brokerName\":"), queue.brokerName(), dialect);
         json.append(",\"perm\":").append(queue.perm());
         json.append(",\"readQueueNums\":").append(queue.readQueueNums());
@@ -158,7 +158,7 @@ public final class ResponseBodyEncoder {
     }
 
     /** Appends a string in quotes. Leaves all escaping to the library. */
-    private static void appendString(StringBuilder json, String text, Dialect dialect) {
+    static void appendString(StringBuilder json, String text, Dialect dialect) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c < ' ' || c > '~' || c == '"' || c == '\\') {

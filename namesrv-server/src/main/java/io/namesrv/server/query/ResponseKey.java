@@ -25,11 +25,6 @@ record ResponseKey(RouteLayout layout, String orderTopicConf, int viewId, Dialec
         return new ResponseKey(NO_QUEUES, "", view.id(), dialect);
     }
 
-    /** Returns the key of the fragment for the queues at this index. */
-    ResponseKey part(int index) {
-        return new ResponseKey(layout.part(index), "", viewId, dialect);
-    }
-
     /** Estimates the memory that this key retains after its topic has been removed from the tables. */
     long retainedBytes() {
         long queues = layout.queues().size();

@@ -13,9 +13,6 @@ import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.view.AddressView;
 import io.namesrv.server.view.AddressViews;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -26,9 +23,6 @@ import java.util.Optional;
  * data than its version indicates, but never older data.
  */
 public final class RouteQueryService {
-    private static final TopicRouteData NO_BROKERS =
-            new TopicRouteData(List.of(), List.of(), Map.of(), Collections.emptySortedMap());
-
     private final RouteInfoManager routes;
     private final KVConfigManager kvConfig;
     private final DynamicConfig config;
@@ -110,13 +104,9 @@ public final class RouteQueryService {
         return layout.forReplication() ? AddressView.NONE : clientView;
     }
 
-    /**
-     * Returns the route for a layout, which has no brokers if clients see none. The result is empty if {@link
-     * RouteInfoManager#tryRoute} fails.
-     */
-    Optional<TopicRouteData> tryRoute(RouteLayout layout, AddressView view) {
-        return routes.tryRoute(layout, config.get(ConfigKeys.SUPPORT_ACTING_MASTER))
-                .map(stored -> view.apply(stored.route().orElse(NO_BROKERS), stored.actingMasterIds()));
+    /** See {@link RouteInfoManager#tryRoute}. */
+    Optional<VersionedRoute> tryRoute(RouteLayout layout) {
+        return routes.tryRoute(layout, config.get(ConfigKeys.SUPPORT_ACTING_MASTER));
     }
 
     RouteVersion version(String topic) {

@@ -1,7 +1,6 @@
 package io.namesrv.server.query;
 
 import io.namesrv.core.data.RouteLayout;
-import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.FastPathHandler;
@@ -10,11 +9,11 @@ import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
-import io.namesrv.server.protocol.RouteFragment;
 import io.namesrv.server.query.RouteQuery.BodyVariant;
 import io.namesrv.server.view.AddressView;
 import io.namesrv.server.view.AddressViews;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * route queries from this cache, without the route lock, JSON encoding or a thread hand-over.
  *
  * <p>Routes are stored by {@linkplain RouteLayout layout}, not by topic, so most topics share a few entries. A missing
- * route is assembled from one {@linkplain RouteFragment fragment} per broker group. Routes that cannot be assembled are
+ * route is {@linkplain RouteAssembler assembled} from one fragment per broker group. Routes that cannot be assembled are
  * encoded by the processor. Responses for a single zone are not cached.
  *
  * <p><b>Consistency.</b> Each query reads the current layout and order configuration of its topic, which form the key.
@@ -39,17 +38,19 @@ public final class RouteResponseCache implements FastPathHandler {
         ascii("routeVersion"), ascii(RouteWatchRequest.FIELD), ascii("__ZONE_MODE")
     };
 
-    // Larger routes would occupy the I/O thread for too long.
-    private static final int ASSEMBLED_GROUPS_MAX = 512;
-    private static final int ASSEMBLED_BYTES_MAX = 64 << 10;
+    /**
+     * If there are more layouts than the cache can hold, only one in this many assembled routes is stored, on average.
+     * Storing costs more than assembling, and frequently queried layouts still get an entry.
+     */
+    private static final int MISSES_PER_ADMISSION = 32;
 
     private final RouteInfoManager routes;
     private final RouteEpoch epoch;
     private final RouteQueryService queryService;
     private final AddressViews views;
-    private final VersionedCache<PreparedResponse> assembled;
-    private final VersionedCache<PreparedResponse> encoded;
-    private final VersionedCache<RouteFragment> fragments;
+    private final VersionedCache<ResponseKey, PreparedResponse> assembled;
+    private final VersionedCache<ResponseKey, PreparedResponse> encoded;
+    private final RouteAssembler assembler;
 
     /**
      * Creates an empty cache.
@@ -64,8 +65,8 @@ public final class RouteResponseCache implements FastPathHandler {
         this.views = queryService.addressViews();
         // Assembled routes are cheap to replace. They get a small share and cannot evict the other entries.
         this.assembled = new VersionedCache<>(bytesMax / 8);
-        this.fragments = new VersionedCache<>(bytesMax / 4);
-        this.encoded = new VersionedCache<>(bytesMax * 5 / 8);
+        this.assembler = new RouteAssembler(queryService, bytesMax / 8);
+        this.encoded = new VersionedCache<>(bytesMax * 3 / 4);
     }
 
     private static byte[] ascii(String text) {
@@ -142,48 +143,21 @@ public final class RouteResponseCache implements FastPathHandler {
         if (response == null) {
             response = encoded.get(key, routeEpoch, version);
         }
-        return response == null ? assemble(key, view, routeEpoch) : response;
+        return response == null && key.orderTopicConf().isEmpty() ? assemble(key, view, routeEpoch) : response;
     }
 
     // ---- update
 
-    /** Assembles and stores a route. Returns null if fragments cannot represent it, or if one is not available. */
     private @Nullable PreparedResponse assemble(ResponseKey key, AddressView view, String routeEpoch) {
-        RouteLayout layout = key.layout();
-        if (layout.queues().size() > ASSEMBLED_GROUPS_MAX
-                || !layout.mappings().isEmpty()
-                || !key.orderTopicConf().isEmpty()) {
+        byte[] body = assembler.assemble(key.layout(), view, key.dialect(), routeEpoch);
+        if (body == null) {
             return null;
         }
-        RouteFragment[] parts = new RouteFragment[layout.queues().size()];
-        int length = 0;
-        for (int i = 0; i < parts.length; i++) {
-            RouteFragment part = fragment(key.part(i), view, routeEpoch);
-            if (part == null || length + part.length() > ASSEMBLED_BYTES_MAX) {
-                return null;
-            }
-            parts[i] = part;
-            length += part.length();
+        if (!assembled.hasOverflowed() || ThreadLocalRandom.current().nextInt(MISSES_PER_ADMISSION) == 0) {
+            long version = key.layout().groupsVersion();
+            assembled.put(key, routeEpoch, version, PreparedResponse.success(body), key.retainedBytes() + body.length);
         }
-        if (length == 0) {
-            return null; // clients see none of the brokers
-        }
-        byte[] body = RouteFragment.join(parts);
-        assembled.put(key, routeEpoch, layout.groupsVersion(), PreparedResponse.success(body), body.length);
         return PreparedResponse.uncached(body);
-    }
-
-    private @Nullable RouteFragment fragment(ResponseKey key, AddressView view, String routeEpoch) {
-        long version = key.layout().groupsVersion();
-        RouteFragment fragment = fragments.get(key, routeEpoch, version);
-        if (fragment == null) {
-            TopicRouteData route = queryService.tryRoute(key.layout(), view).orElse(null);
-            if (route != null && route.filterServerTable().isEmpty()) {
-                fragment = new RouteFragment(route, key.dialect());
-                fragments.put(key, routeEpoch, version, fragment, fragment.length());
-            }
-        }
-        return fragment;
     }
 
     /** Returns the body of an existing route, from the cache if possible. */
@@ -214,12 +188,12 @@ public final class RouteResponseCache implements FastPathHandler {
     }
 
     private byte[] store(ResponseKey key, String bodyEpoch, long version, byte[] body) {
-        encoded.put(key, bodyEpoch, version, PreparedResponse.success(body), body.length);
+        encoded.put(key, bodyEpoch, version, PreparedResponse.success(body), key.retainedBytes() + body.length);
         return body;
     }
 
     /** Returns the size of all entries in bytes. */
     long bytes() {
-        return assembled.bytes() + encoded.bytes() + fragments.bytes();
+        return assembled.bytes() + encoded.bytes() + assembler.bytes();
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>New and used entries go to the young generation. When it has reached half of the limit, it replaces the old
  * generation. Eviction therefore takes constant time, so that I/O threads can add entries.
  */
-final class VersionedCache<V> {
+final class VersionedCache<K, V> {
     /** The estimated memory of an entry without the contents of its key and value, in bytes. */
     private static final int ENTRY_BYTES = 256;
 
@@ -20,15 +20,15 @@ final class VersionedCache<V> {
 
     private record Entry<V>(String epoch, long version, V value, long bytes) {}
 
-    private record Generation<V>(ConcurrentMap<ResponseKey, Entry<V>> entries, AtomicLong bytes) {
+    private record Generation<K, V>(ConcurrentMap<K, Entry<V>> entries, AtomicLong bytes) {
         Generation() {
             this(new ConcurrentHashMap<>(), new AtomicLong());
         }
     }
 
     private final long bytesMax;
-    private volatile Generation<V> young = new Generation<>();
-    private volatile Generation<V> old = new Generation<>();
+    private volatile Generation<K, V> young = new Generation<>();
+    private volatile Generation<K, V> old = new Generation<>();
 
     /** Creates an empty cache. Concurrent additions can exceed the limit by one entry per thread and generation. */
     VersionedCache(long bytesMax) {
@@ -37,7 +37,7 @@ final class VersionedCache<V> {
 
     /** Returns the value that was stored for exactly this epoch and version, or null. */
     @Nullable
-    V get(ResponseKey key, String epoch, long version) {
+    V get(K key, String epoch, long version) {
         Entry<V> recent = young.entries.get(key);
         Entry<V> entry = recent == null ? old.entries.get(key) : recent;
         if (entry == null || entry.version != version || !entry.epoch.equals(epoch)) {
@@ -49,30 +49,35 @@ final class VersionedCache<V> {
         return entry.value;
     }
 
-    /** Stores a value, unless it is too large. */
-    void put(ResponseKey key, String epoch, long version, V value, int valueBytes) {
-        long bytes = ENTRY_BYTES + key.retainedBytes() + valueBytes;
+    /** Stores a value, unless it is too large. {@code contentBytes} is the memory that key and value retain. */
+    void put(K key, String epoch, long version, V value, long contentBytes) {
+        long bytes = ENTRY_BYTES + contentBytes;
         if (bytes <= bytesMax / ENTRY_SHARE_MAX) {
             add(key, new Entry<>(epoch, version, value, bytes));
         }
     }
 
-    private void add(ResponseKey key, Entry<V> entry) {
-        Generation<V> current = young;
+    private void add(K key, Entry<V> entry) {
+        Generation<K, V> current = young;
         if (current.bytes.get() + entry.bytes > bytesMax / 2) {
             rotate(current);
         }
-        Generation<V> target = young;
+        Generation<K, V> target = young;
         Entry<V> previous = target.entries.put(key, entry);
         target.bytes.addAndGet(entry.bytes - (previous == null ? 0 : previous.bytes));
     }
 
     @SuppressWarnings("ReferenceEquality") // detects that another thread has already replaced the generation
-    private synchronized void rotate(Generation<V> full) {
+    private synchronized void rotate(Generation<K, V> full) {
         if (young == full) {
             old = full;
             young = new Generation<>();
         }
+    }
+
+    /** Returns whether the young generation has been full at least once. */
+    boolean hasOverflowed() {
+        return old.bytes.get() > 0;
     }
 
     /** Returns the size of all entries in bytes. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.core.data.ActingMasterSupport;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.Registration.TopicTable;
@@ -265,6 +266,17 @@ class RouteResponseCacheTest {
     }
 
     @Test
+    void assembled_route_contains_numbers_of_any_size() {
+        for (int number : new int[] {0, 9, 10, 99, 100, 65_536, -1, -10, Integer.MAX_VALUE, Integer.MIN_VALUE}) {
+            register(1, 4, List.of("t1"));
+            routes.registerTopic(
+                    "t" + number, List.of(new QueueData("b1", number, number / 7, number / 3, ~number)), PEER);
+
+            assertAssembled("t" + number);
+        }
+    }
+
+    @Test
     void topics_with_equal_queues_share_one_entry() {
         register(1, 4, List.of("t1"));
         register(2, 4, List.of("t1", "t2"));
@@ -276,7 +288,7 @@ class RouteResponseCacheTest {
 
     @Test
     void eviction_keeps_entries_that_are_used() {
-        List<TopicConfig> topics = IntStream.range(0, 4_000)
+        List<TopicConfig> topics = IntStream.range(0, 10_000)
                 .mapToObj(i -> new TopicConfig("topic-" + i, i, 4, 6, 0))
                 .toList();
         register(1, new TopicTable(new DataVersion(0, 0, 1), topics.size(), topics, Set.of(), List.of()));
@@ -288,8 +300,10 @@ class RouteResponseCacheTest {
             assertThat(cache.bytes()).isLessThanOrEqualTo(BYTES_MAX);
         }
 
-        assertThat(isCached("topic-3950")).isTrue();
         assertThat(isCached("topic-1")).isFalse();
+        assertThat(IntStream.range(0, 2_000).anyMatch(query -> isCached("topic-1")))
+                .as("a frequently queried route gets an entry again")
+                .isTrue();
     }
 
     private boolean isCached(String topic) {
