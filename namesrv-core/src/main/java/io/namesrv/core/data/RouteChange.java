@@ -38,7 +38,11 @@ public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer
      * A changed row. Most edits contain the row {@code before} and {@code after} the change. For an added row,
      * {@code before} is empty. For a removed row, {@code after} is empty.
      */
-    public sealed interface Edit {}
+    public sealed interface Edit {
+        default int rowCount() {
+            return 1;
+        }
+    }
 
     /**
      * A changed row of {@code brokerLiveTable}. No edit is created if only the heartbeat time or the connection
@@ -60,6 +64,29 @@ public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer
     /** A changed row of {@code topicQueueTable}. */
     public record QueueEdit(String topic, Optional<TopicQueueEntry> before, Optional<TopicQueueEntry> after)
             implements Edit {}
+
+    /**
+     * New rows of {@code topicQueueTable} of one broker group. The rows share one edit, so that listeners need not
+     * iterate over all topics of a new broker.
+     *
+     * @param topics the topics, without duplicates
+     * @param queues the added queues of each topic, in the order of {@code topics}
+     */
+    public record QueuesAddition(List<String> topics, List<TopicQueueEntry> queues) implements Edit {
+        @Override
+        public int rowCount() {
+            return topics.size();
+        }
+
+        /** Returns an edit for each added row, but at most {@code limit} edits. */
+        public List<QueueEdit> rows(int limit) {
+            List<QueueEdit> rows = new ArrayList<>();
+            for (int i = 0; i < Math.min(limit, topics.size()); i++) {
+                rows.add(new QueueEdit(topics.get(i), Optional.empty(), Optional.of(queues.get(i))));
+            }
+            return rows;
+        }
+    }
 
     /**
      * All rows of {@code topicQueueTable} of removed broker groups. The rows share one edit, because creating an edit
@@ -122,7 +149,7 @@ public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer
     public int rowCount() {
         int count = 0;
         for (Edit edit : edits) {
-            count += edit instanceof GroupQueuesRemoval removal ? removal.rowCount() : 1;
+            count += edit.rowCount();
         }
         return count;
     }
@@ -135,6 +162,8 @@ public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer
         for (Edit edit : edits) {
             if (edit instanceof QueueEdit queue) {
                 topics.accept(queue.topic());
+            } else if (edit instanceof QueuesAddition addition) {
+                addition.topics().forEach(topics);
             } else if (edit instanceof GroupQueuesRemoval removal) {
                 removal.topics().forEach(topics);
             } else if (edit instanceof MappingEdit mapping) {

@@ -14,6 +14,7 @@ import io.namesrv.core.data.RouteChange.MappingEdit;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.OrderEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
+import io.namesrv.core.data.RouteChange.QueuesAddition;
 import io.namesrv.core.data.RouteChange.WritePermEdit;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
@@ -47,6 +48,11 @@ final class RouteTransaction {
     private final Map<String, Optional<BrokerData>> previousGroups = new LinkedHashMap<>();
 
     private @Nullable String lastChangedGroup;
+
+    /** The lists of the last {@link QueuesAddition}. They grow until another edit follows. */
+    private List<String> addedTopics = List.of();
+
+    private List<TopicQueueEntry> addedQueues = List.of();
 
     RouteTransaction(RouteTables tables) {
         this.tables = tables;
@@ -272,7 +278,17 @@ final class RouteTransaction {
      * @param hash the {@linkplain TopicHashSet#hash hash} of the topic's name
      */
     void addQueue(String topic, int hash, TopicQueueEntry queue) {
-        putQueue(tables.topicQueueTable.getOrAdd(topic, hash), null, queue);
+        if (!queue.brokerName().equals(lastChangedGroup) || !(edits.get(edits.size() - 1) instanceof QueuesAddition)) {
+            addedTopics = new ArrayList<>();
+            addedQueues = new ArrayList<>();
+            record(
+                    queue.brokerName(),
+                    new QueuesAddition(
+                            Collections.unmodifiableList(addedTopics), Collections.unmodifiableList(addedQueues)));
+        }
+        TopicEntry row = tables.topicQueueTable.getOrAdd(topic, hash);
+        addedQueues.add(tables.topicQueueTable.put(row, null, queue, version));
+        addedTopics.add(row.topic());
     }
 
     /**

@@ -33,6 +33,7 @@ import io.namesrv.core.data.RouteChange.MappingEdit;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.OrderEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
+import io.namesrv.core.data.RouteChange.QueuesAddition;
 import io.namesrv.core.data.RouteLayout;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueEntry;
@@ -98,8 +99,8 @@ class RouteChangeTest {
                         List.of(
                                 new MemberEdit(Optional.empty(), Optional.of(liveRow(broker.build(), 1_000))),
                                 new GroupEdit(Optional.empty(), Optional.of(group(addrs(0, MASTER_ADDR)))),
-                                new QueueEdit("orders", Optional.empty(), Optional.of(declared(ORDERS))),
-                                new QueueEdit("TBW102", Optional.empty(), Optional.of(declared(TBW102))),
+                                new QueuesAddition(
+                                        List.of("orders", "TBW102"), List.of(declared(ORDERS), declared(TBW102))),
                                 new MappingEdit("orders", Optional.empty(), Optional.of(mapping("orders", BROKER, 1))),
                                 new FilterServerEdit(
                                         new BrokerAddrInfo(CLUSTER, MASTER_ADDR),
@@ -395,6 +396,8 @@ class RouteChangeTest {
     }
 
     private static List<Edit> queueEdits(RouteChange change) {
-        return change.edits().stream().filter(QueueEdit.class::isInstance).toList();
+        return change.edits().stream()
+                .filter(edit -> edit instanceof QueueEdit || edit instanceof QueuesAddition)
+                .toList();
     }
 }

@@ -22,6 +22,7 @@ import io.namesrv.core.data.RouteChange.MappingEdit;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.OrderEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
+import io.namesrv.core.data.RouteChange.QueuesAddition;
 import io.namesrv.core.data.RouteChange.WritePermEdit;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableLimits;
@@ -426,6 +427,9 @@ class RouteInfoManagerPropertyTest {
         private static boolean concerns(Edit edit, String topic, List<BrokerData> groups) {
             if (edit instanceof QueueEdit queue) {
                 return queue.topic().equals(topic);
+            }
+            if (edit instanceof QueuesAddition addition) {
+                return addition.topics().contains(topic);
             }
             if (edit instanceof GroupQueuesRemoval removal) {
                 return removal.topics().contains(topic);

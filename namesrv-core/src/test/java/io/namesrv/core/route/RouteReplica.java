@@ -13,6 +13,7 @@ import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
 import io.namesrv.core.data.RouteChange.MappingEdit;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
+import io.namesrv.core.data.RouteChange.QueuesAddition;
 import io.namesrv.core.data.RouteChange.WritePermEdit;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
@@ -73,6 +74,8 @@ final class RouteReplica {
                     name,
                     queue.before().map(RouteReplica::describe),
                     queue.after().map(RouteReplica::describe));
+        } else if (edit instanceof QueuesAddition addition) {
+            addition.rows(Integer.MAX_VALUE).forEach(this::apply);
         } else if (edit instanceof GroupQueuesRemoval removal) {
             removal.rows(Integer.MAX_VALUE).forEach(this::apply);
         } else if (edit instanceof MappingEdit mapping) {

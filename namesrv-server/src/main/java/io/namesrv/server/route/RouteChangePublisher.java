@@ -14,6 +14,7 @@ import io.namesrv.core.data.RouteChange.Edit;
 import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
+import io.namesrv.core.data.RouteChange.QueuesAddition;
 import io.namesrv.core.data.ScanResult;
 import io.namesrv.core.data.WritePermResult;
 import io.namesrv.remoting.LogRateLimiter;
@@ -197,6 +198,8 @@ public final class RouteChangePublisher {
         for (Edit edit : change.edits()) {
             if (edit instanceof MemberEdit member) {
                 logMember(member, change, origin.peerOf(member));
+            } else if (edit instanceof QueuesAddition addition) {
+                added += addition.rowCount();
             } else if (edit instanceof GroupQueuesRemoval removal) {
                 removed += removal.rowCount();
             } else if (edit instanceof QueueEdit queue) {

@@ -10,6 +10,7 @@ import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
 import io.namesrv.core.data.RouteChange.MappingEdit;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
+import io.namesrv.core.data.RouteChange.QueuesAddition;
 import io.namesrv.core.data.RouteChange.WritePermEdit;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
@@ -102,7 +103,10 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 if (edit instanceof QueueEdit queue) {
                     recordQueueEdit(queue);
                 } else if (edit instanceof GroupQueuesRemoval removal) {
-                    recordRemoval(removal);
+                    recordRows(EventType.TOPIC_DELETED, removal.rows(namedTopicsMax - namedTopics), removal.rowCount());
+                } else if (edit instanceof QueuesAddition addition) {
+                    recordRows(
+                            EventType.TOPIC_CREATED, addition.rows(namedTopicsMax - namedTopics), addition.rowCount());
                 } else if (edit instanceof MappingEdit mapping) {
                     recordTopic(EventType.TOPIC_CHANGED, mapping.topic(), "", () -> "static topic mapping changed");
                 }
@@ -123,13 +127,11 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                     describeMemberEdit(edit, change.cause()).broker(broker).by(origin.peerOf(edit)));
         }
 
-        private void recordRemoval(GroupQueuesRemoval removal) {
-            List<QueueEdit> named = removal.rows(namedTopicsMax - namedTopics);
-            for (QueueEdit row : named) {
-                recordQueueEdit(row);
-            }
-            if (named.size() < removal.rowCount()) {
-                omittedTopics.merge(EventType.TOPIC_DELETED, removal.rowCount() - named.size(), Integer::sum);
+        /** Records an event for each named row of an edit, and counts its other rows as omitted. */
+        private void recordRows(EventType type, List<QueueEdit> named, int rowCount) {
+            named.forEach(this::recordQueueEdit);
+            if (named.size() < rowCount) {
+                omittedTopics.merge(type, rowCount - named.size(), Integer::sum);
             }
         }
 

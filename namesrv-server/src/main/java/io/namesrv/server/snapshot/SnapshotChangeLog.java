@@ -10,6 +10,7 @@ import io.namesrv.core.data.RouteChange.GroupEdit;
 import io.namesrv.core.data.RouteChange.MappingEdit;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
+import io.namesrv.core.data.RouteChange.QueuesAddition;
 import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
@@ -28,7 +29,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and replays changes of the route tables. Each change is a line of the form {@code
@@ -51,13 +51,7 @@ final class SnapshotChangeLog {
      */
     private final Map<TopicQueueEntry, List<String>> stagedQueues = new LinkedHashMap<>();
 
-    /** The names in {@link #stagedQueues}. Filled on demand, because the topics of a new broker need no lookup. */
     private final Set<String> stagedTopics = new HashSet<>();
-
-    /** The entry that was staged last, and its topics; null if nothing is staged. */
-    private @Nullable TopicQueueEntry lastQueue;
-
-    private List<String> lastTopics = new ArrayList<>();
 
     /**
      * Creates an empty log.
@@ -90,7 +84,9 @@ final class SnapshotChangeLog {
         }
         for (Edit edit : change.edits()) {
             if (edit instanceof QueueEdit queue && queue.after().isPresent()) {
-                stage(queue, queue.after().get());
+                stage(queue.topic(), queue.after().get());
+            } else if (edit instanceof QueuesAddition addition) {
+                add(addition);
             } else {
                 flushStaged();
                 add(edit, removedGroups);
@@ -99,29 +95,38 @@ final class SnapshotChangeLog {
         flushStaged();
     }
 
-    @SuppressWarnings("ReferenceEquality") // consecutive topics usually share their entry, whose hash is expensive
-    private void stage(QueueEdit edit, TopicQueueEntry queue) {
-        if (lastQueue != null && (!lastQueue.brokerName().equals(queue.brokerName()) || isStaged(edit))) {
-            flushStaged();
+    /** Adds new rows. Few rows share their lines with other edits. Many rows get their own lines, which is faster. */
+    @SuppressWarnings("ReferenceEquality") // consecutive topics usually share their entry
+    private void add(QueuesAddition addition) {
+        List<String> topics = addition.topics();
+        List<TopicQueueEntry> queues = addition.queues();
+        if (topics.size() < TOPICS_PER_LINE) {
+            for (int i = 0; i < topics.size(); i++) {
+                stage(topics.get(i), queues.get(i));
+            }
+            return;
         }
-        if (queue != lastQueue) {
-            lastQueue = queue;
-            lastTopics = stagedQueues.computeIfAbsent(queue, row -> new ArrayList<>());
+        flushStaged();
+        int start = 0;
+        for (int end = 1; end <= topics.size(); end++) {
+            if (end == topics.size() || queues.get(end) != queues.get(start)) {
+                stagedQueues
+                        .computeIfAbsent(queues.get(start), row -> new ArrayList<>())
+                        .addAll(topics.subList(start, end));
+                start = end;
+            }
         }
-        lastTopics.add(edit.topic());
-        if (!stagedTopics.isEmpty()) {
-            stagedTopics.add(edit.topic());
-        }
+        flushStaged();
     }
 
-    private boolean isStaged(QueueEdit edit) {
-        if (edit.before().isEmpty()) {
-            return false;
+    private void stage(String topic, TopicQueueEntry queue) {
+        boolean sameBroker = stagedQueues.isEmpty()
+                || stagedQueues.keySet().iterator().next().brokerName().equals(queue.brokerName());
+        if (!sameBroker || stagedTopics.contains(topic)) {
+            flushStaged();
         }
-        if (stagedTopics.isEmpty()) {
-            stagedQueues.values().forEach(stagedTopics::addAll);
-        }
-        return stagedTopics.contains(edit.topic());
+        stagedQueues.computeIfAbsent(queue, row -> new ArrayList<>()).add(topic);
+        stagedTopics.add(topic);
     }
 
     private void flushStaged() {
@@ -132,7 +137,6 @@ final class SnapshotChangeLog {
         });
         stagedQueues.clear();
         stagedTopics.clear();
-        lastQueue = null;
     }
 
     private void putQueues(TopicQueueEntry queue, List<String> topics) {

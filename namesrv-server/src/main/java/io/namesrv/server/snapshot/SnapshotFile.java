@@ -20,8 +20,8 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -65,7 +65,7 @@ final class SnapshotFile {
     private final ChunkListener listener;
     private final CRC32C checksum = new CRC32C();
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream(2 * CHUNK);
-    private final Map<TopicQueueEntry, byte[]> encodedQueues = new HashMap<>();
+    private final IdentityHashMap<TopicQueueEntry, byte[]> encodedQueues = new IdentityHashMap<>();
     private long length;
 
     private SnapshotFile(FileChannel channel, ChunkListener listener) {
@@ -142,7 +142,7 @@ final class SnapshotFile {
         appendJson(group);
     }
 
-    /** Appends a topic. Most topics of a broker have equal queues, which are encoded only once. */
+    /** Appends a topic. Most topics of a broker share one queue entry, which is encoded only once. */
     private void appendTopic(Topic topic) {
         if (encodedQueues.size() > ENCODED_QUEUES_MAX) {
             encodedQueues.clear();

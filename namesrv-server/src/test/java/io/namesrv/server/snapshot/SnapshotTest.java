@@ -174,6 +174,26 @@ final class SnapshotTest {
     }
 
     @Test
+    void large_registration_with_a_repeated_topic_is_restored_from_the_change_log() throws Exception {
+        SnapshotWriter writer = newWriter();
+        runAfter(writer, 0);
+        List<TopicConfig> topics = new ArrayList<>();
+        for (int i = 0; i < 5_000; i++) {
+            topics.add(new TopicConfig("topic-" + i, 4, i % 3 == 0 ? 2 : 4, 6, 0));
+        }
+        topics.add(2_500, new TopicConfig("topic-1", 4, 2, 6, 0));
+        routes.registerBroker(
+                broker(1, 0, table -> new TopicTable(table.dataVersion(), topics.size(), topics, Set.of(), List.of())),
+                CONNECTION,
+                false);
+
+        runAfter(writer, 1_000);
+
+        assertThat(describeRestored()).isEqualTo(describe(routes));
+        assertThat(fileNames()).containsExactlyInAnyOrder("inc-0.log", "alive");
+    }
+
+    @Test
     void full_snapshot_restores_all_tables() throws Exception {
         SnapshotWriter writer = newWriter();
         register(1, 3);
