@@ -37,7 +37,7 @@ if errorlevel 1 if not defined HEAP_OPTS set "HEAP_OPTS=-Xms256m -Xmx1g"
 "%java%" %JAVA_OPT% %HEAP_OPTS% ^
  -XX:+ExitOnOutOfMemoryError -XX:-OmitStackTraceInFastThrow ^
  -XX:+IgnoreUnrecognizedVMOptions -XX:MaxDirectMemorySize=512m ^
- -XX:Tier3InvocationThreshold=600 -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 ^
+ -XX:Tier3InvocationThreshold=600 -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=1000000 ^
  -Xlog:disable -Xlog:all=warning:stderr:uptime,level,tags ^
  -Xlog:cds*=off:stderr ^
  -Xlog:gc*:file="%NAMESRV_LOG_DIR%\gc-%%p.log":time,tags:filecount=5,filesize=10M ^

@@ -252,7 +252,7 @@ set -- -Dfile.encoding=UTF-8 -Dfastjson2.parser.safeMode=true "$@"
 set -- -Xlog:disable -Xlog:all=warning:stderr:uptime,level,tags "$@"
 ! archive_is_complete || set -- -Xshare:auto -XX:SharedArchiveFile="$lib/namesrv.jsa" "$@"
 # With the default thresholds, the JIT compilers spend about a quarter of the startup CPU time on code that is not used later.
-set -- -XX:Tier3InvocationThreshold=600 -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 "$@"
+set -- -XX:Tier3InvocationThreshold=600 -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=1000000 "$@"
 set -- -XX:+IgnoreUnrecognizedVMOptions -XX:MaxDirectMemorySize=512m "$@"
 set -- -XX:+ExitOnOutOfMemoryError -XX:-OmitStackTraceInFastThrow "$@"
 # For short runs the optimizing compiler (C2) does not pay off.
