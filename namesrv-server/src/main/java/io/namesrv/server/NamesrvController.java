@@ -60,12 +60,6 @@ public final class NamesrvController implements AutoCloseable {
     /** How often TLS, accounts and views files are checked for changes; the same interval as in Apache's programs. */
     private static final Duration RELOAD_INTERVAL = Duration.ofMillis(500);
 
-    /**
-     * The time after which the test certificate is generated, unless a TLS connection has needed it earlier. This costs
-     * as much CPU time as the whole startup, so the first registrations of all brokers come first.
-     */
-    private static final Duration TLS_DELAY = Duration.ofSeconds(40);
-
     final ServerContext context;
     final PersistentState state;
     final RouteModule routeModule;
@@ -147,7 +141,7 @@ public final class NamesrvController implements AutoCloseable {
             recordEvent(EventType.DAEMON_STARTED, BuildInfo.describe() + " listens on " + address);
             // These steps are slow, and requests do not depend on them.
             context.schedulers().files().submit("memory monitor", monitors.memoryMonitor()::start);
-            context.schedulers().files().scheduleWithFixedDelay(TLS_DELAY, "TLS contexts", tls::prepare);
+            context.schedulers().files().submit("TLS contexts", tls::prepare);
             return address;
         } catch (IOException | RuntimeException e) {
             close();

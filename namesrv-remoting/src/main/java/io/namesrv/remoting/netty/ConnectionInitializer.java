@@ -63,7 +63,9 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
             channel.pipeline()
                     .addLast(new ProxyProtocolDetector(connection, connectionLimiter, options.handshakeDeadline()));
         }
-        options.tls().ifPresent(tls -> channel.pipeline().addLast(new TlsDetector(tls, options.handshakeDeadline())));
+        options.tls()
+                .ifPresent(tls -> channel.pipeline()
+                        .addLast(new TlsDetector(tls.mode(), tls::serverAsync, options.handshakeDeadline())));
         FastHeaderParser parser =
                 parsers.computeIfAbsent(channel.eventLoop(), loop -> new FastHeaderParser(options.headerLimits()));
         PreparedResponseEncoder encoder = encoders.computeIfAbsent(

@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -60,11 +62,22 @@ public final class ReloadingSslContexts {
         }
     }
 
-    /** Creates the contexts now if their creation was postponed, so that the first connection does not have to wait. */
+    /**
+     * Creates postponed contexts now if connections will certainly need them. Most servers in permissive test mode never
+     * get a TLS connection, so they save this work.
+     */
     public void prepare() {
-        if (options.mode() != TlsMode.DISABLED || options.outgoing()) {
+        if (options.mode() == TlsMode.ENFORCING || options.outgoing()) {
             Contexts ignored = contexts();
         }
+    }
+
+    /** Like {@link #server}, but never blocks: another thread creates postponed contexts. */
+    public CompletableFuture<SslContext> serverAsync() {
+        Contexts current = contexts;
+        return current != null
+                ? CompletableFuture.completedFuture(current.server())
+                : CompletableFuture.supplyAsync(this::server, GlobalEventExecutor.INSTANCE);
     }
 
     private Contexts contexts() {

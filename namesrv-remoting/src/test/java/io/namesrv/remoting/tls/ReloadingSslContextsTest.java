@@ -59,8 +59,7 @@ class ReloadingSslContextsTest {
         assertThat(contexts.client()).isEmpty();
         assertThat(contexts.reload()).isFalse();
         assertThat(directory).isEmptyDirectory();
-        contexts.prepare();
-        assertThat(contexts.server()).isSameAs(contexts.server());
+        assertThat(contexts.serverAsync().join()).isSameAs(contexts.server());
     }
 
     @Test
