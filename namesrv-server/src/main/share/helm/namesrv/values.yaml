@@ -40,9 +40,9 @@ terminationGracePeriodSeconds: 60
 maxUnavailable: 1
 
 peers:
-  # Sets comparePeers to all pods (2 to 15): they report different routes, and a new pod loads the routes of another one.
+  # Sets comparePeers to all pods (2 to 15), so that they compare their routes and a new pod loads them from a peer.
   enabled: true
-  # Secret with accessKey and secretKey in the key tools.yml. With acl.secretName, the pods have no peers without it.
+  # Secret with accessKey and secretKey in the key tools.yml. Required for peers if acl.secretName is set.
   secretName: ""
 
 persistence:

@@ -85,8 +85,9 @@ comparePeers={{ include "namesrv.addresses" . }}
 -Dtls.server.authClient=true
 -Dtls.server.trustCertPath=/etc/namesrv/tls/ca.crt
 {{- end }}
-{{- /* The pods connect to each other, so they must meet their own requirements for clients. */}}
-{{- if eq .Values.tls.mode "enforcing" }}
+{{- /* Pods with peers must meet their own requirements for clients. The options also apply to connections to brokers. */}}
+{{- $hasPeers := or (not (include "namesrv.noPeersReason" .)) .Values.settings.comparePeers .Values.settings.bootstrapPeers }}
+{{- if and $hasPeers (eq .Values.tls.mode "enforcing") }}
 -Dtls.enable=true
 {{- if eq .Values.tls.clientAuth "require" }}
 -Dtls.client.certPath=/etc/namesrv/tls/tls.crt

@@ -142,6 +142,21 @@ final class HelmChartTest {
                         "-Dtls.client.authServer=true");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "peers.enabled=true, true",
+        "peers.enabled=false, false",
+        "settings.comparePeers=, false",
+        "settings.comparePeers=old:9876, true",
+        "'replicas=1,settings.bootstrapPeers=old:9876', true"
+    })
+    void outgoing_connections_use_tls_only_with_peers(String values, boolean usesTls) throws Exception {
+        Object pods = chart.objects("--set", "tls.mode=enforcing," + values).get("StatefulSet/namesrv");
+        String options = (String) at(pods, "spec.template.spec.containers[0].env[0].value");
+
+        assertThat(options.contains("-Dtls.enable=true")).as(options).isEqualTo(usesTls);
+    }
+
     /** Returns the path of each value, and the line above it. The file has two levels and one line per value. */
     static List<String[]> values() throws IOException {
         List<String[]> values = new ArrayList<>();
