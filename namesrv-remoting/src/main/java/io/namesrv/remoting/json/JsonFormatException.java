@@ -5,7 +5,20 @@ package io.namesrv.remoting.json;
  * because peers can cause it at a high rate.
  */
 public final class JsonFormatException extends RuntimeException {
+    private final String problem;
+
     public JsonFormatException(String message) {
         super(message, null, false, false);
+        this.problem = message;
+    }
+
+    public JsonFormatException(long byteOffset, String problem) {
+        super("malformed JSON at byte " + byteOffset + ": " + problem, null, false, false);
+        this.problem = problem;
+    }
+
+    /** Returns the message without the offset, for callers that parse a part of a longer text. */
+    public String problem() {
+        return problem;
     }
 }

@@ -170,7 +170,7 @@ final class JsonLexer {
     }
 
     JsonFormatException malformed(String problem) {
-        return new JsonFormatException("malformed JSON at byte " + position + ": " + problem);
+        return new JsonFormatException(position, problem);
     }
 
     /** Skips a number and validates it. There must be no whitespace before the number. */

@@ -77,7 +77,10 @@ final class JsonStream {
                 }
             } catch (JsonFormatException e) {
                 if (inputEnded) {
-                    throw malformed("invalid value");
+                    throw malformed("invalid value (" + e.problem() + ")");
+                }
+                if (isAtSizeLimit()) {
+                    throw new IOException(tooLargeMessage() + " (" + e.problem() + ")");
                 }
             }
             fill();
@@ -131,8 +134,8 @@ final class JsonStream {
         discardedBytes += position;
         position = 0;
         if (limit == buffer.length) {
-            if (limit >= maxValueBytes) {
-                throw new IOException("the value at byte " + offset() + " is invalid or too large for this heap");
+            if (isAtSizeLimit()) {
+                throw new IOException(tooLargeMessage());
             }
             buffer = Arrays.copyOf(buffer, (int) Math.min(2L * limit, maxValueBytes));
         }
@@ -140,7 +143,15 @@ final class JsonStream {
         inputEnded = limit < buffer.length;
     }
 
+    private boolean isAtSizeLimit() {
+        return limit - position >= Math.max(buffer.length, maxValueBytes);
+    }
+
+    private String tooLargeMessage() {
+        return "the value at byte " + offset() + " is invalid or too large for this heap";
+    }
+
     private JsonFormatException malformed(String problem) {
-        return new JsonFormatException("malformed JSON at byte " + offset() + ": " + problem);
+        return new JsonFormatException(offset(), problem);
     }
 }

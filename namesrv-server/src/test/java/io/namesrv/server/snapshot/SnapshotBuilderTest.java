@@ -74,14 +74,14 @@ final class SnapshotBuilderTest {
                 .withMessage("the routes are too large for this heap: they need more than 1048576 bytes");
         assertThatIOException()
                 .isThrownBy(() -> read(payload(1, 3000)))
-                .withMessage("the value at byte 11 is invalid or too large for this heap");
+                .withMessage("the value at byte 11 is invalid or too large for this heap (unterminated string)");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {"topics":[{}{}]} | 13: expected ','
-            {"topics":[{},]}  | 14: invalid value
-            {"topics":[{"to   | 11: invalid value
+            {"topics":[{},]}  | 14: invalid value (expected '{')
+            {"topics":[{"to   | 11: invalid value (unterminated string)
             {}{}              | 2: expected the end of the text
             """)
     void malformed_payload_is_rejected(String payload, String problem) {
