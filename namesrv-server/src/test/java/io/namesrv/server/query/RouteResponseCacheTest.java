@@ -10,6 +10,7 @@ import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.Registration.TopicTable;
 import io.namesrv.core.data.TopicConfig;
+import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
@@ -41,10 +42,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +55,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class RouteResponseCacheTest {
@@ -61,16 +66,23 @@ class RouteResponseCacheTest {
 
     private final RouteInfoManager routes = new RouteInfoManager(() -> 0);
     private final RouteEpoch epoch = new RouteEpoch(Clock.systemUTC());
+    private final KVConfigManager kvConfig =
+            new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE);
     private RouteQueryService queryService;
     private RouteResponseCache cache;
 
     @BeforeEach
     void setUp(@TempDir Path home) throws Exception {
-        DynamicConfig config = new DynamicConfig(
-                new ConfigLoader(Map.of("user.home", home.toString(), "rocketmq.home.dir", home.toString()), Map.of())
-                        .load());
-        KVConfigManager kvConfig =
-                new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE);
+        DynamicConfig config = new DynamicConfig(new ConfigLoader(
+                        Map.of(
+                                "namesrv.orderMessageEnable",
+                                "true",
+                                "user.home",
+                                home.toString(),
+                                "rocketmq.home.dir",
+                                home.toString()),
+                        Map.of())
+                .load());
         queryService = new RouteQueryService(routes, kvConfig, config, epoch, new AddressViews());
         cache = new RouteResponseCache(routes, epoch, queryService, BYTES_MAX);
     }
@@ -116,13 +128,17 @@ class RouteResponseCacheTest {
     }
 
     private void register(int broker, TopicTable table) {
+        register(broker, 10911, table);
+    }
+
+    private void register(int broker, int port, TopicTable table) {
         routes.registerBroker(
                 new Registration(
                         new Registration.Broker(
                                 "c1",
                                 "b" + broker,
                                 0,
-                                "10.0.0." + broker + ":10911",
+                                "10.0.0." + broker + ":" + port,
                                 "",
                                 ActingMasterSupport.UNSPECIFIED,
                                 "",
@@ -287,23 +303,42 @@ class RouteResponseCacheTest {
     }
 
     @Test
-    void eviction_keeps_entries_that_are_used() {
+    void eviction_keeps_assembled_routes_that_are_used() {
         List<TopicConfig> topics = IntStream.range(0, 10_000)
                 .mapToObj(i -> new TopicConfig("topic-" + i, i, 4, 6, 0))
                 .toList();
         register(1, new TopicTable(new DataVersion(0, 0, 1), topics.size(), topics, Set.of(), List.of()));
         encode("topic-0");
+        long initialBytes = cache.bytes();
 
         for (int i = 1; i < topics.size(); i++) {
             assertAssembled("topic-" + i);
             assertThat(isCached("topic-0")).isTrue();
-            assertThat(cache.bytes()).isLessThanOrEqualTo(BYTES_MAX);
+            assertThat(cache.bytes()).isLessThanOrEqualTo(initialBytes + BYTES_MAX / 8);
         }
 
         assertThat(isCached("topic-1")).isFalse();
         assertThat(IntStream.range(0, 2_000).anyMatch(query -> isCached("topic-1")))
                 .as("a frequently queried route gets an entry again")
                 .isTrue();
+    }
+
+    @Test
+    void eviction_keeps_encoded_routes_that_are_used() {
+        List<String> topics =
+                IntStream.range(0, 300).mapToObj(i -> "topic-" + i).toList();
+        register(1, 4, topics);
+        long encodedBytes = 0;
+
+        for (String topic : topics) {
+            kvConfig.putKVConfig(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, topic, (topic + ":4;").repeat(500));
+            encodedBytes += encode(topic).length;
+            assertThat(List.of("topic-0", topic)).allMatch(this::isCached);
+            assertThat(cache.bytes()).isLessThanOrEqualTo(BYTES_MAX * 3 / 4);
+        }
+
+        assertThat(encodedBytes).isGreaterThan(BYTES_MAX);
+        assertThat(find("topic-1")).isNull();
     }
 
     private boolean isCached(String topic) {
@@ -341,12 +376,23 @@ class RouteResponseCacheTest {
         assertThat(cache.bytes()).isEqualTo(initialBytes);
     }
 
-    /**
-     * Runs queries while registrations increase the number of queues. A response must never be older than the last
-     * registration that completed before the query.
-     */
-    @Test
-    void response_is_never_older_than_the_last_completed_registration() {
+    /** A number in a route that registrations can change. */
+    enum Counter {
+        QUEUES("\"readQueueNums\":(\\d+)"),
+        BROKER_PORT("\"10\\.0\\.0\\.\\d:(\\d+)"),
+        MAPPING_EPOCH("\"epoch\":(\\d+)");
+
+        private final Pattern pattern;
+
+        Counter(String regex) {
+            pattern = Pattern.compile(regex);
+        }
+    }
+
+    /** Only one counter changes in each run, because the invalidation for one counter would hide a fault of another. */
+    @ParameterizedTest
+    @EnumSource
+    void response_is_never_older_than_the_last_completed_registration(Counter counter) {
         int brokers = 3;
         int rounds = 1_500;
         AtomicIntegerArray acknowledged = new AtomicIntegerArray(brokers);
@@ -356,9 +402,11 @@ class RouteResponseCacheTest {
             int index = broker;
             writers.add(CompletableFuture.runAsync(
                     () -> {
-                        for (int queues = 1; queues <= rounds; queues++) {
-                            register(index, queues, List.of("t" + index, "other-" + queues % 7));
-                            acknowledged.set(index, queues);
+                        for (int round = 1; round <= rounds; round++) {
+                            write(counter, index, round);
+                            acknowledged.set(index, round);
+                            assertThat(read(counter, find("t" + index), "t" + index))
+                                    .isEqualTo(round);
                         }
                     },
                     task -> new Thread(task, "writer-" + index).start()));
@@ -373,11 +421,10 @@ class RouteResponseCacheTest {
                             int broker = random.nextInt(brokers);
                             int minimum = acknowledged.get(broker);
                             PreparedResponse cached = find("t" + broker);
-                            if (cached != null) {
+                            if (cached != null && cached.code() == 0 && !cached.isCacheMiss()) {
                                 cacheHits.incrementAndGet();
                             }
-                            int queues = readQueues(cached, "t" + broker);
-                            assertThat(queues).isGreaterThanOrEqualTo(minimum);
+                            assertThat(read(counter, cached, "t" + broker)).isGreaterThanOrEqualTo(minimum);
                         }
                     },
                     task -> new Thread(task, "reader").start()));
@@ -388,7 +435,22 @@ class RouteResponseCacheTest {
         assertThat(allWriters).isCompleted();
     }
 
-    private int readQueues(@Nullable PreparedResponse cached, String topic) {
+    private void write(Counter counter, int broker, int value) {
+        String topic = "t" + broker;
+        List<TopicConfig> topics = List.of(
+                new TopicConfig(topic, counter == Counter.QUEUES ? value : 4, 4, 6, 0),
+                new TopicConfig("other-" + value % 7, value, value, 6, 0));
+        List<TopicQueueMappingInfo> mappings = counter == Counter.MAPPING_EPOCH
+                ? List.of(new TopicQueueMappingInfo(
+                        topic, "__global__", 1, "b" + broker, value, false, new TreeMap<>(Map.of(0, 0))))
+                : List.of();
+        register(
+                broker,
+                counter == Counter.BROKER_PORT ? value : 10911,
+                new TopicTable(new DataVersion(0, 0, value), topics.size(), topics, Set.of(), mappings));
+    }
+
+    private int read(Counter counter, @Nullable PreparedResponse cached, String topic) {
         if (cached != null && cached.code() == 17) {
             return 0;
         }
@@ -397,7 +459,11 @@ class RouteResponseCacheTest {
             return 0;
         }
         String body = new String(cached == null ? cache.body(route, STANDARD) : cached.body(), StandardCharsets.UTF_8);
-        int start = body.indexOf("\"readQueueNums\":") + "\"readQueueNums\":".length();
-        return Integer.parseInt(body.substring(start, body.indexOf(',', start)));
+        return Integer.parseInt(counter.pattern
+                .matcher(body)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1));
     }
 }
