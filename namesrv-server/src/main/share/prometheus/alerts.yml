@@ -117,7 +117,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The address views of {{ $labels.instance }} are invalid or conflict with a broker'
-          description: 'Clients can get outdated or wrong addresses, and the server may not start again. mqnamesrv status shows the cause.'
+          description: 'Clients can get outdated or wrong addresses, and the next start of the server can fail. mqnamesrv status shows the cause.'
       - alert: NamesrvLayoutRisk
         expr: rocketmq_namesrv_check_findings{check="topic_on_one_broker"} > 0 or rocketmq_namesrv_check_findings{check="broker_without_topics"} > 0 or rocketmq_namesrv_check_findings{check="uneven_queues"} > 0 or rocketmq_namesrv_check_findings{check="write_perm_withheld"} > 0
         for: 60m

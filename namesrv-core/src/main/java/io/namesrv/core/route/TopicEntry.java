@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A topic in {@code topicQueueTable} with its queues. The entry is mutable, but its queue list is immutable.
  *
- * <p>Safe for optimistic reads: a transaction sets the version before it changes the queues or mappings of the topic, and
- * the reader checks the version last. Fences order these accesses.
+ * <p>Safe for optimistic reads: a transaction sets the version before it changes the queues or mappings of the topic,
+ * and the reader checks the version last. Fences order these accesses.
  */
 final class TopicEntry {
     private final String topic;

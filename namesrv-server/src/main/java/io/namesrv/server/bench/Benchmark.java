@@ -33,7 +33,8 @@ public final class Benchmark implements AutoCloseable {
     }
 
     /**
-     * Runs a workload and then removes its brokers and topics from the servers, also after a failure. A server with a start command gets a new process for the workload, or for each round of a cold workload.
+     * Runs a workload and then removes its brokers and topics from the servers, also after a failure. A server with a
+     * start command gets a new process for the workload, or for each round of a cold workload.
      *
      * @return the results, sorted by metric and then in the order of the servers; unknown values are omitted
      * @throws ConnectException if a server accepts no connection

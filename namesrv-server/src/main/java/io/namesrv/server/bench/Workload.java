@@ -19,7 +19,7 @@ public final class Workload {
          * The rounds only query routes. The brokers register before the first round, and the echo server takes part.
          */
         READ_ONLY,
-        /** Measures a server that has just started, without a warm-up. A server without a start command has only one round. */
+        /** Measures a newly started server without a warm-up. A server without a start command has one round. */
         COLD,
         /** Measures the start itself, so the servers need start commands. */
         START,

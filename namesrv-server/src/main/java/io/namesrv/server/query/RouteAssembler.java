@@ -53,8 +53,8 @@ final class RouteAssembler {
     }
 
     /**
-     * Returns the body of a route without order configuration. Returns null if the route is large, has mappings or filter
-     * servers, or shows no broker, or if a missing fragment cannot be read from the tables now.
+     * Returns the body of a route without order configuration. Returns null if the route is large, has mappings or
+     * filter servers, or shows no broker, or if a missing fragment cannot be read from the tables now.
      */
     byte @Nullable [] assemble(RouteLayout layout, AddressView view, Dialect dialect, String epoch) {
         List<TopicQueueEntry> queues = layout.queues();

@@ -39,8 +39,8 @@ final class SnapshotBuilder {
     private final TopicQueueParseCache parseCache = new TopicQueueParseCache();
 
     /**
-     * The names of the topics in {@link #topics}, grouped by broker group. The list of a group can contain duplicates, and topics that
-     * the group no longer has. This index is built on first use.
+     * The names of the topics in {@link #topics}, grouped by broker group. The list of a group can contain duplicates,
+     * and topics that the group no longer has. This index is built on first use.
      */
     private final Map<String, List<String>> topicsByBroker = new HashMap<>();
 

@@ -192,8 +192,8 @@ final class SnapshotLoader {
     }
 
     /**
-     * Reads a change log. Rejects files that are too large for the maximum heap size of this process. Returns an empty array
-     * if the file does not exist.
+     * Reads a change log. Rejects files that are too large for the maximum heap size of this process. Returns an
+     * empty array if the file does not exist.
      */
     static byte[] readContent(Path file) throws IOException {
         long maxBytes = Math.min(
