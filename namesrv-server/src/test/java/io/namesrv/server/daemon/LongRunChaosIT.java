@@ -67,7 +67,8 @@ final class LongRunChaosIT {
             daemon.terminate();
             assertThat(daemon.awaitExit().exitCode()).isZero();
         }
-        assertThat(log()).noneMatch(line -> line.contains("LEAK")).noneMatch(line -> line.contains(" ERROR "));
+        // The level follows the date and time. The invalid input also contains the word ERROR, and warnings quote it.
+        assertThat(log()).noneMatch(line -> line.contains("LEAK") || line.matches("(?s)\\S+ \\S+ ERROR .*"));
         long maximumAtStart = resident.subList(0, Math.min(FIRST_ROUNDS, resident.size())).stream()
                 .mapToLong(Long::longValue)
                 .max()
