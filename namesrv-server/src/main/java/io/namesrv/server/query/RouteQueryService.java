@@ -132,7 +132,7 @@ public final class RouteQueryService {
         epoch.next();
     }
 
-    /** Returns the order configuration in the route of a topic; empty if there is none. */
+    /** Returns the order configuration for the route of a topic, or an empty string. */
     String orderTopicConf(String topic) {
         if (!config.get(ConfigKeys.ORDER_MESSAGE_ENABLE)) {
             return "";

@@ -39,7 +39,7 @@ final class JsonStream {
         atFirstItem = true;
     }
 
-    /** Moves to the next member or element. If there is none, moves past the closing bracket and returns false. */
+    /** Moves to the next member or element. At the end, consumes the closing bracket and returns false. */
     boolean next(char closingBracket) throws IOException {
         boolean first = atFirstItem;
         atFirstItem = false;
@@ -127,7 +127,7 @@ final class JsonStream {
         return END;
     }
 
-    /** Discards the consumed bytes, or enlarges the buffer if there are none, and then fills the buffer. */
+    /** Discards the consumed bytes and reads more input. Enlarges the buffer if it is full of unread bytes. */
     private void fill() throws IOException {
         limit -= position;
         System.arraycopy(buffer, position, buffer, 0, limit);
