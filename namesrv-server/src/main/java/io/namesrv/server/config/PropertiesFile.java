@@ -93,7 +93,9 @@ record PropertiesFile(TextFile source, Map<String, String> values) {
         expected.putAll(changes);
         byte[] edited = source.encode(PropertiesEditor.edit(source.text(), changes));
         if (!TextFile.decode(edited).charset().equals(source.charset())) {
-            edited = source.encode(PropertiesEditor.edit(source.text(), expected));
+            // Only comments can still contain NUL. Near the start of the file, it would indicate UTF-16.
+            String escaped = PropertiesEditor.edit(source.text(), expected);
+            edited = source.encode(escaped.replace('\0', ' '));
         }
         if (!parse(edited).values().equals(expected)) {
             throw new BadContentException("the edited file would not contain the expected values");
