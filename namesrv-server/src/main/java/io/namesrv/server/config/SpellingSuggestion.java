@@ -29,7 +29,10 @@ public final class SpellingSuggestion {
                 .orElse("");
     }
 
-    /** Returns the Levenshtein distance, or {@link Integer#MAX_VALUE} if the lengths are too different. */
+    /**
+     * Returns the edit distance, or {@link Integer#MAX_VALUE} if the lengths are too different. A swap of two adjacent
+     * letters counts as one edit.
+     */
     private static int distance(String word, String candidate) {
         if (Math.abs(word.length() - candidate.length()) > candidate.length()) {
             return Integer.MAX_VALUE;
@@ -38,13 +41,22 @@ public final class SpellingSuggestion {
         for (int j = 0; j <= candidate.length(); j++) {
             previousRow[j] = j;
         }
+        int[] rowBeforePrevious = previousRow;
         for (int i = 1; i <= word.length(); i++) {
             int[] row = new int[candidate.length() + 1];
             row[0] = i;
             for (int j = 1; j <= candidate.length(); j++) {
                 int replaced = previousRow[j - 1] + (word.charAt(i - 1) == candidate.charAt(j - 1) ? 0 : 1);
                 row[j] = Math.min(replaced, Math.min(previousRow[j], row[j - 1]) + 1);
+                boolean swapped = i > 1
+                        && j > 1
+                        && word.charAt(i - 1) == candidate.charAt(j - 2)
+                        && word.charAt(i - 2) == candidate.charAt(j - 1);
+                if (swapped) {
+                    row[j] = Math.min(row[j], rowBeforePrevious[j - 2] + 1);
+                }
             }
+            rowBeforePrevious = previousRow;
             previousRow = row;
         }
         return previousRow[candidate.length()];

@@ -19,6 +19,14 @@ class SpellingSuggestionTest {
     }
 
     @Test
+    void swapped_letters_count_as_one_mistake() {
+        assertThat(SpellingSuggestion.among(KNOWN, "tsatus")).contains("status");
+        assertThat(SpellingSuggestion.among(KNOWN, "stauts")).contains("status");
+        assertThat(SpellingSuggestion.among(KNOWN, "statsu")).contains("status");
+        assertThat(SpellingSuggestion.among(KNOWN, "tsatsu")).isEmpty();
+    }
+
+    @Test
     void nothing_is_suggested_for_a_very_different_word() {
         assertThat(SpellingSuggestion.among(KNOWN, "")).isEmpty();
         assertThat(SpellingSuggestion.among(KNOWN, "x".repeat(100_000))).isEmpty();
