@@ -52,7 +52,7 @@ public final class Guarded<S> {
         return query.apply(state);
     }
 
-    /** Runs a change under the write lock. No query and no other change runs at the same time. */
+    /** Runs a change under the write lock. Only optimistic reads can run at the same time. */
     public <R> R write(Function<? super S, ? extends R> change) {
         return withLock(lock.writeLock(), change);
     }

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * The route tables, protected by a single read-write lock. Each public method is one atomic operation. Thread-safe; all
  * results are immutable.
  *
- * <p><b>Tables.</b> Plain maps with immutable entries, named as in NameServer 5.x:
+ * <p><b>Tables.</b> All entries except {@link TopicEntry} are immutable. The tables are named as in NameServer 5.x:
  *
  * <ul>
  *   <li>topicQueueTable: topic → broker name → queues as registered by the broker, and permission changes by operators;

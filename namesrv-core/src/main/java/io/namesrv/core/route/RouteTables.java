@@ -26,9 +26,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
- * The route tables: plain maps of immutable entries, protected by the lock of {@link RouteInfoManager}. Operations read
- * the tables directly. Only {@link RouteTransaction} changes them, and it maintains the invariants that are listed in
- * {@link RouteInfoManager}. Heartbeats and renewed registrations need no transaction.
+ * The route tables, protected by the lock of {@link RouteInfoManager}. Operations read the tables directly. Only {@link
+ * RouteTransaction} changes them, and it maintains the invariants that are listed in {@link RouteInfoManager}.
+ * Heartbeats and renewed registrations need no transaction.
  */
 final class RouteTables {
     /** topic → queues by broker name. */

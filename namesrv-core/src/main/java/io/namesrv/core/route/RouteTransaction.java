@@ -32,8 +32,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An atomic change of the route tables under the write lock. This is the only class that changes {@link RouteTables}.
- * It keeps the tables and indexes consistent, records every changed row, and assigns the new version.
+ * An atomic change of the route tables under the write lock. Only this class makes changes that affect routes. It keeps
+ * the tables and indexes consistent, records every changed row, and assigns the new version.
  *
  * <p>A group member is changed in two steps: first its entry in {@code brokerLiveTable} ({@link #putBroker}, {@link
  * #removeBroker}), then the address list of its group ({@link #regroup}). The address list changes only once, so a

@@ -18,12 +18,13 @@ import java.util.stream.Stream;
 
 /**
  * Creates the class data archive {@code lib/namesrv.jsa} of a distribution. The archive contains the parsed classes of
- * the server, so that the server starts faster. From JDK 25 on, it is an ahead-of-time (AOT) cache, in which the classes
- * are already linked. The archive is valid only for one JDK and for unchanged jar files at
- * the same path, so each installation must create its own.
+ * the server, so that the server starts faster. From JDK 25 on, it is an ahead-of-time (AOT) cache, in which the
+ * classes are already linked. The archive is valid only for one JDK and for unchanged jar files at the same path, so
+ * each installation must create its own.
  *
  * <p>The builder starts the server of the distribution on a free loopback port, sends it common requests ({@link
- * TrainingRequests}), and stops it. The JVM writes the archive when it exits. A second server acts as its bootstrap peer.
+ * TrainingRequests}), and stops it. The JVM writes the archive when it exits. A second server acts as its bootstrap
+ * peer.
  */
 public final class CdsArchiveBuilder {
     private static final Pattern STARTED = Pattern.compile("boot success\\..*, address (\\S+:\\d+)\\R");
