@@ -164,7 +164,7 @@ public final class NamesrvController implements AutoCloseable {
                 .run(tls::client, job -> writer.submit("route snapshot", job));
         routeModule.watchers().monitor().checkAll(); // HTTP requests can already wait
         writer.scheduleWithFixedDelay(RouteSnapshotManager.WRITE_INTERVAL, "route snapshot", snapshots);
-        routeModule.changePublisher().addListener((change, peer) -> {
+        routeModule.changePublisher().addListener((change, origin) -> {
             if (snapshots.isUrgent(change)) {
                 writer.submit("route snapshot", snapshots);
             }

@@ -53,7 +53,7 @@ record RouteModule(
                 new MinBrokerIdNotifier(sender, serverContext.dynamicConfig()),
                 List.of(
                         timestamps, // first, because the response to an HTTP wait contains the time
-                        (change, peer) -> watchers.monitor().onRouteChange(change),
+                        (change, origin) -> watchers.monitor().onRouteChange(change),
                         new RouteChangeMetrics(serverContext.metrics()),
                         new RouteEventRecorder(serverContext.eventLog())));
         KVConfigRouteListener.subscribe(kvConfig, routes, changePublisher);

@@ -70,8 +70,8 @@ class BrokerDisconnectListenerTest {
 
     /** Closes connection 1, and runs an action while the removal of its broker is being published. */
     private void duringFirstRemoval(Runnable action) {
-        publisher.addListener((change, peer) -> {
-            if (peer.equals("peer-1")) {
+        publisher.addListener((change, origin) -> {
+            if (origin.peer().equals("peer-1")) {
                 action.run();
             }
         });

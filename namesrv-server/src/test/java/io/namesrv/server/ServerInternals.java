@@ -20,7 +20,7 @@ public record ServerInternals(NamesrvController controller) {
 
     /** Calls the listener after each change of the route tables, on the thread that made the change. */
     public void onRouteChange(Runnable listener) {
-        controller.routeModule.changePublisher().addListener((change, peer) -> listener.run());
+        controller.routeModule.changePublisher().addListener((change, origin) -> listener.run());
     }
 
     /** Scans for expired brokers. */

@@ -1,6 +1,7 @@
 package io.namesrv.server.admin;
 
 import io.namesrv.core.data.RouteChange;
+import io.namesrv.server.route.ChangeOrigin;
 import io.namesrv.server.route.RouteChangePublisher;
 import java.time.Clock;
 import java.time.Duration;
@@ -26,7 +27,7 @@ public final class VersionTimestamps implements RouteChangePublisher.Listener {
     }
 
     @Override
-    public void changed(RouteChange change, String peer) {
+    public void changed(RouteChange change, ChangeOrigin origin) {
         Instant now = clock.instant();
         if (lastRecordedAt.isAfter(now.minus(MIN_INTERVAL))) {
             return;

@@ -3,6 +3,7 @@ package io.namesrv.server.metrics;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteChange.MemberEdit;
+import io.namesrv.server.route.ChangeOrigin;
 import io.namesrv.server.route.RouteChangePublisher;
 import io.prometheus.metrics.core.metrics.Counter;
 import java.util.Map;
@@ -38,7 +39,7 @@ public final class RouteChangeMetrics implements RouteChangePublisher.Listener {
     }
 
     @Override
-    public void changed(RouteChange change, String peer) {
+    public void changed(RouteChange change, ChangeOrigin origin) {
         changes.labelValues(kind(change.cause())).inc();
         String reason = REMOVAL_REASONS.get(change.cause());
         if (reason != null) {

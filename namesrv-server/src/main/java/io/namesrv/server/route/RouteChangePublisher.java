@@ -40,17 +40,8 @@ public final class RouteChangePublisher {
      */
     @FunctionalInterface
     public interface Listener {
-        /**
-         * Called after each transaction that changed the tables.
-         *
-         * @param peer the origin of the change: a remote address, or the name of a server component
-         */
-        void changed(RouteChange change, String peer);
-
-        /** Like {@link #changed(RouteChange, String)}, for listeners that need the origin for each broker. */
-        default void changed(RouteChange change, ChangeOrigin origin) {
-            changed(change, origin.peer());
-        }
+        /** Called after each transaction that changed the tables. */
+        void changed(RouteChange change, ChangeOrigin origin);
 
         /** Called when the minimum broker IDs of groups have changed. */
         default void minBrokerIdChanged(List<MinBrokerIdChange> changes, String peer) {}

@@ -46,11 +46,6 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
     }
 
     @Override
-    public void changed(RouteChange change, String peer) {
-        changed(change, new ChangeOrigin(peer));
-    }
-
-    @Override
     public void changed(RouteChange change, ChangeOrigin origin) {
         new ChangeRecorder(change, origin).recordChange();
     }

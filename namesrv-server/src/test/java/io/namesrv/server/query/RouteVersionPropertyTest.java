@@ -118,7 +118,7 @@ class RouteVersionPropertyTest {
                     config.current());
             publisher = new RouteChangePublisher(
                     Mockito.mock(MinBrokerIdNotifier.class),
-                    List.of((change, peer) -> watchers.monitor().onRouteChange(change)));
+                    List.of((change, origin) -> watchers.monitor().onRouteChange(change)));
             KVConfigRouteListener.subscribe(kvConfig, routes, publisher);
             config.addListener(watchers::onSettingsChanged);
             Mockito.when(connection.isOpen()).thenReturn(true);

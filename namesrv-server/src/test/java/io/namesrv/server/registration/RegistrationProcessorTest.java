@@ -75,7 +75,7 @@ class RegistrationProcessorTest {
                 config,
                 decoder,
                 new RouteChangePublisher(
-                        Mockito.mock(MinBrokerIdNotifier.class), List.of((change, peer) -> changes.add(change))),
+                        Mockito.mock(MinBrokerIdNotifier.class), List.of((change, origin) -> changes.add(change))),
                 new EventLog(16, Clock.systemUTC()),
                 rejections::add);
     }
