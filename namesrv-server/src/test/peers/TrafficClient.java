@@ -22,8 +22,10 @@ import org.apache.rocketmq.common.message.Message;
 public final class TrafficClient {
     private static final long PAUSE_MILLIS = 20;
     private static final long PROGRESS_MILLIS = 250;
-    private static final int START_ATTEMPTS = 10;
     private static final long DRAIN_SECONDS = 45;
+
+    /** If two of three name servers are down, all attempts fail in about 1 of 25,000 runs. */
+    private static final int START_ATTEMPTS = 25;
 
     private final Set<String> acked = ConcurrentHashMap.newKeySet();
     private final Set<String> received = ConcurrentHashMap.newKeySet();
@@ -73,8 +75,8 @@ public final class TrafficClient {
     }
 
     /**
-     * Starts a consumer for the messages of this client. A consumer queries one name server when it starts, and fails
-     * if that one is down. Therefore the start is repeated, as a service manager would do.
+     * Starts a consumer for the messages of this client. A consumer queries a random name server when it starts, and
+     * fails if that one is down. Therefore the start is repeated, as a service manager would do.
      */
     private void startConsumer(String namesrv, String topic, String group, String name) throws Exception {
         for (int attempt = 1; ; attempt++) {
