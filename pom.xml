@@ -494,31 +494,6 @@
         <interopParallelism>3</interopParallelism>
       </properties>
     </profile>
-    <!-- Compiles and runs the benchmarks in namesrv-server/src/jmh (docs/performance.md). The compiler options of the
-         build are removed, because the code that JMH generates causes warnings. -->
-    <profile>
-      <id>bench</id>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <compilerArgs combine.self="override"></compilerArgs>
-                <annotationProcessorPaths combine.self="override">
-                  <path>
-                    <groupId>org.openjdk.jmh</groupId>
-                    <artifactId>jmh-generator-annprocess</artifactId>
-                    <version>${jmh.version}</version>
-                  </path>
-                </annotationProcessorPaths>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
     <!-- Adds the chaos tests that take minutes (docs/contributing.md). -->
     <profile>
       <id>chaos</id>

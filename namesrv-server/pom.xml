@@ -444,6 +444,7 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- Compiles and runs the benchmarks in src/jmh (docs/performance.md). -->
     <profile>
       <id>bench</id>
       <properties>
@@ -459,6 +460,26 @@
       </dependencies>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <!-- Turns off the checks of the build, because the code that JMH generates causes warnings. -->
+                  <compilerArgs combine.self="override"></compilerArgs>
+                  <annotationProcessorPaths combine.self="override">
+                    <path>
+                      <groupId>org.openjdk.jmh</groupId>
+                      <artifactId>jmh-generator-annprocess</artifactId>
+                      <version>${jmh.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>

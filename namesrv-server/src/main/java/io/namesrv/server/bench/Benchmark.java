@@ -37,7 +37,7 @@ public final class Benchmark implements AutoCloseable {
      * start command gets a new process for the workload, or for each round of a cold workload.
      *
      * @return the results, sorted by metric and then in the order of the servers; unknown values are omitted
-     * @throws ConnectException if a server accepts no connection
+     * @throws java.net.ConnectException if a server accepts no connection
      * @throws IOException if a response is wrong or missing, or if the run is cancelled
      */
     public List<Series> run(Workload workload) throws IOException {
