@@ -22,6 +22,7 @@ import io.namesrv.server.query.RouteWatchers;
 import io.namesrv.server.route.MinBrokerIdNotifier;
 import io.namesrv.server.snapshot.RouteSnapshotManager;
 import io.namesrv.server.view.AddressViewsLoader;
+import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -138,7 +139,9 @@ public final class NamesrvController implements AutoCloseable {
             config.get(ConfigKeys.PID_FILE).ifPresent(path -> lifecycle.add("pid file", PidFile.write(path)));
             lifecycle.add("shutdown notice", this::announceShutdown);
             context.readinessState().setReady();
-            recordEvent(EventType.DAEMON_STARTED, BuildInfo.describe() + " listens on " + address);
+            recordEvent(
+                    EventType.DAEMON_STARTED,
+                    BuildInfo.describe() + " listens on " + NetUtil.toSocketAddressString(address));
             // These steps are slow, and requests do not depend on them.
             context.schedulers().files().submit("memory monitor", monitors.memoryMonitor()::start);
             context.schedulers().files().submit("TLS contexts", tls::prepare);

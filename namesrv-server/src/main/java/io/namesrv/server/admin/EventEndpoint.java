@@ -1,9 +1,11 @@
 package io.namesrv.server.admin;
 
+import io.namesrv.server.config.SpellingSuggestion;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -62,9 +64,14 @@ public final class EventEndpoint {
         }
         Set<EventType> kinds = EnumSet.noneOf(EventType.class);
         for (String name : parameter.split(",", -1)) {
-            kinds.add(EventType.of(name)
-                    .orElseThrow(() -> AdminException.badRequest("kind: unknown event type " + name)));
+            kinds.add(EventType.of(name).orElseThrow(() -> unknownType(name)));
         }
         return kinds;
+    }
+
+    private static AdminException unknownType(String name) {
+        List<String> labels =
+                Arrays.stream(EventType.values()).map(EventType::label).toList();
+        return AdminException.badRequest("kind: unknown event type " + name + SpellingSuggestion.hint(labels, name));
     }
 }

@@ -2,6 +2,7 @@ package io.namesrv.server.cli;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONWriter.Feature;
+import io.namesrv.core.Plurals;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.compare.ComparisonJson;
 import io.namesrv.server.compare.ComparisonResult;
@@ -158,7 +159,7 @@ final class CompareCommand implements Callable<Integer> {
             int differences = comparison.differences().size();
             cliContext
                     .terminal()
-                    .error(HumanReadable.count(differences, "difference") + ", comparing again in " + watch + " s: "
+                    .error(Plurals.count(differences, "difference") + ", comparing again in " + watch + " s: "
                             + comparison.differences().get(0).text());
             if (!cliContext.sleeper().sleep(interval)) {
                 return comparison;

@@ -1,5 +1,6 @@
 package io.namesrv.server.cli;
 
+import io.namesrv.core.Plurals;
 import io.namesrv.server.compare.ComparisonResult;
 import io.namesrv.server.compare.Difference;
 import io.namesrv.server.compare.ServerSummary;
@@ -40,7 +41,7 @@ final class ComparisonPrinter {
                 .forEach(terminal::line);
         terminal.line(
                 verdict(comparison),
-                StyledText.of(": " + comparison.topics() + " topics compared in "
+                StyledText.of(": " + Plurals.count(comparison.topics(), "topic") + " compared in "
                         + comparison.took().toMillis() + " ms"));
     }
 
@@ -48,7 +49,7 @@ final class ComparisonPrinter {
         int differences = comparison.differences().size();
         return comparison.equal()
                 ? new StyledText("equal", AnsiStyle.GOOD)
-                : new StyledText(HumanReadable.count(differences, "difference"), AnsiStyle.BAD);
+                : new StyledText(Plurals.count(differences, "difference"), AnsiStyle.BAD);
     }
 
     private static void add(ServerSummary server, Table table) {

@@ -2,6 +2,7 @@ package io.namesrv.server.cli;
 
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.Plurals;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -39,7 +40,7 @@ final class DoctorCommand extends AdminCommand {
         long silenced = JsonFields.number(check, "silenced");
         String suffix = silenced == 0 ? "" : ", " + silenced + " silenced";
         if (total > 0) {
-            return new StyledText(HumanReadable.count(total, "finding") + suffix, AnsiStyle.BAD);
+            return new StyledText(Plurals.count(total, "finding") + suffix, AnsiStyle.BAD);
         }
         return JsonFields.optionalText(check, "skipped")
                 .map(reason -> new StyledText("skipped: " + reason, AnsiStyle.FAINT))

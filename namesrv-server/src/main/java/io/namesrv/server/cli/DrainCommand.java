@@ -3,6 +3,7 @@ package io.namesrv.server.cli;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import com.alibaba.fastjson2.JSONWriter.Feature;
+import io.namesrv.core.Plurals;
 import io.namesrv.server.compare.BrokerDrain;
 import io.namesrv.server.compare.DrainResult;
 import io.namesrv.server.layout.Impact;
@@ -116,8 +117,7 @@ final class DrainCommand implements Callable<Integer> {
             }
             long unwritable = impact.get().unwritable().total();
             if (unwritable > 0) {
-                warnAndConfirm(
-                        "producers cannot send to " + HumanReadable.count(unwritable, "topic") + " without " + broker);
+                warnAndConfirm("producers cannot send to " + Plurals.count(unwritable, "topic") + " without " + broker);
             }
         } catch (IOException e) {
             warnAndConfirm("cannot calculate the impact: " + e.getMessage());

@@ -1,5 +1,6 @@
 package io.namesrv.server.cli;
 
+import io.namesrv.core.Plurals;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.compare.DrainResult;
 import io.namesrv.server.compare.DrainResult.Outcome;
@@ -88,7 +89,7 @@ final class DrainResultPrinter {
         long touched = server.touched().get();
         String action = result.undo() ? " restored" : " removed";
         String suffix = server.registered() ? "" : " (the broker is not registered)";
-        return server.server() + ": write permission" + action + ", " + HumanReadable.count(touched, "topic") + suffix;
+        return server.server() + ": write permission" + action + ", " + Plurals.count(touched, "topic") + suffix;
     }
 
     private static Optional<String> describeRoutes(DrainResult result, Outcome server) {
@@ -107,7 +108,7 @@ final class DrainResultPrinter {
             return Optional.of(server.server() + ": broker is not writable yet: its master must first register at this"
                     + " name server with writable topics");
         }
-        String topics = HumanReadable.count(server.writable(), "topic");
+        String topics = Plurals.count(server.writable(), "topic");
         String examples = server.examples().isEmpty() ? "" : ": " + String.join(", ", server.examples());
         String ellipsis = server.writable() > server.examples().size() ? ", ..." : "";
         return Optional.of(server.server() + ": broker is writable in the routes of " + topics + examples + ellipsis);

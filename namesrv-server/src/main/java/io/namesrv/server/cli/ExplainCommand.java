@@ -28,7 +28,7 @@ final class ExplainCommand extends AdminCommand {
         if (json()) {
             terminal().json(body);
         } else {
-            Table steps = new Table("STEP", "", "RESULT");
+            Table steps = new Table("STEP", "RESULT", "DETAIL");
             for (JSONObject step : JsonFields.objects(explanation, "steps")) {
                 StyledText mark = JsonFields.flag(step, "ok")
                         ? new StyledText("ok", AnsiStyle.GOOD)

@@ -27,11 +27,6 @@ final class HumanReadable {
         return seconds / 86_400 + "d " + seconds / 3_600 % 24 + "h";
     }
 
-    /** Formats a number with a noun: {@code 1 topic}, {@code 2 topics}. */
-    static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
-
     /** Formats a size: {@code 812 B}, {@code 1.5 MiB}. */
     static String bytes(long bytes) {
         double size = bytes;

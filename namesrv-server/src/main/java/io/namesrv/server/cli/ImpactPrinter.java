@@ -2,6 +2,7 @@ package io.namesrv.server.cli;
 
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.Plurals;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,7 +28,7 @@ final class ImpactPrinter {
             long total = JsonFields.number(names, "total");
             if (total > 0) {
                 lines.add(new StyledText(
-                        "  " + HumanReadable.count(total, section.noun()) + " " + section.loss(), AnsiStyle.BAD));
+                        "  " + Plurals.count(total, section.noun()) + " " + section.loss(), AnsiStyle.BAD));
             }
             items.forEach(name -> lines.add(StyledText.of("    " + name)));
             if (total > items.size()) {

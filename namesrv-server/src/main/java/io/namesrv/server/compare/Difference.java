@@ -1,5 +1,6 @@
 package io.namesrv.server.compare;
 
+import io.namesrv.core.Plurals;
 import io.namesrv.remoting.protocol.UntrustedText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -92,7 +93,7 @@ public record Difference(
         if (topics == 0) {
             return "";
         }
-        return "; " + topics + (topics == 1 ? " topic" : " topics") + " affected: " + exampleList();
+        return "; " + Plurals.count(topics, "topic") + " affected: " + exampleList();
     }
 
     private String exampleList() {

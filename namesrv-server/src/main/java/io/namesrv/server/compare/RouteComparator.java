@@ -1,5 +1,6 @@
 package io.namesrv.server.compare;
 
+import io.namesrv.core.Plurals;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
@@ -217,7 +218,8 @@ final class RouteComparator {
     }
 
     private static String mapping(TopicQueueMappingInfo mapping) {
-        return "epoch " + mapping.epoch() + ", " + mapping.totalQueues() + " queues, here " + mapping.currIdMap();
+        return "epoch " + mapping.epoch() + ", " + Plurals.count(mapping.totalQueues(), "queue") + ", here "
+                + mapping.currIdMap();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.namesrv.server.route;
 
+import io.namesrv.core.Plurals;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.MinBrokerIdChange;
 import io.namesrv.core.data.RouteChange;
@@ -161,7 +162,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
         }
 
         private void recordPermission(EventType type, String broker, int count, String action) {
-            record(EventDetails.of(type, "write permission of " + count + " topics " + action)
+            record(EventDetails.of(type, "write permission of " + Plurals.count(count, "topic") + " " + action)
                     .group(broker));
         }
 

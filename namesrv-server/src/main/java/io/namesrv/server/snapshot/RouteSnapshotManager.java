@@ -1,6 +1,7 @@
 package io.namesrv.server.snapshot;
 
 import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.Plurals;
 import io.namesrv.core.data.RestoreResult;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteSnapshot;
@@ -128,7 +129,8 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
                     brokerExpiredTime.toSeconds());
             eventLog.record(EventDetails.of(
                     EventType.SNAPSHOT_LOADED,
-                    result.brokers() + " brokers and " + result.topics() + " topics were restored"));
+                    Plurals.count(result.brokers(), "broker") + " and " + Plurals.count(result.topics(), "topic")
+                            + " were restored"));
             return Optional.of(result);
         } catch (IOException | RuntimeException e) {
             log.error(

@@ -221,9 +221,9 @@ final class StubbedCommandsTest {
                         + "{\"step\":\"groups\",\"ok\":false,\"text\":\"none is alive\"}],\"code\":17,\"remark\":\"No route\"}");
 
         assertThat(run("explain", "T&x")).isEqualTo(new Result(1, """
-                        STEP        RESULT
-                        topic   ok  known
-                        groups  no  none is alive
+                        STEP    RESULT  DETAIL
+                        topic   ok      known
+                        groups  no      none is alive
 
                         response: code 17: No route
                         """, ""));

@@ -53,7 +53,7 @@ class EventsDaemonTest {
         JSONObject started = events("").get(0);
 
         assertThat(started.getString("kind")).isEqualTo("daemon_started");
-        assertThat(started.getString("text")).contains(":" + daemon.port());
+        assertThat(started.getString("text")).endsWith(" listens on 127.0.0.1:" + daemon.port());
         assertThat(started.getString("at")).matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z");
     }
 
@@ -299,13 +299,19 @@ class EventsDaemonTest {
     }
 
     @Test
+    void misspelt_kind_is_rejected_with_a_suggestion() throws Exception {
+        assertThat(http.get("/api/v1/events?kind=broker_evictd").body())
+                .contains("kind: unknown event type broker_evictd (did you mean broker_evicted?)");
+    }
+
+    @Test
     void loaded_snapshot_is_recorded_after_a_restart() throws Exception {
         daemon.register(master());
         long last = events("").get(0).getLongValue("seq");
 
         daemon.restart();
 
-        assertThat(singleEvent("&kind=snapshot_loaded").getString("text")).startsWith("1 brokers and ");
+        assertThat(singleEvent("&kind=snapshot_loaded").getString("text")).startsWith("1 broker and ");
         assertThat(events("").get(0).getLongValue("seq")).isGreaterThan(last);
     }
 
