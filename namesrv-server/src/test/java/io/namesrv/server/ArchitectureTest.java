@@ -14,6 +14,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.GeneralCodingRules.ACCESS_STANDARD_STREAMS;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.alibaba.fastjson2.JSONReader;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -114,6 +115,12 @@ final class ArchitectureTest {
     static final ArchRule wall_clock_time_comes_from_an_injected_clock = noClasses()
             .should()
             .accessTargetWhere(method(System.class, "currentTimeMillis").or(method(Instant.class, "now")));
+
+    @ArchTest
+    static final ArchRule fastjson2_never_skips_values = noClasses()
+            .should()
+            .accessTargetWhere(method(JSONReader.class, "skipValue"))
+            .because("it loops forever on some invalid input");
 
     @ArchTest
     static final ArchRule only_slf4j_is_used_for_logging =

@@ -61,7 +61,7 @@ final class KVConfigJson {
             if (readName(reader).equals(CONFIG_TABLE)) {
                 table = Optional.of(readTable(reader));
             } else {
-                reader.skipValue();
+                skipValue(reader);
             }
         }
         return table.orElseThrow(() -> new BadContentException(CONFIG_TABLE + " is missing"));
@@ -89,6 +89,22 @@ final class KVConfigJson {
             }
         }
         return values;
+    }
+
+    /** Replaces {@link JSONReader#skipValue}, which loops forever on some objects with unquoted names. */
+    private static void skipValue(JSONReader reader) throws BadContentException {
+        if (reader.nextIfObjectStart()) {
+            while (!reader.nextIfObjectEnd()) {
+                readName(reader);
+                skipValue(reader);
+            }
+        } else if (reader.nextIfArrayStart()) {
+            while (!reader.nextIfArrayEnd()) {
+                skipValue(reader);
+            }
+        } else if (!reader.nextIfNull()) {
+            readText(reader);
+        }
     }
 
     private static void expectObject(JSONReader reader) throws BadContentException {

@@ -13,6 +13,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +82,19 @@ class KVConfigJsonTest {
         assertThat(parse(json)).isEqualTo(Map.of("A", Map.of("k", "v")));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[[],{},[1,-2.5e3,true,null],\"]\"]",
+                "{\"counter\":1,\"timestamp\":1700000000000}",
+                "{counter:1,inner:{a:'}'}}",
+                "{0:\"a\",1:\"b\"}",
+            })
+    void unknown_field_is_ignored(String value) throws Exception {
+        assertThat(parse("{\"before\":" + value + ",\"configTable\":{\"A\":{\"k\":\"v\"}},\"after\":" + value + "}"))
+                .isEqualTo(Map.of("A", Map.of("k", "v")));
+    }
+
     @Test
     void utf_16_is_read() throws Exception {
         byte[] json = "\uFEFF{\"configTable\":{\"A\":{\"k\":\"消息\"}}}".getBytes(StandardCharsets.UTF_16LE);
@@ -108,11 +123,14 @@ class KVConfigJsonTest {
                 "{\"configTable\":{\"A\":{\"k\":1e",
                 "{\"configTable\":{\"A\":{\"k\":nul",
                 "{\"other\":1e",
+                "{\"other\":[1,",
+                "{\"other\":{a:{},{f\"",
                 "{\"configTable\":{\"A\":{,}}}",
                 "{\"configTable\":{}} {}",
                 "{\"configTable\":{}}x",
                 "\0\0\0\0",
             })
+    @Timeout(value = 30, threadMode = ThreadMode.SEPARATE_THREAD)
     void invalid_content_is_rejected(String json) {
         assertThatExceptionOfType(BadContentException.class).isThrownBy(() -> parse(json));
     }
