@@ -507,7 +507,8 @@
       <properties>
         <fuzz>true</fuzz>
         <jacoco.skip>true</jacoco.skip>
-        <argLine>-Xmx1g</argLine>
+        <!-- Jazzer reports an input that takes longer than this timeout. Its default is 20 minutes. -->
+        <argLine>-Xmx1g -Djunit.jupiter.execution.timeout.testtemplate.method.default=60s</argLine>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
