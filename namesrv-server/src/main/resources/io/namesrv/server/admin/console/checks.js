@@ -17,7 +17,7 @@ const TITLES = {
 const title = name => [TITLES[name], ' ', h('code', {class: 'muted'}, name)];
 
 const result = ({total, skipped}) => total ? badge('warn', count(total, 'finding'))
-  : skipped ? [badge('muted', t`Skipped`), ` ${skipped}`] : badge('ok', t`OK`);
+  : skipped ? [badge('muted', t`Skipped`), ` (${skipped})`] : badge('ok', t`OK`);
 
 const finding = ({object, cause, affected, commands}) => h('li', {class: 'finding', 'data-key': object},
   h('b', {class: 'name'}, object), `: ${cause}`,
