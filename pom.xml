@@ -507,8 +507,8 @@
       <properties>
         <fuzz>true</fuzz>
         <jacoco.skip>true</jacoco.skip>
-        <!-- Jazzer reports an input that takes longer than this timeout. Its default is 20 minutes. -->
-        <argLine>-Xmx1g -Djunit.jupiter.execution.timeout.testtemplate.method.default=60s</argLine>
+        <!-- Jazzer applies JUnit's timeout to each input. JUnit must ignore it, or it would limit the whole run. -->
+        <argLine>-Xmx1g -Djunit.jupiter.execution.timeout.default=60s -Djunit.jupiter.execution.timeout.mode=disabled</argLine>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
