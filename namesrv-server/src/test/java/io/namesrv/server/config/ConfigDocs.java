@@ -88,8 +88,7 @@ final class ConfigDocs {
         if (range.equals(Integer.MIN_VALUE + ".." + Integer.MAX_VALUE)) {
             return "";
         }
-        long typeMaximum = key.type().name().equals("long") ? Long.MAX_VALUE : Integer.MAX_VALUE;
-        return range.replaceFirst("\\.\\." + typeMaximum + "$", " or more");
+        return range.replaceFirst("\\.\\.(" + Integer.MAX_VALUE + "|" + Long.MAX_VALUE + ")$", " or more");
     }
 
     private static void appendComment(String text, StringBuilder out) {
