@@ -9,19 +9,22 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A broker without a process. It sends the same registration as a real 5.x broker and stays registered while its
- * connection is open.
+ * A broker without a process. It sends the same registration as a real 5.x broker, and is removed when its
+ * connection closes. It sends no heartbeats, so it requests the longest timeout that our name server allows. Apache's
+ * 4.x name server ignores the request and evicts the broker after 120 s.
  *
  * @param topics topic name → number of queues
  */
 record FakeBroker(String name, String addr, Map<String, Integer> topics) {
     private static final int PERM = 6;
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /** Creates a broker with the topics {@code topic(0)} to {@code topic(count - 1)}. */
     static FakeBroker withTopics(String name, int count) {
@@ -56,6 +59,7 @@ record FakeBroker(String name, String addr, Map<String, Integer> topics) {
                         "haServerAddr", addr,
                         "brokerId", "0",
                         "enableActingMaster", "false",
+                        "heartbeatTimeoutMillis", Long.toString(TIMEOUT.toMillis()),
                         "compressed", "false",
                         "bodyCrc32", "0"),
                 "flag",
