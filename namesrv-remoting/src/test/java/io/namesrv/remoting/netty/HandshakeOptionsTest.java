@@ -179,9 +179,7 @@ class HandshakeOptionsTest {
             socket.getOutputStream().write(HexFormat.of().parseHex("16030100a5010000a10303" + "11".repeat(159)));
 
             // The server may send a TLS alert first.
-            while (!isClosed(socket)) {
-                assertThat(socket.isClosed()).isFalse();
-            }
+            await().until(() -> isClosed(socket));
         }
     }
 

@@ -114,12 +114,12 @@ class SharedLimitsTest {
     // ---- unsent responses
 
     @Test
+    @SuppressWarnings("try") // the peer only has to stay connected
     void connection_with_too_many_unsent_bytes_is_closed() throws IOException {
         try (TestServer server = new TestServer(TestOptions.with(options -> options.outboundMax = 1 << 20));
                 SocketClient other = server.connect()) {
             other.sendAndReceive(ECHO, 1); // makes sure that this is connection 1
             try (SocketClient stuckPeer = nonReadingPeer(server, ORDERED_LARGE, 100)) {
-                assertThat(stuckPeer.socket.isConnected()).isTrue();
                 await().atMost(Duration.ofSeconds(20)).until(() -> server.events.contains("closed 2 SLOW_READER"));
                 assertThat(other.sendAndReceive(ECHO, 5).opaque()).isEqualTo(5);
             }

@@ -67,17 +67,15 @@ class AdminServiceDaemonTest {
     }
 
     @Test
+    @SuppressWarnings("try") // the first three connections only use up the limit
     void connection_above_the_limit_gets_503() throws Exception {
         try (Socket first = open();
                 Socket second = open();
-                Socket third = open()) {
-            assertThat(first.isConnected() && second.isConnected() && third.isConnected())
-                    .isTrue();
-            try (Socket fourth = open()) {
-                fourth.setSoTimeout(10_000);
-                assertThat(new String(fourth.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
-                        .startsWith("HTTP/1.1 503 ");
-            }
+                Socket third = open();
+                Socket fourth = open()) {
+            fourth.setSoTimeout(10_000);
+            assertThat(new String(fourth.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                    .startsWith("HTTP/1.1 503 ");
         }
     }
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("field")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Execution(ExecutionMode.CONCURRENT)
+@SuppressWarnings("try") // an open connection keeps its broker registered
 final class CompareFieldTest {
     private static final int TOPIC_COUNT = 50_000;
     private static final Duration COMPARISON_LIMIT = Duration.ofMinutes(2);
@@ -44,11 +45,6 @@ final class CompareFieldTest {
                 version, directory.resolve("apache-" + version), FreePorts.forServer(), Map.of());
     }
 
-    /** Asserts that the connections of the brokers are open. A broker is removed when its connection closes. */
-    private static void assertConnected(Socket... brokers) {
-        assertThat(brokers).allMatch(Socket::isConnected);
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"4.9.7", "5.5.0"})
     void compare_and_drain_work_with_apaches_name_server_and_ours(
@@ -57,7 +53,6 @@ final class CompareFieldTest {
                 NamesrvProcess apaches = startApache(version, directory);
                 Socket aAtOurs = A.register(ours.endpoint(), 1);
                 Socket aAtApaches = A.register(apaches.endpoint(), 1)) {
-            assertConnected(aAtOurs, aAtApaches);
             String oursAddress = ours.address();
             String apachesAddress = apaches.address();
             assertThat(run("compare", oursAddress, apachesAddress))
@@ -65,7 +60,6 @@ final class CompareFieldTest {
                     .isZero();
 
             try (Socket b = B.register(ours.endpoint(), 1)) {
-                assertConnected(b);
                 assertThat(run("compare", oursAddress, apachesAddress)).isEqualTo(1);
                 assertThat(out)
                         .contains("announced-b/0 10.0.0.2:10911 is missing at " + apachesAddress
@@ -128,7 +122,6 @@ final class CompareFieldTest {
                 NamesrvProcess apaches = startApache(version, directory);
                 Socket toOurs = many.register(ours.endpoint(), 1);
                 Socket toApaches = many.register(apaches.endpoint(), 1)) {
-            assertConnected(toOurs, toApaches);
             long start = System.nanoTime();
             assertThat(run("compare", ours.address(), apaches.address(), "--concurrency", "32"))
                     .as(() -> out)
