@@ -65,7 +65,7 @@ class AccessibilityBrowserTest {
         "#/connections, Connections",
         "#/clients, Connections",
         "#/events, Events",
-        "#/checks, No findings",
+        "#/checks, 'No findings, 2 checks skipped'",
         "#/impact/b1%2F0, Without b1/0",
         "#/compare, No name servers to compare",
         "#/divergence, No name servers to compare",

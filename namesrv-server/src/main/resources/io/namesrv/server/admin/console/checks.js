@@ -24,9 +24,15 @@ const finding = ({object, cause, affected, commands}) => h('li', {class: 'findin
   affected.length > 0 && h('p', {class: 'muted'}, t`Affected: ${affected.join(', ')}`),
   commands.length > 0 && h('pre', null, copyable(commands.join('\n'), t`commands for ${object}`)));
 
+function headline(report) {
+  if (report.total) return count(report.total, 'finding');
+  const skipped = report.checks.filter(check => check.skipped).length;
+  return skipped ? t`No findings, ${count(skipped, 'check')} skipped` : t`No findings`;
+}
+
 /** The standing checks, with their findings and the commands that fix them. */
 export function checks(page) {
-  const load = page.watch(() => 'checks', report => page.render(report.total ? count(report.total, 'finding') : t`No findings`,
+  const load = page.watch(() => 'checks', report => page.render(headline(report),
     table(t`Checks`, [t`Check`, t`Result`, [t`Silenced`, 'n']],
       report.checks.map(check => ({key: check.name, cells: [title(check.name), result(check), check.silenced > 0 && number(check.silenced)]}))),
     h('p', {class: 'muted'}, t`Checked at ${time(report.at)}. To accept a finding, add it to the setting checksSilenced.`),
