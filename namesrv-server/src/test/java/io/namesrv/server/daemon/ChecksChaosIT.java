@@ -32,9 +32,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ChecksChaosIT {
     private static final int TOPICS = 100_000;
     private static final int BROKERS = 64;
-    private static final int ROUNDS = 5;
+
+    /**
+     * In the first rounds, the JIT compilers of the server and the test are busy. On two cores they delay route queries
+     * with or without an analysis, so these rounds count only for the duration of the analyses.
+     */
+    private static final int WARM_UP_ROUNDS = 7;
+
+    private static final int ROUNDS = WARM_UP_ROUNDS + 5;
     private static final Duration PHASE = Duration.ofMillis(1500);
     private static final long QUERY_PAUSE_NANOS = 200_000;
+    private static final long SLOW_QUERY_NANOS = 1_000_000;
 
     @TempDir
     private Path home;
@@ -57,13 +65,13 @@ final class ChecksChaosIT {
             registerAll(brokers, brokersPerTopic);
             int port = daemon.awaitStarted();
             assertThat(http.json("/api/v1/status").getIntValue("topics")).isEqualTo(TOPICS);
-            var ignored = queryRoutes(port); // warms up
             List<Long> idle = new ArrayList<>();
             List<Long> busy = new ArrayList<>();
             List<Long> impactMillis = new ArrayList<>();
             List<Long> checksMillis = new ArrayList<>();
+            long analysisMillis = 0;
             for (int round = 0; round < ROUNDS; round++) {
-                idle.addAll(queryRoutes(port));
+                List<Long> idleQueries = queryRoutes(port);
                 Future<List<Long>> queries = thread.submit(() -> queryRoutes(port));
                 deleteTopic(brokers, 2 * round);
                 long start = System.nanoTime();
@@ -75,15 +83,25 @@ final class ChecksChaosIT {
                 JSONObject report = http.json("/api/v1/checks");
                 assertThat(report.getLongValue("total")).isGreaterThan(TOPICS / BROKERS);
                 checksMillis.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
-                busy.addAll(queries.get());
+                List<Long> busyQueries = queries.get();
+                if (round >= WARM_UP_ROUNDS) {
+                    idle.addAll(idleQueries);
+                    busy.addAll(busyQueries);
+                    analysisMillis += impactMillis.get(round) + checksMillis.get(round);
+                }
             }
 
+            long stalledMillis = slowQueryMillis(busy) - slowQueryMillis(idle);
             System.out.printf(
-                    "%d brokers per topic: impact %s ms, checks %s ms; p99 of route queries %d us idle, %d us busy%n",
-                    brokersPerTopic, impactMillis, checksMillis, p99Micros(idle), p99Micros(busy));
+                    "%d brokers per topic: impact %s ms, checks %s ms%n", brokersPerTopic, impactMillis, checksMillis);
+            System.out.printf(
+                    "Route queries: p99 %d us idle, %d us busy; stalled for %d of %d ms%n",
+                    p99Micros(idle), p99Micros(busy), stalledMillis, analysisMillis);
             assertThat(Collections.max(impactMillis)).isLessThan(1000);
             assertThat(Collections.max(checksMillis)).isLessThan(1000);
             assertThat(p99Micros(busy) - p99Micros(idle)).isLessThan(1000);
+            // The client sends one query at a time, so a long stall is a single sample and does not change the p99.
+            assertThat(stalledMillis).isLessThan(analysisMillis / 3);
         } finally {
             thread.shutdownNow();
         }
@@ -124,13 +142,19 @@ final class ChecksChaosIT {
             while (System.nanoTime() < end) {
                 Request query = Request.of(105).with("topic", "t" + (1000 + nanos.size() % 1000));
                 long start = System.nanoTime();
-                Reply reply = client.request(query);
+                int code = client.requestCode(query);
                 nanos.add(System.nanoTime() - start);
-                assertThat(reply.code()).isZero();
+                assertThat(code).isZero();
                 LockSupport.parkNanos(QUERY_PAUSE_NANOS);
             }
         }
         return nanos;
+    }
+
+    /** Returns the total response time of the slow queries. */
+    private static long slowQueryMillis(List<Long> nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(
+                nanos.stream().filter(time -> time > SLOW_QUERY_NANOS).reduce(0L, Long::sum));
     }
 
     private static long p99Micros(List<Long> nanos) {

@@ -51,6 +51,15 @@ final class DaemonConnection implements AutoCloseable {
         return receive(Map.of(opaque, 0)).get(0);
     }
 
+    /** Like {@link #request}, but does not parse the body, which can take longer than the server's work. */
+    int requestCode(Request request) throws IOException {
+        int opaque = send(request);
+        Frame response = Frame.read(input);
+        assertThat(response.opaque()).isEqualTo(opaque);
+        unanswered.remove(opaque);
+        return response.code();
+    }
+
     /**
      * Sends requests in one write and returns the responses in the order of the requests. They may arrive in any order.
      */
