@@ -46,6 +46,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -239,7 +240,19 @@ public final class RouteInfoManager {
      * @param evictionMisses the number of consecutive scans after which an expired broker is removed, 1 to 3
      */
     public ScanResult scanNotActiveBroker(int evictionMisses) {
+        return scan(evictionMisses, clock.read());
+    }
+
+    /**
+     * Like {@link #scanNotActiveBroker(int)}, but returns an empty result without a scan if {@code postpones} is true
+     * for the number of expired brokers. Brokers that expire after the count are left to the next scan.
+     */
+    public Optional<ScanResult> scanUnless(int evictionMisses, Predicate<ExpiredBrokerCount> postpones) {
         PauseAwareClock.Reading now = clock.read();
+        return postpones.test(countExpired(now)) ? Optional.empty() : Optional.of(scan(evictionMisses, now));
+    }
+
+    private ScanResult scan(int evictionMisses, PauseAwareClock.Reading now) {
         boolean isDue = tables.read(t -> BrokerRemoval.isScanDue(t, now));
         if (!isDue) {
             return new ScanResult(noRemoval(Cause.EXPIRED, Optional.empty()), List.of());
@@ -249,7 +262,10 @@ public final class RouteInfoManager {
 
     /** Returns how many brokers a scan would find expired now. */
     public ExpiredBrokerCount countExpired() {
-        PauseAwareClock.Reading now = clock.read();
+        return countExpired(clock.read());
+    }
+
+    private ExpiredBrokerCount countExpired(PauseAwareClock.Reading now) {
         return tables.read(t -> new ExpiredBrokerCount(
                 Math.toIntExact(t.brokerLiveTable.values().stream()
                         .filter(row -> EvictionPolicy.expired(row, now))

@@ -65,6 +65,21 @@ class EvictionStatesTest {
         assertThat(tables.routes.clusterInfo().brokerAddrTable()).isEmpty();
     }
 
+    @Test
+    void broker_that_expires_after_the_count_is_left_to_the_next_scan() {
+        tables.register(master());
+        tables.ticker.advance(TIMEOUT);
+
+        Optional<ScanResult> result = tables.routes.scanUnless(1, count -> {
+            tables.ticker.advance(1);
+            return count.expired() > 0;
+        });
+
+        assertThat(result).isPresent();
+        assertThat(tables.routes.brokers()).hasSize(1);
+        assertThat(scan(1)).isEqualTo("REMOVED");
+    }
+
     @ParameterizedTest
     @CsvSource({"2, 1", "3, 1", "3, 2"})
     void heartbeat_resets_an_expired_broker_in_any_state(int evictionMisses, int stage) {

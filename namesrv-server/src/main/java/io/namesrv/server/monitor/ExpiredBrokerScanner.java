@@ -49,14 +49,14 @@ public final class ExpiredBrokerScanner implements Runnable {
 
     /** Scans once. */
     @Override
-    public void run() {
-
-        if (config.get(ConfigKeys.EVICTION_BRAKE) && checkSelfPreservation()) {
-            return;
-        }
-        suppressed = false;
+    public synchronized void run() {
         int misses = config.get(ConfigKeys.EVICTION_MISSES);
-        ScanResult result = routes.scanNotActiveBroker(misses);
+        routes.scanUnless(misses, count -> config.get(ConfigKeys.EVICTION_BRAKE) && checkSelfPreservation(count))
+                .ifPresent(result -> completeScan(result, misses));
+    }
+
+    private void completeScan(ScanResult result, int misses) {
+        suppressed = false;
         routeChangePublisher.scanCompleted(result, monotonicClock.millis(), misses);
         result.removal()
                 .orphanedConnections()
@@ -69,8 +69,7 @@ public final class ExpiredBrokerScanner implements Runnable {
     }
 
     /** Returns whether this scan must not remove any brokers, because too many of them are expired. */
-    private boolean checkSelfPreservation() {
-        ExpiredBrokerCount count = routes.countExpired();
+    private boolean checkSelfPreservation(ExpiredBrokerCount count) {
         boolean skip = selfPreservation.shouldPostpone(count, monotonicClock.millis());
         if (skip) {
             if (!suppressed) {
