@@ -1,7 +1,6 @@
 package io.namesrv.server.cli;
 
 import com.alibaba.fastjson2.JSONArray;
-import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,7 +99,8 @@ final class JsonFields {
     static Optional<JSONObject> parseObject(String text) {
         try {
             return Optional.ofNullable(JSONObject.parseObject(text));
-        } catch (JSONException | ClassCastException | IndexOutOfBoundsException ignored) {
+        } catch (RuntimeException ignored) {
+            // fastjson2 throws exceptions of many types for invalid text.
             return Optional.empty();
         }
     }

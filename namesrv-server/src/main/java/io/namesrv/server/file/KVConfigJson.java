@@ -1,7 +1,6 @@
 package io.namesrv.server.file;
 
 import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONFactory;
 import com.alibaba.fastjson2.JSONReader;
 import com.alibaba.fastjson2.JSONWriter;
@@ -48,8 +47,8 @@ final class KVConfigJson {
                 throw new BadContentException("unexpected text after the JSON");
             }
             return table;
-        } catch (JSONException | IndexOutOfBoundsException | StackOverflowError e) {
-            // Truncated text causes an IndexOutOfBoundsException, and very deeply nested text a StackOverflowError.
+        } catch (RuntimeException | StackOverflowError e) {
+            // fastjson2 throws exceptions of many types for invalid text. Very deeply nested text overflows the stack.
             throw new BadContentException("invalid JSON: " + e.getMessage());
         }
     }

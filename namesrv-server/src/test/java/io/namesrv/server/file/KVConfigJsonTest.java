@@ -64,6 +64,13 @@ class KVConfigJsonTest {
     }
 
     @Test
+    void long_number_without_a_fraction_after_the_point_is_rejected() {
+        String json = "{\"configTable\":{\"A\":{\"k\":" + "1".repeat(68) + ".}}}";
+
+        assertThatExceptionOfType(BadContentException.class).isThrownBy(() -> parse(json));
+    }
+
+    @Test
     void byte_order_mark_and_white_space_are_accepted() throws Exception {
         assertThat(parse("\uFEFF{ \"configTable\" :\n\t{ } }\r\n")).isEmpty();
     }
