@@ -117,7 +117,9 @@ class QueuedRegistrationProcessorTest {
     @Test
     void registration_is_rejected_as_busy_after_the_maximum_wait() throws RemotingCommandException {
         otherReservation.tryReserve(4 << 20);
-        CompletableFuture<RemotingCommand> response = register(REQUEST, Runnable::run, Duration.ofMillis(20));
+        // A large registration always fails through its future, even if the first attempt uses up the maximum wait.
+        RemotingCommand large = REQUEST.withBody(new byte[32 << 10]);
+        CompletableFuture<RemotingCommand> response = register(large, Runnable::run, Duration.ofMillis(20));
 
         assertThatThrownBy(response::join)
                 .isInstanceOf(CompletionException.class)
