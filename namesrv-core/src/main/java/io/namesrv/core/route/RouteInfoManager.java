@@ -260,11 +260,6 @@ public final class RouteInfoManager {
         return write(t -> BrokerRemoval.scan(t, now, evictionMisses));
     }
 
-    /** Returns how many brokers a scan would find expired now. */
-    public ExpiredBrokerCount countExpired() {
-        return countExpired(clock.read());
-    }
-
     private ExpiredBrokerCount countExpired(PauseAwareClock.Reading now) {
         return tables.read(t -> new ExpiredBrokerCount(
                 Math.toIntExact(t.brokerLiveTable.values().stream()

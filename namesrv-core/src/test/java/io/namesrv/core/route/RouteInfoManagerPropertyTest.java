@@ -26,6 +26,7 @@ import io.namesrv.core.data.RouteChange.QueuesAddition;
 import io.namesrv.core.data.RouteChange.WritePermEdit;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableLimits;
+import io.namesrv.core.data.ScanResult;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.WritePermResult;
@@ -184,7 +185,11 @@ class RouteInfoManagerPropertyTest {
             }
             if (operation instanceof Scan s) {
                 run(s.millisLater());
-                assertThat(routes.countExpired().expired()).isEqualTo(model.countExpired(clock.millis()));
+                Optional<ScanResult> postponed = routes.scanUnless(1, count -> {
+                    assertThat(count.expired()).isEqualTo(model.countExpired(clock.millis()));
+                    return true;
+                });
+                assertThat(postponed).isEmpty();
                 return compareRemoval(
                         routes.scanNotActiveBroker(s.evictionMisses()).removal(),
                         model.scan(clock.millis(), s.evictionMisses()),
