@@ -129,6 +129,8 @@ final class CompareFieldTest {
             assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(COMPARISON_LIMIT);
             assertThat(out).contains("equal: ").containsPattern(" 500\\d\\d topics compared");
 
+            // Both comparisons together can take longer than a connection may be idle.
+            many.register(toOurs, 1);
             topics.replaceAll((topic, queues) -> 8);
             many.register(toApaches, 2);
             assertThat(run("compare", ours.address(), apaches.address(), "--concurrency", "32"))

@@ -18,7 +18,8 @@ import java.util.stream.IntStream;
 /**
  * A broker without a process. It sends the same registration as a real 5.x broker, and is removed when its
  * connection closes. It sends no heartbeats, so it requests the longest timeout that our name server allows. Apache's
- * 4.x name server ignores the request and evicts the broker after 120 s.
+ * 4.x name server ignores the request and evicts the broker after 120 s. Every name server also closes a connection
+ * that is idle for 120 s, so a longer test must register again.
  *
  * @param topics topic name → number of queues
  */
