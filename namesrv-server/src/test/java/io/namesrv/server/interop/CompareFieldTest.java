@@ -135,7 +135,7 @@ final class CompareFieldTest {
             many.register(toApaches, 2);
             assertThat(run("compare", ours.address(), apaches.address(), "--concurrency", "32"))
                     .isEqualTo(1);
-            assertThat(out).contains("50000 topics affected: ", "1 difference: ");
+            assertThat(out).contains("queues of announced-many: ", "50000 topics affected: ", "1 difference: ");
         }
     }
 }
