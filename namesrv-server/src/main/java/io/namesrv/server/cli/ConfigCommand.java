@@ -12,7 +12,7 @@ final class ConfigCommand extends ListCommand {
     @Parameters(arity = "0..1", paramLabel = "TEXT", description = "part of a key or description")
     private Optional<String> text = Optional.empty();
 
-    @Option(names = "--changed", description = "omit settings with default values")
+    @Option(names = "--changed", description = "omit settings whose source is default")
     private boolean changed;
 
     ConfigCommand(CliContext cliContext) {
