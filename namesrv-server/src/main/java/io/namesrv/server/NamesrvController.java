@@ -291,7 +291,9 @@ public final class NamesrvController implements AutoCloseable {
     /** Returns the route of a topic as clients receive it now; empty if the topic has no route. */
     public Optional<TopicRouteData> route(String topic) {
         boolean actingMaster = context.dynamicConfig().get(ConfigKeys.SUPPORT_ACTING_MASTER);
-        return state.routes().pickupTopicRouteData(topic, actingMaster);
+        return state.routes()
+                .versionedRoute(topic, actingMaster)
+                .routeIn(context.dynamicConfig().get(ConfigKeys.ROUTE_ORDER));
     }
 
     public KVConfigManager kvConfig() {

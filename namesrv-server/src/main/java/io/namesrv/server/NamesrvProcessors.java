@@ -128,8 +128,7 @@ final class NamesrvProcessors {
         RequestExecutors executors = context.executors();
         var route = new RouteProcessor(
                 routeModule.queryService(), routeModule.watchers(), routeModule.responseCache(), startupGate);
-        var cluster = new ClusterProcessor(
-                state.routes(), routeModule.queryService().addressViews(), routeModule.responseCache());
+        var cluster = new ClusterProcessor(state.routes(), routeModule.queryService(), routeModule.responseCache());
         table.async(RequestCode.GET_ROUTEINFO_BY_TOPIC, route::getRouteInfoByTopic, executors.routes())
                 .fastPath(RequestCode.GET_ROUTEINFO_BY_TOPIC, route.fastPath())
                 .register(RequestCode.GET_BROKER_CLUSTER_INFO, cluster::getBrokerClusterInfo, executors.bulk())

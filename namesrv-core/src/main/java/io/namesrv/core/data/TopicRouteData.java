@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * The route of a topic as sent to clients.
+ * The route of a topic as sent to clients. Both lists are sorted by broker name until a {@link RouteOrder} is applied.
  *
- * @param queueDatas the queues, one entry per broker group, sorted by broker name
- * @param brokerDatas the broker groups, sorted by broker name
+ * @param queueDatas the queues, one entry per broker group
+ * @param brokerDatas the broker groups
  * @param filterServerTable broker address → filter servers; only for brokers that have filter servers
  * @param topicQueueMappingByBroker broker name → queue mapping; empty unless the topic is static
  */

@@ -26,6 +26,7 @@ import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteChangeBatch;
 import io.namesrv.core.data.RouteLayout;
 import io.namesrv.core.data.RouteListing;
+import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.RouteTableSizes;
@@ -421,19 +422,35 @@ public final class RouteInfoManager {
     }
 
     public SystemTopics systemTopicList() {
-        return tables.read(TableQueries::system);
+        return systemTopicList(RouteOrder.APACHE);
+    }
+
+    public SystemTopics systemTopicList(RouteOrder order) {
+        return tables.read(t -> TableQueries.system(t, order));
     }
 
     public List<String> unitTopics() {
-        return tables.read(TableQueries::unit);
+        return unitTopics(RouteOrder.APACHE);
+    }
+
+    public List<String> unitTopics(RouteOrder order) {
+        return tables.read(t -> TableQueries.unit(t, order));
     }
 
     public List<String> hasUnitSubTopicList() {
-        return tables.read(TableQueries::unitSub);
+        return hasUnitSubTopicList(RouteOrder.APACHE);
+    }
+
+    public List<String> hasUnitSubTopicList(RouteOrder order) {
+        return tables.read(t -> TableQueries.unitSub(t, order));
     }
 
     public List<String> hasUnitSubUnUnitTopicList() {
-        return tables.read(TableQueries::unitSubUnUnit);
+        return hasUnitSubUnUnitTopicList(RouteOrder.APACHE);
+    }
+
+    public List<String> hasUnitSubUnUnitTopicList(RouteOrder order) {
+        return tables.read(t -> TableQueries.unitSubUnUnit(t, order));
     }
 
     // ---- complete tables

@@ -4,12 +4,15 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableStats;
 import io.namesrv.core.data.SystemTopics;
+import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,39 +49,43 @@ final class TableQueries {
         return List.copyOf(topics);
     }
 
-    static SystemTopics system(RouteTables tables) {
+    static SystemTopics system(RouteTables tables, RouteOrder order) {
         Set<String> names = new TreeSet<>(tables.clusterAddrTable.keySet());
         names.addAll(tables.brokerAddrTable.keySet());
-        Optional<String> brokerAddr = tables.brokerAddrTable.values().stream()
-                .findFirst()
-                .map(group -> group.data().minBrokerAddr());
+        Optional<String> brokerAddr = tables.brokerAddrTable.entrySet().stream()
+                .min(Map.Entry.comparingByKey(order.inGroupTable(tables.brokerAddrTable.size())))
+                .map(group -> group.getValue().data().minBrokerAddr());
         return new SystemTopics(List.copyOf(names), brokerAddr);
     }
 
-    static List<String> unit(RouteTables tables) {
-        return withSysFlag(tables, flag -> (flag & UNIT) != 0);
+    static List<String> unit(RouteTables tables, RouteOrder order) {
+        return withSysFlag(tables, order, flag -> (flag & UNIT) != 0);
     }
 
-    static List<String> unitSub(RouteTables tables) {
-        return withSysFlag(tables, flag -> (flag & UNIT_SUB) != 0);
+    static List<String> unitSub(RouteTables tables, RouteOrder order) {
+        return withSysFlag(tables, order, flag -> (flag & UNIT_SUB) != 0);
     }
 
-    static List<String> unitSubUnUnit(RouteTables tables) {
-        return withSysFlag(tables, flag -> (flag & (UNIT | UNIT_SUB)) == UNIT_SUB);
+    static List<String> unitSubUnUnit(RouteTables tables, RouteOrder order) {
+        return withSysFlag(tables, order, flag -> (flag & (UNIT | UNIT_SUB)) == UNIT_SUB);
     }
 
     /**
      * Returns the topics whose system flag passes the test. If brokers registered different flags for a topic, the flag
-     * of the first broker in alphabetical order is tested.
+     * of the first broker in its route is tested.
      */
-    private static List<String> withSysFlag(RouteTables tables, IntPredicate flag) {
+    private static List<String> withSysFlag(RouteTables tables, RouteOrder order, IntPredicate flag) {
         List<String> topics = new ArrayList<>();
         for (TopicEntry row : tables.topicQueueTable.rows()) {
-            if (flag.test(row.queues().get(0).declared().topicSysFlag())) {
+            if (flag.test(first(row.queues(), order).declared().topicSysFlag())) {
                 topics.add(row.topic());
             }
         }
         return List.copyOf(topics);
+    }
+
+    private static TopicQueueEntry first(List<TopicQueueEntry> queues, RouteOrder order) {
+        return Collections.min(queues, Comparator.comparing(TopicQueueEntry::brokerName, order.inRoute(queues.size())));
     }
 
     /** Collects statistics. Iterates over the brokers, but not over the topics. */

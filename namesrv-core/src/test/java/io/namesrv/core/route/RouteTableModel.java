@@ -12,6 +12,7 @@ import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.MinBrokerIdChange;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.Registration;
+import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.SystemTopics;
 import io.namesrv.core.data.TopicConfig;
@@ -19,6 +20,7 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -653,7 +655,9 @@ final class RouteTableModel {
     Set<String> topicsWithSysFlag(int has, int hasNot) {
         Set<String> names = new TreeSet<>();
         topics.forEach((topic, rows) -> {
-            int flag = rows.values().iterator().next().queue().topicSysFlag();
+            int flag = rows.get(Collections.min(rows.keySet(), RouteOrder.APACHE.inRoute(rows.size())))
+                    .queue()
+                    .topicSysFlag();
             if ((flag & has) == has && (flag & hasNot) == 0) {
                 names.add(topic);
             }

@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.namesrv.core.data.BrokerMemberGroup;
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.SystemTopics;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
@@ -94,12 +95,14 @@ class TopicListQueriesTest {
     }
 
     @Test
-    void system_flag_of_the_smallest_broker_name_wins() {
+    void system_flag_of_the_first_broker_in_the_route_wins() {
         tables.register(otherMaster().topics(topicWithSysFlag("orders", 1), topic("else")));
         tables.register(master().topics(topicWithSysFlag("orders", 2), topic("else")));
 
-        assertThat(tables.routes.unitTopics()).isEmpty();
-        assertThat(tables.routes.hasUnitSubTopicList()).containsExactly("orders");
+        assertThat(tables.routes.unitTopics()).containsExactly("orders");
+        assertThat(tables.routes.hasUnitSubTopicList()).isEmpty();
+        assertThat(tables.routes.unitTopics(RouteOrder.NAME)).isEmpty();
+        assertThat(tables.routes.hasUnitSubTopicList(RouteOrder.NAME)).containsExactly("orders");
     }
 
     @Test

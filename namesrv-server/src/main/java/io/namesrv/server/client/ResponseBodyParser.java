@@ -14,7 +14,6 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,15 +55,14 @@ public final class ResponseBodyParser {
                 default -> json.skip();
             }
         });
-        queues.sort(Comparator.comparing(QueueData::brokerName));
-        groups.sort(Comparator.comparing(BrokerData::brokerName));
         return new TopicRoute(
-                new TopicRouteData(
-                        List.copyOf(queues),
-                        List.copyOf(groups),
-                        Collections.unmodifiableMap(filterServers),
-                        Collections.unmodifiableSortedMap(mappings)),
-                orderTopicConf[0]);
+                        new TopicRouteData(
+                                List.copyOf(queues),
+                                List.copyOf(groups),
+                                Collections.unmodifiableMap(filterServers),
+                                Collections.unmodifiableSortedMap(mappings)),
+                        orderTopicConf[0])
+                .sorted();
     }
 
     /** Parses the response to code 106 (GET_BROKER_CLUSTER_INFO). */

@@ -53,9 +53,19 @@ public record Difference(
                 subject
                         + (kind.isMissingEntry() ? " is missing at " + missingServers() : ": " + groupedValues())
                         + affectedTopics()
-                        + (kind == DifferenceKind.INHERIT_FLAG
-                                ? "; no effect, because clients ignore X (inherit)"
-                                : "");
+                        + explanation();
+        };
+    }
+
+    private String explanation() {
+        return switch (kind) {
+            case INHERIT_FLAG -> "; no effect, because clients ignore X (inherit)";
+            case ROUTE_ORDER ->
+                "; some clients select the broker of an ordered message by its position, see the setting routeOrder";
+            case UNDETERMINED_ORDER ->
+                "; the order of these names at Apache's name servers depends on the time of registration or on the"
+                        + " JDK, so no setting can match it";
+            default -> "";
         };
     }
 

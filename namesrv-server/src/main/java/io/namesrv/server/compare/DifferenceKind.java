@@ -35,6 +35,8 @@ public enum DifferenceKind {
      * servers.
      */
     ORDER_CONF,
+    /** Routes list the same broker groups in different orders. */
+    ROUTE_ORDER,
     /** Only some servers include a topic in their topic list, although its route is the same at all servers. */
     TOPIC_LIST,
     /** A key/value setting or a whole namespace differs. */
@@ -43,15 +45,17 @@ public enum DifferenceKind {
     SETTING,
     /** Permissions differ only in the inherit flag, which only brokers use. */
     INHERIT_FLAG,
+    /** The order of broker groups differs only where the names do not determine Apache's order. */
+    UNDETERMINED_ORDER,
     /** A server did not return its settings, for example because only operators can read them. */
     SETTINGS_UNKNOWN;
 
     /**
      * Returns whether this kind is only a note. The servers count as equal, because clients get the same responses as
-     * far as the comparison can tell.
+     * far as the comparison can tell, or because Apache's servers can differ from each other in the same way.
      */
     boolean isNote() {
-        return this == INHERIT_FLAG || this == SETTINGS_UNKNOWN;
+        return this == INHERIT_FLAG || this == UNDETERMINED_ORDER || this == SETTINGS_UNKNOWN;
     }
 
     /**

@@ -33,20 +33,22 @@ final class RouteComparator {
     private final TopicPresence listing;
     private final Map<String, SortedMap<String, String>> orderConfs;
     private final Map<String, DifferenceKey> settingDifferences;
+    private final OrderComparator orders;
 
     /**
      * @param orderConfs the order configurations, grouped by server address and then by topic
-     * @param settingDifferences the differences between the settings of the servers, by setting
+     * @param configs the settings of the servers that returned them, by server address
      */
     RouteComparator(
             BrokerComparator brokers,
             TopicPresence listing,
             Map<String, SortedMap<String, String>> orderConfs,
-            Map<String, DifferenceKey> settingDifferences) {
+            Map<String, SortedMap<String, String>> configs) {
         this.brokers = brokers;
         this.listing = listing;
         this.orderConfs = orderConfs;
-        this.settingDifferences = settingDifferences;
+        this.settingDifferences = SettingsComparator.compare(configs);
+        this.orders = new OrderComparator(SettingsComparator.ownServers(configs));
     }
 
     /**
@@ -68,6 +70,9 @@ final class RouteComparator {
             unexplained.forEach((servers, missing) -> differences.add(missingDifference(views, servers, missing)));
             compareOrderConf(topic, views).ifPresent(differences::add);
         }
+        orders.compare(responses)
+                .map(difference -> settingDifferences.getOrDefault(SettingsComparator.ROUTE_ORDER, difference))
+                .ifPresent(differences::add);
         if (onlyNotes(differences) && listing.isInconsistent(topic)) {
             Map<String, String> valuesByServer = new LinkedHashMap<>();
             listing.presenceByServer(topic)

@@ -128,7 +128,7 @@ public final class ServerComparator implements AutoCloseable {
         DifferenceCollector differences = new DifferenceCollector(MAX_DIFFERENCES);
         inventories.differences(brokers).forEach(differences::add);
         List<ServerProbe> responding = inventories.responding();
-        SortedMap<String, DifferenceKey> settings = compareSettings(responding, differences);
+        Map<String, SortedMap<String, String>> configs = compareSettings(responding, differences);
         Collection<String> topics = firstPass
                 .filter(pass -> pass.inventories().responding().containsAll(responding))
                 .map(Pass::differing)
@@ -137,7 +137,7 @@ public final class ServerComparator implements AutoCloseable {
             return new Pass(inventories, 0, List.of(), differences);
         }
         RouteComparator routeComparator =
-                new RouteComparator(brokers, inventories.listing(), inventories.orderConfs(), settings);
+                new RouteComparator(brokers, inventories.listing(), inventories.orderConfs(), configs);
         SortedSet<String> differing = Collections.synchronizedSortedSet(new TreeSet<>());
         RouteFetcher.fetch(responding, topics, options.concurrency(), progress, (topic, responses) -> {
             Set<DifferenceKey> routeDifferences = routeComparator.compare(topic, responses);
@@ -155,15 +155,15 @@ public final class ServerComparator implements AutoCloseable {
         return new Pass(inventories, topics.size(), differing, differences);
     }
 
-    /** Compares the settings of the servers. Returns the differences by setting, and adds them to the collector. */
-    private static SortedMap<String, DifferenceKey> compareSettings(
+    /** Compares the settings of the servers. Returns the settings by server address, and collects the differences. */
+    private static Map<String, SortedMap<String, String>> compareSettings(
             List<ServerProbe> responding, DifferenceCollector differences) {
         List<DifferenceKey> missing = new ArrayList<>();
-        SortedMap<String, DifferenceKey> settings = SettingsComparator.compare(ServerInventories.queryPart(
-                responding, ServerProbe::config, DifferenceKind.SETTINGS_UNKNOWN, "its settings", missing));
+        Map<String, SortedMap<String, String>> configs = ServerInventories.queryPart(
+                responding, ServerProbe::config, DifferenceKind.SETTINGS_UNKNOWN, "its settings", missing);
         missing.forEach(differences::add);
-        settings.values().forEach(differences::add);
-        return settings;
+        SettingsComparator.compare(configs).values().forEach(differences::add);
+        return configs;
     }
 
     private static ServerSummary summarize(ServerProbe server, ServerInventories inventories, ResponseTimes times) {

@@ -6,12 +6,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the name server settings that affect the responses to clients and brokers. */
 final class SettingsComparator {
     static final String ORDER_MESSAGES = "orderMessageEnable";
     static final String ACTING_MASTER = "supportActingMaster";
+    static final String ROUTE_ORDER = "routeOrder";
 
     /**
      * The compared settings that Apache's name servers also have, with their defaults. A server that does not return
@@ -44,9 +46,18 @@ final class SettingsComparator {
             "evictionBrake",
             "brokerIdentity",
             "nameCheck",
-            "permWipeSticky");
+            "permWipeSticky",
+            ROUTE_ORDER);
 
     private SettingsComparator() {}
+
+    /** Returns the addresses of the servers whose settings show that they are this project's. */
+    static Set<String> ownServers(Map<String, SortedMap<String, String>> configs) {
+        return configs.entrySet().stream()
+                .filter(config -> !Collections.disjoint(config.getValue().keySet(), OWN_SETTINGS))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
 
     /**
      * Returns the differences by setting.

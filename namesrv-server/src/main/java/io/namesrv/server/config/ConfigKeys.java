@@ -28,6 +28,7 @@ import static io.namesrv.server.config.ValueType.seconds;
 import static io.namesrv.server.config.ValueType.serversUpTo;
 
 import io.namesrv.core.data.BrokerIdentityPolicy;
+import io.namesrv.core.data.RouteOrder;
 import io.namesrv.remoting.CidrSet;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +78,12 @@ public final class ConfigKeys {
     public static final ConfigKey<Boolean> ORDER_MESSAGE_ENABLE = key(ROUTES, "orderMessageEnable", BOOL, false)
             .updatable()
             .doc("If true, the route of an order topic contains its order configuration.");
+    public static final ConfigKey<RouteOrder> ROUTE_ORDER = key(
+                    ROUTES, "routeOrder", oneOf(RouteOrder.class, "apache", "name"), "apache")
+            .updatable()
+            .doc("Order of the brokers in a route. apache: the order of Apache's NameServer. name: alphabetical. "
+                    + "Use the same value on all name servers. After a change, some clients send the ordered "
+                    + "messages of a key to another broker.");
     public static final ConfigKey<Boolean> RETURN_ORDER_TOPIC_CONFIG_TO_BROKER = key(
                     ROUTES, "returnOrderTopicConfigToBroker", BOOL, true)
             .updatable()

@@ -72,17 +72,17 @@ public final class TopicProcessor {
 
     public RemotingCommand getUnitTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        return listTopics(routes::unitTopics);
+        return listTopics(() -> routes.unitTopics(config.get(ConfigKeys.ROUTE_ORDER)));
     }
 
     public RemotingCommand getHasUnitSubTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        return listTopics(routes::hasUnitSubTopicList);
+        return listTopics(() -> routes.hasUnitSubTopicList(config.get(ConfigKeys.ROUTE_ORDER)));
     }
 
     public RemotingCommand getHasUnitSubUnUnitTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        return listTopics(routes::hasUnitSubUnUnitTopicList);
+        return listTopics(() -> routes.hasUnitSubUnUnitTopicList(config.get(ConfigKeys.ROUTE_ORDER)));
     }
 
     private RemotingCommand listTopics(Supplier<List<String>> topics) throws RemotingCommandException {

@@ -1,5 +1,6 @@
 package io.namesrv.server.query;
 
+import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.remoting.protocol.RemotingCommand;
@@ -15,6 +16,7 @@ import java.util.function.Function;
  * A topic's route for the clients of one address view, with the data that is needed to build their responses.
  *
  * @param diffEnabled whether the server sends route versions to clients that support them
+ * @param order the order of the broker groups in responses
  * @param epoch the {@linkplain RouteEpoch epoch} before the route was read
  * @param stored the route with the registered addresses of all zones
  * @param orderTopicConf the order configuration of the topic; empty if it has none. It is the same in all views and
@@ -24,6 +26,7 @@ record ClientRoute(
         String topic,
         AddressView view,
         boolean diffEnabled,
+        RouteOrder order,
         String epoch,
         VersionedRoute stored,
         String orderTopicConf) {
@@ -92,7 +95,7 @@ record ClientRoute(
 
     /** Returns the route as clients get it. The route must {@linkplain #exists exist}. */
     TopicRouteData data(Optional<String> zoneName) {
-        TopicRouteData route = stored.route().orElseThrow();
+        TopicRouteData route = stored.routeIn(order).orElseThrow();
         // The zone comes first: a group whose master the view omits would belong to every zone.
         return view.apply(zoneName.map(zone -> ZoneFilter.filter(route, zone)).orElse(route), stored.actingMasterIds());
     }

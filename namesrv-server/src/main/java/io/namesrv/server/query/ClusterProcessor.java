@@ -1,6 +1,8 @@
 package io.namesrv.server.query;
 
 import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.SystemTopics;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.Connection;
@@ -10,17 +12,20 @@ import io.namesrv.server.protocol.ResponseBodyEncoder;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.view.AddressView;
 import io.namesrv.server.view.AddressViews;
+import java.util.Comparator;
 import java.util.Optional;
 
 /** Handles the queries that return brokers regardless of a topic: clusters (106) and system topics (304). */
 public final class ClusterProcessor {
     private final RouteInfoManager routes;
+    private final RouteQueryService queryService;
     private final AddressViews views;
     private final RouteResponseCache cache;
 
-    public ClusterProcessor(RouteInfoManager routes, AddressViews views, RouteResponseCache cache) {
+    public ClusterProcessor(RouteInfoManager routes, RouteQueryService queryService, RouteResponseCache cache) {
         this.routes = routes;
-        this.views = views;
+        this.queryService = queryService;
+        this.views = queryService.addressViews();
         this.cache = cache;
     }
 
@@ -36,11 +41,15 @@ public final class ClusterProcessor {
             throws RemotingCommandException {
         AddressView view = views.forRequest(connection, request).get();
         views.countResponse(view);
-        SystemTopics topics = routes.systemTopicList();
+        RouteOrder order = queryService.order();
+        SystemTopics topics = routes.systemTopicList(order);
         if (!view.isNone()) {
             // Any broker can list its system topics, but the client must be able to reach it.
-            Optional<String> address = view.apply(routes.clusterInfo()).brokerAddrTable().values().stream()
-                    .findFirst()
+            ClusterInfo clusters = routes.clusterInfo();
+            Comparator<String> names =
+                    order.inGroupTable(clusters.brokerAddrTable().size());
+            Optional<String> address = view.apply(clusters).brokerAddrTable().values().stream()
+                    .min(Comparator.comparing(BrokerData::brokerName, names))
                     .map(BrokerData::minBrokerAddr);
             topics = new SystemTopics(topics.names(), address);
         }

@@ -9,6 +9,8 @@ import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.protocol.RouteFragment;
 import io.namesrv.server.view.AddressView;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -57,10 +59,12 @@ final class RouteAssembler {
      * filter servers, or shows no broker, or if a missing fragment cannot be read from the tables now.
      */
     byte @Nullable [] assemble(RouteLayout layout, AddressView view, Dialect dialect, String epoch) {
-        List<TopicQueueEntry> queues = layout.queues();
-        if (queues.size() > GROUPS_MAX || !layout.mappings().isEmpty()) {
+        if (layout.queues().size() > GROUPS_MAX || !layout.mappings().isEmpty()) {
             return null;
         }
+        List<TopicQueueEntry> queues = new ArrayList<>(layout.queues());
+        Comparator<String> order = queryService.order().inRoute(queues.size());
+        queues.sort((first, second) -> order.compare(first.brokerName(), second.brokerName()));
         int variant = 4 * view.id() + (dialect == Dialect.STANDARD ? 2 : 0) + (layout.forReplication() ? 1 : 0);
         RouteFragment[] parts = new RouteFragment[queues.size()];
         int length = 0;

@@ -1,11 +1,13 @@
 package io.namesrv.server.query;
 
 import io.namesrv.core.data.RouteLayout;
+import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
@@ -13,6 +15,7 @@ import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.view.AddressView;
 import io.namesrv.server.view.AddressViews;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,6 +26,13 @@ import java.util.Optional;
  * data than its version indicates, but never older data.
  */
 public final class RouteQueryService {
+    /** The settings that affect all route responses. */
+    private static final List<ConfigKey<?>> RESPONSE_SETTINGS = List.of(
+            ConfigKeys.SUPPORT_ACTING_MASTER,
+            ConfigKeys.ORDER_MESSAGE_ENABLE,
+            ConfigKeys.ROUTE_DIFF_ENABLE,
+            ConfigKeys.ROUTE_ORDER);
+
     private final RouteInfoManager routes;
     private final KVConfigManager kvConfig;
     private final DynamicConfig config;
@@ -81,7 +91,7 @@ public final class RouteQueryService {
                 response.bodyBytes().length,
                 route.version().textFor(route.view()),
                 route.exists() ? Optional.of(route.data(Optional.empty())) : Optional.empty(),
-                route.stored().route(),
+                route.stored().routeIn(route.order()),
                 route.view(),
                 route.version().number());
     }
@@ -94,6 +104,7 @@ public final class RouteQueryService {
                 topic,
                 viewFor(route.layout(), view),
                 settings.get(ConfigKeys.ROUTE_DIFF_ENABLE),
+                settings.get(ConfigKeys.ROUTE_ORDER),
                 currentEpoch,
                 route,
                 orderTopicConf(topic));
@@ -109,6 +120,10 @@ public final class RouteQueryService {
         return routes.tryRoute(layout, config.get(ConfigKeys.SUPPORT_ACTING_MASTER));
     }
 
+    RouteOrder order() {
+        return config.get(ConfigKeys.ROUTE_ORDER);
+    }
+
     RouteVersion version(String topic) {
         return new RouteVersion(epoch.current(), routes.topicVersion(topic));
     }
@@ -117,10 +132,8 @@ public final class RouteQueryService {
      * Starts a new epoch if a change of the settings affects route responses. Returns whether a new epoch was started.
      */
     boolean onSettingsChanged(NamesrvConfig previous, NamesrvConfig current) {
-        boolean affectsResponses = !previous.get(ConfigKeys.SUPPORT_ACTING_MASTER)
-                        .equals(current.get(ConfigKeys.SUPPORT_ACTING_MASTER))
-                || !previous.get(ConfigKeys.ORDER_MESSAGE_ENABLE).equals(current.get(ConfigKeys.ORDER_MESSAGE_ENABLE))
-                || !previous.get(ConfigKeys.ROUTE_DIFF_ENABLE).equals(current.get(ConfigKeys.ROUTE_DIFF_ENABLE));
+        boolean affectsResponses =
+                RESPONSE_SETTINGS.stream().anyMatch(key -> !previous.get(key).equals(current.get(key)));
         if (affectsResponses) {
             epoch.next();
         }

@@ -66,7 +66,10 @@ final class ResponseBodyParserTest {
         String ascii = ROUTE.replace("ü", "\\u00FC");
 
         for (String dialect : List.of(ROUTE, bareKeys, ascii)) {
-            assertThat(ResponseBodyParser.topicRoute(bytes(dialect))).isEqualTo(expectedRoute());
+            TopicRoute route = ResponseBodyParser.topicRoute(bytes(dialect));
+            assertThat(route).isEqualTo(expectedRoute());
+            assertThat(route.queueOrder()).containsExactly("b-ü", "a");
+            assertThat(route.brokerOrder()).containsExactly("b-ü", "a");
         }
     }
 

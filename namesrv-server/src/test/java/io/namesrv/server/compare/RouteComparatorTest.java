@@ -13,10 +13,13 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.server.client.RouteAnswer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
@@ -51,15 +54,58 @@ class RouteComparatorTest {
     }
 
     @Test
-    void order_of_brokers_and_queues_is_ignored() {
+    void different_order_of_brokers_is_reported_once_for_all_topics() {
+        compare(SAME, listing("broker-a", "broker-b"), listing("broker-b", "broker-a"), "T1", "T2");
+        compare(SAME, none(), none(), "T3");
+
+        assertThat(differences.hasDifferences()).isTrue();
+        assertThat(texts())
+                .containsExactly("order of brokers in routes: broker-a, broker-b at ns1; broker-b, broker-a at ns2;"
+                        + " 2 topics affected: T1, T2; some clients select the broker of an ordered message by its"
+                        + " position, see the setting routeOrder");
+    }
+
+    @Test
+    void order_of_colliding_names_is_a_note_for_apache_and_a_difference_for_own_servers() {
+        RouteAnswer byLength = listing("rocketmq-broker-3", "rocketmq-broker-10");
+        RouteAnswer byName = listing("rocketmq-broker-10", "rocketmq-broker-3");
+        SortedMap<String, String> own = new TreeMap<>(Map.of("permWipeSticky", "false"));
+        TopicPresence listing = new TopicPresence(Map.of());
+
+        compare(orderComparator(listing, Map.of(), both(own, new TreeMap<>())), "T1", byLength, byName);
+        assertThat(differences.hasDifferences()).isFalse();
+        assertThat(texts()).singleElement().asString().endsWith("so no setting can match it");
+
+        compare(orderComparator(listing, Map.of(), both(own, own)), "T1", byLength, byName);
+        assertThat(differences.hasDifferences()).isTrue();
+    }
+
+    @Test
+    void broker_list_from_a_table_that_grew_one_entry_earlier_is_a_note() {
+        List<String> names = IntStream.range(0, 12)
+                .mapToObj(i -> "broker-" + (char) ('a' + i))
+                .toList();
+        Map<String, BrokerData> small = new HashMap<>(16);
+        Map<String, BrokerData> large = new HashMap<>(32);
+        names.forEach(name -> small.put(name, master(name, "a:1")));
+        large.putAll(small);
+        List<QueueData> queues =
+                small.keySet().stream().map(ClusterInfos::queues).toList();
+
         compare(
                 SAME,
-                route(List.of(queues("b1"), queues("b2")), B1, B2),
-                route(List.of(queues("b2"), queues("b1")), B2, B1),
+                route(queues, small.values().toArray(BrokerData[]::new)),
+                route(queues, large.values().toArray(BrokerData[]::new)),
                 "T1");
-        compare(SAME, none(), none(), "T2");
 
-        assertThat(texts()).isEmpty();
+        assertThat(differences.hasDifferences()).isFalse();
+        assertThat(texts()).singleElement().asString().startsWith("order of brokerDatas in routes: ");
+    }
+
+    private static RouteAnswer listing(String... brokers) {
+        return route(
+                Stream.of(brokers).map(ClusterInfos::queues).toList(),
+                Stream.of(brokers).map(name -> master(name, "a:1")).toArray(BrokerData[]::new));
     }
 
     @Test
@@ -167,15 +213,15 @@ class RouteComparatorTest {
     private static RouteComparator orderComparator(
             TopicPresence listing,
             Map<String, SortedMap<String, String>> orderConfs,
-            Map<String, DifferenceKey> settings) {
+            Map<String, SortedMap<String, String>> settings) {
         return new RouteComparator(new BrokerComparator(SAME), listing, orderConfs, settings);
     }
 
     @Test
     void different_setting_explains_route_differences() {
         TopicPresence listing = new TopicPresence(both(List.of("T1"), List.of("T1")));
-        Map<String, DifferenceKey> settings = SettingsComparator.compare(
-                both(new TreeMap<>(Map.of("orderMessageEnable", "true")), new TreeMap<>(Map.of("listenPort", "9876"))));
+        Map<String, SortedMap<String, String>> settings =
+                both(new TreeMap<>(Map.of("orderMessageEnable", "true")), new TreeMap<>(Map.of("listenPort", "9876")));
 
         compare(
                 orderComparator(listing, Map.of(), settings),

@@ -111,6 +111,7 @@ class ConfigKeysTest {
                         "productEnvName",
                         "returnOrderTopicConfigToBroker",
                         "routeDiffEnable",
+                        "routeOrder",
                         "slowRequestMillis",
                         "supportActingMaster",
                         "waitSecondsForService");

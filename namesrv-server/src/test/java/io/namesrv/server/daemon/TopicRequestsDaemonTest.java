@@ -43,7 +43,7 @@ final class TopicRequestsDaemonTest {
                                 new Topic("unit").sysFlag(1),
                                 new Topic("sub").sysFlag(2),
                                 new Topic("both").sysFlag(3)),
-                TestBroker.numbered(2).topics(new Topic("plain").sysFlag(3), new Topic("unit")),
+                TestBroker.numbered(2).topics(new Topic("plain"), new Topic("unit").sysFlag(1)),
                 TestBroker.numbered(3).cluster("c2").topics(new Topic("other"), new Topic("plain")));
 
         for (SerializeType serializeType : SerializeType.values()) {
