@@ -25,6 +25,7 @@ import io.namesrv.server.admin.Router;
 import io.namesrv.server.admin.SnapshotEndpoints;
 import io.namesrv.server.admin.StatusEndpoints;
 import io.namesrv.server.admin.TopicEndpoints;
+import io.namesrv.server.bootstrap.Peers;
 import io.namesrv.server.check.Inspector;
 import io.namesrv.server.check.StandingChecks;
 import io.namesrv.server.compare.PeerComparisonJob;
@@ -77,6 +78,7 @@ final class AdminModule {
             RouteModule routeModule,
             RemotingModule remoting,
             BackgroundMonitors monitors,
+            Peers peers,
             ServerContext context,
             ReloadingSslContexts tls)
             throws IOException {
@@ -88,7 +90,7 @@ final class AdminModule {
         RemotingServer server = remoting.server();
         RequestStats requests = context.requestStats();
         RouteTableStatsCache tableStats = new RouteTableStatsCache(state.routes());
-        phase = new ServerPhase(context.readinessState(), state.snapshots(), remoting.startupGate());
+        phase = new ServerPhase(context.readinessState(), state.snapshots(), remoting.startupGate(), peers);
         connections = new ConnectionStatsCache(server::connectionStats, System::nanoTime);
         sampler = ThroughputSampler.of(requests, server, remoting.inboundQuota(), context.eventLog());
         status = new StatusReport(config, server, requests, tableStats, sampler, monitors.memoryMonitor(), phase);

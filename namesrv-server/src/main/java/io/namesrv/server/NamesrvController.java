@@ -7,7 +7,9 @@ import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
+import io.namesrv.server.bootstrap.PeerAddresses;
 import io.namesrv.server.bootstrap.PeerBootstrap;
+import io.namesrv.server.bootstrap.Peers;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.config.NamesrvConfig;
@@ -24,6 +26,7 @@ import io.namesrv.server.snapshot.RouteSnapshotManager;
 import io.namesrv.server.view.AddressViewsLoader;
 import io.netty.util.NetUtil;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -66,6 +69,7 @@ public final class NamesrvController implements AutoCloseable {
     final RouteModule routeModule;
     final RemotingModule remoting;
     final BackgroundMonitors monitors;
+    private final Peers peers;
     private final AdminModule admin;
     private final NamesrvConfig config;
     private final ReloadingSslContexts tls;
@@ -102,7 +106,9 @@ public final class NamesrvController implements AutoCloseable {
             remoting = RemotingModule.create(state, routeModule, context, tls);
             remoting.server().onFatalError(onFatalError);
             monitors = BackgroundMonitors.create(state, routeModule, remoting.server(), context, onFatalError);
-            admin = new AdminModule(state, routeModule, remoting, monitors, context, tls);
+            var peerAddresses = new PeerAddresses(config, context.readinessState()::port, InetAddress::getAllByName);
+            peers = new Peers(config, peerAddresses, tls::client, state.routes());
+            admin = new AdminModule(state, routeModule, remoting, monitors, peers, context, tls);
         } catch (IOException | RuntimeException e) {
             lifecycle.close();
             throw e;
@@ -152,19 +158,18 @@ public final class NamesrvController implements AutoCloseable {
         }
     }
 
-    /** Loads the routes from the snapshot or from a peer, and starts to save changes. */
+    /** Loads the routes from the snapshot and from a peer, and starts to save changes. */
     private void restoreRoutes() {
         RouteSnapshotManager snapshots = lifecycle.add("route snapshots", state.snapshots());
-        boolean loaded = snapshots
-                .start(config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS))
-                .isPresent();
-        if (loaded && config.get(ConfigKeys.NEED_WAIT_FOR_SERVICE)) {
-            log.info("routes are loaded from the snapshot, but needWaitForService still rejects route queries");
-        }
         JobScheduler writer = context.schedulers().snapshots();
         lifecycle.add("route snapshot writer", writer::closeAndWait);
-        new PeerBootstrap(config, state.routes(), state.kvConfig(), snapshots)
-                .run(tls::client, job -> writer.submit("route snapshot", job));
+        new PeerBootstrap(config, state.routes(), state.kvConfig(), snapshots, state.history(), peers)
+                .run(job -> writer.submit("route snapshot", job));
+        if (state.routes().sizes().brokers() > 0 && config.get(ConfigKeys.NEED_WAIT_FOR_SERVICE)) {
+            log.info("routes are loaded, but needWaitForService still rejects route queries");
+        }
+        routeModule.changePublisher().addListener(state.history());
+        lifecycle.add("peer poll", peers).start();
         routeModule.watchers().monitor().checkAll(); // HTTP requests can already wait
         writer.scheduleWithFixedDelay(RouteSnapshotManager.WRITE_INTERVAL, "route snapshot", snapshots);
         routeModule.changePublisher().addListener((change, origin) -> {

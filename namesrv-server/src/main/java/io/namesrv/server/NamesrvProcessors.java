@@ -6,6 +6,7 @@ import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.protocol.BodyPool;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.access.NamesrvAccessControl;
+import io.namesrv.server.bootstrap.TableProcessor;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.MemoryBudget;
@@ -129,9 +130,13 @@ final class NamesrvProcessors {
         var route = new RouteProcessor(
                 routeModule.queryService(), routeModule.watchers(), routeModule.responseCache(), startupGate);
         var cluster = new ClusterProcessor(state.routes(), routeModule.queryService(), routeModule.responseCache());
+        var tables = new TableProcessor(state.routes(), state.history(), context.dynamicConfig());
         table.async(RequestCode.GET_ROUTEINFO_BY_TOPIC, route::getRouteInfoByTopic, executors.routes())
                 .fastPath(RequestCode.GET_ROUTEINFO_BY_TOPIC, route.fastPath())
-                .register(RequestCode.GET_BROKER_CLUSTER_INFO, cluster::getBrokerClusterInfo, executors.bulk())
+                .register(
+                        RequestCode.GET_BROKER_CLUSTER_INFO,
+                        tables.orElse(cluster::getBrokerClusterInfo),
+                        executors.bulk())
                 .register(RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS, cluster::getSystemTopicList, executors.bulk());
     }
 

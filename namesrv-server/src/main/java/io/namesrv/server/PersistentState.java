@@ -2,6 +2,7 @@ package io.namesrv.server;
 
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.bootstrap.TableHistory;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.file.AtomicFile;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The route tables and the key/value settings, with the components that persist them.
  *
+ * @param history what a starting peer needs to interpret the route tables
  * @param dataFileLock the lock on the file of the key/value settings
  * @param damagedFiles the damaged settings files that were renamed since the process started
  * @param fileWriter the single thread that writes settings and key/value settings
@@ -34,6 +36,7 @@ record PersistentState(
         RouteInfoManager routes,
         RouteSnapshotManager snapshots,
         KVConfigManager kvConfig,
+        TableHistory history,
         DataFileLock dataFileLock,
         List<Path> damagedFiles,
         ExecutorService fileWriter) {
@@ -69,7 +72,14 @@ record PersistentState(
                         config.get(ConfigKeys.KV_CONFIG_PATH),
                         limit.key(),
                         limit.max()));
-        return new PersistentState(routes, snapshots, kvConfig, dataFileLock, damagedFiles(config), fileWriter);
+        return new PersistentState(
+                routes,
+                snapshots,
+                kvConfig,
+                new TableHistory(context.clock()),
+                dataFileLock,
+                damagedFiles(config),
+                fileWriter);
     }
 
     private static List<Path> damagedFiles(NamesrvConfig config) throws IOException {

@@ -13,8 +13,27 @@ import java.util.List;
 public record RouteSnapshot(
         long version, List<Member> members, List<Topic> topics, List<TopicQueueMappingInfo> mappings) {
 
-    /** A registered broker. */
-    public record Member(Broker broker, DataVersion dataVersion, List<String> filterServers) {
+    /** The contents of empty tables. */
+    public static final RouteSnapshot EMPTY = new RouteSnapshot(0, List.of(), List.of(), List.of());
+
+    /**
+     * A registered broker.
+     *
+     * @param remainingMillis the maximum time in which the broker must register after it was restored. Limited for a
+     *     broker that was already provisional at the server that provided it.
+     */
+    public record Member(Broker broker, DataVersion dataVersion, List<String> filterServers, long remainingMillis) {
+        /** The remaining time of a broker that gets the whole timeout. */
+        public static final long UNLIMITED = Long.MAX_VALUE;
+
+        public Member(Broker broker, DataVersion dataVersion, List<String> filterServers) {
+            this(broker, dataVersion, filterServers, UNLIMITED);
+        }
+
+        public Member withRemainingMillis(long millis) {
+            return new Member(broker, dataVersion, filterServers, millis);
+        }
+
         public static Member of(BrokerLiveInfo row, List<String> filterServers) {
             return new Member(row.broker(), row.dataVersion(), filterServers);
         }

@@ -87,7 +87,7 @@ final class RouteRestore {
 
     private BrokerLiveInfo newEntry(Member member) {
         return new BrokerLiveInfo(
-                member.broker().withTimeout(timeoutMillis),
+                member.broker().withTimeout(Math.min(timeoutMillis, member.remainingMillis())),
                 member.dataVersion(),
                 now,
                 ConnectionId.NONE,

@@ -1,12 +1,18 @@
 package io.namesrv.server.bootstrap;
 
+import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.Registration.Broker;
+import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.netty.ManagedConnection;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.client.ResponseBodyParser;
 import io.namesrv.server.protocol.RequestHeaders;
+import io.namesrv.server.protocol.ResponseBodyEncoder;
+import io.namesrv.server.protocol.TopicJson;
 import io.namesrv.server.view.AddressView;
 import io.namesrv.server.view.AddressViews;
 import java.io.IOException;
@@ -22,8 +28,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
- * Sends the queries of a bootstrap to one name server. Apache's 5.x servers support all of these queries except {@link
- * #namespaces}.
+ * Sends the queries of a bootstrap to one name server. Apache's 4.x servers do not respond to request codes that they do
+ * not know, so only {@link #confirmedMembers} uses a code that they lack.
  */
 final class Peer {
     /** The time in which a peer must respond to each query, including the time to connect. */
@@ -39,28 +45,46 @@ final class Peer {
         return connection.address();
     }
 
-    CompletableFuture<Collection<BrokerData>> groups() {
+    /** Returns the response of {@link TableProcessor}, or an ordinary cluster list from a server without it. */
+    CompletableFuture<RemotingCommand> brokers() {
         return query(
                 RequestCode.GET_BROKER_CLUSTER_INFO,
-                Map.of(),
-                response -> ResponseBodyParser.clusterInfo(body(response))
-                        .brokerAddrTable()
-                        .values());
+                Map.of(TableProcessor.TABLE_FIELD, TableProcessor.BROKERS),
+                Peer::requireSuccess);
     }
 
-    /**
-     * Returns the addresses of the group's members that have registered at the peer, without provisional members.
-     * Apache's 4.x servers do not support this query and have no provisional brokers, so all their members count.
-     */
+    /** Returns the addresses of the group's members that have registered at the peer, without provisional members. */
     CompletableFuture<Collection<String>> confirmedMembers(BrokerData group) {
         return query(
                 RequestCode.GET_BROKER_MEMBER_GROUP,
                 Map.of("clusterName", group.cluster(), "brokerName", group.brokerName()),
-                response -> response.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED
-                        ? group.brokerAddrs().values()
-                        : ResponseBodyParser.memberGroup(body(response))
-                                .map(members -> members.brokerAddrs().values())
-                                .orElse(List.of()));
+                response -> ResponseBodyParser.memberGroup(body(response))
+                        .map(members -> members.brokerAddrs().values())
+                        .orElse(List.of()));
+    }
+
+    /** Returns the data version of a broker; empty if the peer does not provide it. Can count as a heartbeat there. */
+    CompletableFuture<Optional<DataVersion>> dataVersion(Broker broker) {
+        return query(
+                RequestCode.QUERY_DATA_VERSION,
+                Map.of(
+                        "clusterName", broker.clusterName(),
+                        "brokerName", broker.brokerName(),
+                        "brokerId", Long.toString(broker.brokerId()),
+                        "brokerAddr", broker.brokerAddr()),
+                ResponseBodyEncoder.dataVersion(DataVersion.NONE), // 4.x requires a body
+                response -> response.code() == ResponseCode.SUCCESS && response.bodyBytes().length > 0
+                        ? Optional.of(TopicJson.readDataVersion(new JsonReader(response.bodyBytes(), 2)))
+                        : Optional.empty());
+    }
+
+    /** Returns the response of {@link TableProcessor}, which contains at least the first of these topics. */
+    CompletableFuture<RemotingCommand> topicRows(List<String> topics) {
+        return query(
+                RequestCode.GET_BROKER_CLUSTER_INFO,
+                Map.of(TableProcessor.TABLE_FIELD, TableProcessor.TOPICS),
+                JSON.toJSONBytes(topics),
+                Peer::requireSuccess);
     }
 
     CompletableFuture<List<String>> topics() {
@@ -81,13 +105,13 @@ final class Peer {
     }
 
     /** Lists the namespaces of the key/value settings. Empty for Apache's servers, which cannot list them. */
-    CompletableFuture<Set<String>> namespaces() {
+    CompletableFuture<Optional<Set<String>>> namespaces() {
         return query(
                 RequestCode.GET_KVLIST_BY_NAMESPACE,
                 Map.of("namespace", "*", RequestHeaders.LIST_NAMESPACES, "true"),
                 response -> response.code() == ResponseCode.QUERY_NOT_FOUND
-                        ? Set.of()
-                        : ResponseBodyParser.kvTable(body(response)).keySet());
+                        ? Optional.empty()
+                        : Optional.of(ResponseBodyParser.kvTable(body(response)).keySet()));
     }
 
     CompletableFuture<Map<String, String>> keyValues(String namespace) {
@@ -100,18 +124,27 @@ final class Peer {
     }
 
     private <T> CompletableFuture<T> query(int code, Map<String, String> fields, Function<RemotingCommand, T> reader) {
+        return query(code, fields, new byte[0], reader);
+    }
+
+    private <T> CompletableFuture<T> query(
+            int code, Map<String, String> fields, byte[] body, Function<RemotingCommand, T> reader) {
         Map<String, String> allFields = new HashMap<>(fields);
         allFields.put(AddressViews.HEADER_FIELD, AddressView.NONE.name()); // the addresses that the brokers registered
         return connection
-                .send(RemotingCommand.request(code, allFields), REQUEST_TIMEOUT)
+                .send(RemotingCommand.request(code, allFields).withBody(body), REQUEST_TIMEOUT)
                 .thenApply(timed -> reader.apply(timed.command()));
     }
 
     private static byte[] body(RemotingCommand response) {
+        return requireSuccess(response).bodyBytes();
+    }
+
+    private static RemotingCommand requireSuccess(RemotingCommand response) {
         if (response.code() != ResponseCode.SUCCESS) {
             throw new CompletionException(new IOException("rejected with code " + response.code() + ": "
                     + response.remark().orElse("")));
         }
-        return response.bodyBytes();
+        return response;
     }
 }

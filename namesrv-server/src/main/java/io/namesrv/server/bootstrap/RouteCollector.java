@@ -1,11 +1,11 @@
 package io.namesrv.server.bootstrap;
 
-import io.namesrv.core.data.ActingMasterSupport;
-import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
-import io.namesrv.core.data.Registration;
+import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteSnapshot;
+import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
@@ -13,16 +13,14 @@ import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.server.client.ResponseBodyParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Builds the content of the route tables from the routes that another name server returns. Not thread-safe. */
+/** Builds the content of the route tables from the responses of another name server. Not thread-safe. */
 final class RouteCollector {
     /** The estimated size of a queue entry. Deliberately low, so that routes that fit the tables are not rejected. */
     private static final int QUEUE_BYTES = 8;
@@ -37,6 +35,8 @@ final class RouteCollector {
     private final Map<String, List<String>> filterServers = new HashMap<>();
     private final Set<String> routedAddresses = new HashSet<>();
     private final Map<QueueData, TopicQueueEntry> sharedEntries = new HashMap<>();
+    private final Set<String> writableGroups = new HashSet<>();
+    private final Map<String, DataVersion> drainedGroups = new HashMap<>();
     private long parsedBytes;
     private long remainingBytes;
 
@@ -44,29 +44,36 @@ final class RouteCollector {
         remainingBytes = limits.bytes();
     }
 
-    void add(String topic, byte[] routeBody) throws IOException {
+    /** Adds a response of {@link TableProcessor}. */
+    void addRows(RouteSnapshot part) throws IOException {
+        for (RouteSnapshot.Topic topic : part.topics()) {
+            add(topic);
+        }
+        mappings.addAll(part.mappings());
+        part.members().forEach(member -> filterServers.put(member.broker().brokerAddr(), member.filterServers()));
+    }
+
+    /** Adds a route as clients get it. */
+    void addRoute(String topic, byte[] routeBody) throws IOException {
         ByteBuffer key = ByteBuffer.wrap(routeBody);
         List<TopicQueueEntry> queues = parsed.get(key);
         if (queues == null) {
-            queues = collect(parse(routeBody));
+            queues = collect(ResponseBodyParser.topicRoute(routeBody).data());
             parsedBytes += routeBody.length;
             if (parsedBytes <= PARSED_BYTES_MAX) {
                 parsed.put(key, queues);
             }
         }
-        remainingBytes -= topic.length() + (long) QUEUE_BYTES * queues.size();
+        add(new RouteSnapshot.Topic(topic, queues));
+    }
+
+    private void add(RouteSnapshot.Topic topic) throws IOException {
+        remainingBytes -=
+                topic.topic().length() + (long) QUEUE_BYTES * topic.queues().size();
         if (remainingBytes < 0) {
             throw new IOException("the routes exceed routeTablesMax");
         }
-        topics.add(new RouteSnapshot.Topic(topic, queues));
-    }
-
-    private static TopicRouteData parse(byte[] routeBody) throws IOException {
-        try {
-            return ResponseBodyParser.topicRoute(routeBody).data();
-        } catch (RuntimeException e) { // no response may prevent the start
-            throw new IOException(e.getMessage(), e);
-        }
+        topics.add(topic);
     }
 
     /** Records the mappings and addresses of a route, and returns its queues. */
@@ -79,36 +86,51 @@ final class RouteCollector {
     }
 
     private TopicQueueEntry toEntry(QueueData queues) {
+        if ((queues.perm() & PermName.WRITE) != 0) {
+            writableGroups.add(queues.brokerName());
+        }
         return sharedEntries.computeIfAbsent(
                 queues, data -> new TopicQueueEntry(data, TopicQueueEntry.PermOverride.NONE).asRestored());
     }
 
-    /**
-     * Returns the collected routes. Omits the brokers that no route contains, because the peer considers them dead.
-     *
-     * @param groups supplies the registered broker IDs, because a route shows an acting master with ID 0
-     */
-    RouteSnapshot build(Collection<BrokerData> groups, Set<String> unconfirmed, Duration brokerTimeout) {
-        List<RouteSnapshot.Member> members = new ArrayList<>();
-        for (BrokerData group : groups) {
-            ActingMasterSupport actingMaster =
-                    group.enableActingMaster() ? ActingMasterSupport.ENABLED : ActingMasterSupport.DISABLED;
-            group.brokerAddrs().forEach((id, address) -> {
-                if (routedAddresses.contains(address) && !unconfirmed.contains(address)) {
-                    Registration.Broker broker = new Registration.Broker(
-                            group.cluster(),
-                            group.brokerName(),
-                            id,
-                            address,
-                            "",
-                            actingMaster,
-                            group.zoneName(),
-                            brokerTimeout.toMillis());
-                    members.add(new RouteSnapshot.Member(
-                            broker, DataVersion.NONE, filterServers.getOrDefault(address, List.of())));
-                }
-            });
+    /** Returns whether a route contains the broker. If none does, the peer considers it dead. */
+    boolean isRouted(Member member) {
+        return routedAddresses.contains(member.broker().brokerAddr());
+    }
+
+    /** Returns whether a route has writable queues on the group. */
+    boolean isWritable(String brokerName) {
+        return writableGroups.contains(brokerName);
+    }
+
+    /** Records that an operator has removed the write permission of a group whose master has this data version. */
+    void markDrained(String brokerName, DataVersion version) {
+        drainedGroups.put(brokerName, version);
+    }
+
+    PeerTables build(PeerState peer) {
+        List<Member> members =
+                peer.members().stream().map(this::withCollectedData).toList();
+        if (!drainedGroups.isEmpty()) {
+            topics.replaceAll(topic -> new RouteSnapshot.Topic(
+                    topic.topic(), topic.queues().stream().map(this::withDrain).toList()));
         }
-        return new RouteSnapshot(0, members, topics, mappings);
+        return new PeerTables(
+                new PeerState(members, peer.coverage(), peer.sticky(), peer.historyMillis()), topics, mappings);
+    }
+
+    private Member withCollectedData(Member member) {
+        Broker broker = member.broker();
+        return new Member(
+                broker,
+                broker.isMaster()
+                        ? drainedGroups.getOrDefault(broker.brokerName(), member.dataVersion())
+                        : member.dataVersion(),
+                filterServers.getOrDefault(broker.brokerAddr(), List.of()),
+                member.remainingMillis());
+    }
+
+    private TopicQueueEntry withDrain(TopicQueueEntry queue) {
+        return drainedGroups.containsKey(queue.brokerName()) ? queue.withWritePermWiped() : queue;
     }
 }

@@ -1,4 +1,7 @@
-/** Loads routes and key/value settings from another name server when this server starts without a snapshot. */
+/**
+ * Loads routes and key/value settings from another name server at the start, provides this server's tables to starting
+ * peers, and detects that only the peers have brokers.
+ */
 @NullMarked
 package io.namesrv.server.bootstrap;
 

@@ -64,7 +64,7 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
     private volatile long loadNanos;
 
     /**
-     * Creates a manager. The manager does nothing until {@link #start} is called.
+     * Creates a manager. The manager writes nothing until {@link #startRecording} is called.
      *
      * @param lock the lock of the snapshot directory; if another process holds it, no snapshot is read or written
      * @param monotonicClock measures the intervals
@@ -91,34 +91,36 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
         this.status = new SnapshotWriteStatus(settings.directory(), clock, eventLog);
     }
 
-    /**
-     * Loads the snapshot and starts to record changes.
-     *
-     * @param brokerExpiredTime the time after which a broker from the snapshot is removed if it has not registered
-     * @return the numbers of brokers and topics that were loaded; empty if there was no usable snapshot
-     */
-    public Optional<RestoreResult> start(Duration brokerExpiredTime) {
-        if (!settings.enable() || lock.whyReadOnly().isPresent()) {
+    /** Reads the snapshot without changing the tables. Returns an empty result if there is no usable snapshot. */
+    public Optional<RouteSnapshot> read() {
+        if (!isUsable()) {
             return Optional.empty();
         }
-
         loading = true;
-        Optional<RestoreResult> result = load(brokerExpiredTime);
-        loading = false;
-        routes.collectChanges(SnapshotWriter.CHANGES_MAX);
-        writer = new SnapshotWriter(routes, settings, version, loader, monotonicClock, clock, status);
-        return result;
-    }
-
-    private Optional<RestoreResult> load(Duration brokerExpiredTime) {
         long startNanos = System.nanoTime();
         try {
             Optional<RouteSnapshot> snapshot = loader.load();
-            if (snapshot.isEmpty()) {
-                return Optional.empty();
-            }
-            RestoreResult result = routes.restore(snapshot.get(), brokerExpiredTime.toMillis());
-            loadNanos = System.nanoTime() - startNanos;
+            loadNanos = snapshot.isEmpty() ? 0 : System.nanoTime() - startNanos;
+            return snapshot;
+        } catch (IOException | RuntimeException e) {
+            reportLoadFailure(e);
+            return Optional.empty();
+        } finally {
+            loading = false;
+        }
+    }
+
+    /**
+     * Fills the empty tables with the result of {@link #read}.
+     *
+     * @param brokerExpiredTime the time after which a broker from the snapshot is removed if it has not registered
+     */
+    public void restore(RouteSnapshot snapshot, Duration brokerExpiredTime) {
+        loading = true;
+        long readStartNanos = System.nanoTime() - loadNanos;
+        try {
+            RestoreResult result = routes.restore(snapshot, brokerExpiredTime.toMillis());
+            loadNanos = System.nanoTime() - readStartNanos;
             log.info(
                     "route snapshot loaded dir={} brokers={} topics={} skipped={} ms={} expireSeconds={}",
                     settings.directory(),
@@ -131,15 +133,31 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
                     EventType.SNAPSHOT_LOADED,
                     Plurals.count(result.brokers(), "broker") + " and " + Plurals.count(result.topics(), "topic")
                             + " were restored"));
-            return Optional.of(result);
-        } catch (IOException | RuntimeException e) {
-            log.error(
-                    "cannot read route snapshot, starting with empty tables dir={} reason={}",
-                    settings.directory(),
-                    FileOperations.reason(e));
-            eventLog.record(EventDetails.of(EventType.SNAPSHOT_FAILED, "cannot read: " + FileOperations.reason(e)));
-            return Optional.empty();
+        } catch (RuntimeException e) {
+            reportLoadFailure(e);
+        } finally {
+            loading = false;
         }
+    }
+
+    private void reportLoadFailure(Exception cause) {
+        log.error(
+                "cannot read route snapshot, starting with empty tables dir={} reason={}",
+                settings.directory(),
+                FileOperations.reason(cause));
+        eventLog.record(EventDetails.of(EventType.SNAPSHOT_FAILED, "cannot read: " + FileOperations.reason(cause)));
+    }
+
+    /** Starts to record changes. Must be called after {@link #read}, and after the tables were restored. */
+    public void startRecording() {
+        if (isUsable()) {
+            routes.collectChanges(SnapshotWriter.CHANGES_MAX);
+            writer = new SnapshotWriter(routes, settings, version, loader, monotonicClock, clock, status);
+        }
+    }
+
+    private boolean isUsable() {
+        return settings.enable() && lock.whyReadOnly().isEmpty();
     }
 
     /**

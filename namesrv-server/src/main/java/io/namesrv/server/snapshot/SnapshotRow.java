@@ -36,6 +36,7 @@ final class SnapshotRow {
     long id;
     String addr = "";
     List<String> filterServers = List.of();
+    long remainingMillis;
     private String ha = "";
     private long timeoutMillis;
     private DataVersion dataVersion = DataVersion.NONE;
@@ -81,6 +82,7 @@ final class SnapshotRow {
             case "filterServers" -> filterServers = list(reader, reader::string);
             case "ha" -> ha = reader.string();
             case "timeoutMillis" -> timeoutMillis = reader.longValue();
+            case "remainingMillis" -> remainingMillis = reader.longValue();
             case "dataVersion" -> dataVersion = TopicJson.readDataVersion(reader);
             case "topic" -> topic = reader.string();
             case "topics" -> topics = list(reader, reader::string);
@@ -95,7 +97,7 @@ final class SnapshotRow {
         }
     }
 
-    private static <T> List<T> list(JsonReader reader, Supplier<T> element) {
+    static <T> List<T> list(JsonReader reader, Supplier<T> element) {
         List<T> list = new ArrayList<>(4);
         reader.beginArray();
         while (reader.nextElement()) {

@@ -80,6 +80,9 @@ public final class HealthChecks {
                 connections(sampler.increaseInLastMinute(ThroughputSampler.REJECTED_CONNECTIONS)),
                 queues(executors),
                 memory(executors)));
+        if (phase.peers().isEnabled()) {
+            checks.add(brokers(phase.peers().aheadOfThisServer()));
+        }
         if (!damagedFiles.isEmpty()) {
             checks.add(new Check("files", Weight.DEGRADED, false, "damaged and moved aside: " + damagedFiles));
         }
@@ -111,6 +114,17 @@ public final class HealthChecks {
                 Weight.READINESS,
                 accepting,
                 accepting ? "route queries are accepted" : "route queries are rejected for another " + seconds + " s");
+    }
+
+    private static Check brokers(List<String> peersAhead) {
+        return new Check(
+                "brokers",
+                Weight.READINESS,
+                peersAhead.isEmpty(),
+                peersAhead.isEmpty()
+                        ? "this server has brokers, or no peer has any"
+                        : "none is registered here, but at " + String.join(";", peersAhead)
+                                + "; add this server to namesrvAddr of the brokers");
     }
 
     private static Check eviction(boolean suspended) {

@@ -1,10 +1,11 @@
 package io.namesrv.server.status;
 
+import io.namesrv.server.bootstrap.Peers;
 import io.namesrv.server.query.StartupGate;
 import io.namesrv.server.snapshot.RouteSnapshotManager;
 
 /** Describes the phase of the server between startup and shutdown. */
-public record ServerPhase(ReadinessState state, RouteSnapshotManager snapshots, StartupGate startupGate) {
+public record ServerPhase(ReadinessState state, RouteSnapshotManager snapshots, StartupGate startupGate, Peers peers) {
 
     /**
      * Returns whether the server is ready and accepts route queries. Until the server is ready, its route tables can be

@@ -51,7 +51,8 @@ final class SnapshotCommandTest {
                 () -> 0,
                 "namesrv 1.2.3",
                 new EventLog(16, Clock.systemUTC()));
-        assertThat(snapshots.start(hour)).isEmpty();
+        assertThat(snapshots.read()).isEmpty();
+        snapshots.startRecording();
         snapshots.serving();
         routes.registerBroker(broker(), new ConnectionId(1), false);
         snapshots.close();

@@ -22,7 +22,7 @@ import java.util.function.Function;
 
 /** A name server with the responses that a test sets. It records the requests, except the client's probes. */
 public final class FakeNamesrv implements AutoCloseable {
-    private static final List<Integer> CODES = List.of(100, 101, 102, 105, 106, 205, 206, 219, 319, 327);
+    private static final List<Integer> CODES = List.of(100, 101, 102, 105, 106, 205, 206, 219, 319, 322, 327, 901);
 
     /** The received requests, except probes. */
     public final List<RemotingCommand> requests = new CopyOnWriteArrayList<>();

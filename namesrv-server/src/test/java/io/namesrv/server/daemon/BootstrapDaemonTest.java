@@ -10,6 +10,7 @@ import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.client.FakeNamesrv;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import java.io.IOException;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the first start of a daemon beside other name servers. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -63,7 +66,7 @@ final class BootstrapDaemonTest {
 
     @Test
     void responses_equal_those_of_the_peer() throws Exception {
-        Topic[] topics = IntStream.range(0, 300)
+        Topic[] topics = IntStream.range(0, 1100)
                 .mapToObj(number -> new Topic("t" + number))
                 .toArray(Topic[]::new);
         peer.register(
@@ -77,7 +80,7 @@ final class BootstrapDaemonTest {
 
         for (Request query : List.of(
                 ROUTE,
-                ROUTE.with("topic", "t299"),
+                ROUTE.with("topic", "t1099"),
                 Request.of(106),
                 Request.of(219).with("namespace", "custom"))) {
             assertThat(daemon.request(query))
@@ -85,7 +88,7 @@ final class BootstrapDaemonTest {
                     .extracting(Reply::code)
                     .isEqualTo(0);
         }
-        assertThat(daemon.routes().allTopicList()).hasSize(300);
+        assertThat(daemon.routes().allTopicList()).hasSize(1100);
     }
 
     @Test
@@ -135,43 +138,107 @@ final class BootstrapDaemonTest {
     }
 
     @Test
-    void broker_that_has_not_returned_to_the_only_peer_is_not_loaded() throws Exception {
-        peer.register(master(), slave(), numbered(5));
-        peer.restart();
-        peer.register(master(), slave());
+    void silent_peer_does_not_prevent_loading_from_another() throws Exception {
+        peer.register(master());
 
         try (FakeNamesrv silent = FakeNamesrv.unresponsive()) {
             daemon.with("bootstrapTimeoutSeconds", 20);
             bootstrapFrom(silent.address(), address(peer));
         }
 
-        assertThat(peer.brokerGroups()).hasSize(2);
         assertThat(daemon.brokerGroups()).containsExactly("b1");
     }
 
     @Test
-    void dead_broker_of_two_is_not_loaded() throws Exception {
+    void provisional_broker_is_loaded_with_its_remaining_time() throws Exception {
+        FakeMonotonicClock clock = new FakeMonotonicClock();
         peer.register(master(), numbered(5));
-        peer.restart();
+        peer.with(clock).restart();
+        clock.advance(100_000);
         peer.register(master());
 
         bootstrapFrom(address(peer));
 
-        assertThat(peer.brokerGroups()).hasSize(2);
-        assertThat(daemon.brokerGroups()).containsExactly("b1");
+        assertThat(daemon.routes().brokers())
+                .extracting(row -> row.brokerName() + "=" + row.timeoutMillis())
+                .containsExactlyInAnyOrder("b1=120000", "b5=20000");
     }
 
     @Test
-    void restarted_peer_is_preferred_to_an_empty_peer_but_provides_only_key_values() throws Exception {
+    void restarted_peer_is_preferred_to_an_empty_peer() throws Exception {
         peer.register(master());
         put(peer, "custom");
         peer.restart();
 
         bootstrapFrom(address(otherPeer), address(peer));
 
-        assertThat(peer.brokerGroups()).containsExactly("b1");
-        assertThat(daemon.brokerGroups()).isEmpty();
+        assertThat(daemon.request(ROUTE).body())
+                .isEqualTo(peer.request(ROUTE).body())
+                .contains(TestBroker.ADDR);
         assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("custom", Map.of("k", "v")));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void older_peer_provides_routes_and_order_configurations(OlderPeer version) throws Exception {
+        peer.register(master().filterServers("10.0.0.9:1"), slave());
+        peer.request(Request.of(100)
+                .with("namespace", "ORDER_TOPIC_CONFIG")
+                .with("key", "t1")
+                .with("value", "b1:4"));
+
+        try (FakeNamesrv older = version.relaying(peer)) {
+            bootstrapFrom(older.address());
+
+            assertThat(older.requests.stream().anyMatch(request -> request.code() == 901))
+                    .isEqualTo(version != OlderPeer.APACHE_4);
+        }
+        assertThat(daemon.request(ROUTE)).isEqualTo(peer.request(ROUTE));
+        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("ORDER_TOPIC_CONFIG", Map.of("t1", "b1:4")));
+    }
+
+    @Test
+    void topics_with_many_groups_are_loaded_in_several_responses() throws Exception {
+        Topic[] topics = IntStream.range(0, 600)
+                .mapToObj(number -> new Topic("t" + number))
+                .toArray(Topic[]::new);
+        for (int number = 2; number < 22; number++) {
+            peer.register(numbered(number).topics(topics));
+        }
+
+        bootstrapFrom(address(peer));
+
+        assertThat(daemon.routes().snapshot().topics())
+                .hasSize(600)
+                .allSatisfy(topic -> assertThat(topic.queues()).hasSize(20));
+    }
+
+    @Test
+    void malformed_list_of_topic_names_is_rejected() throws Exception {
+        Reply reply = peer.request(Request.of(106).with("routeTable", "topics").body("{}"));
+
+        assertThat(reply.code()).isEqualTo(1);
+        assertThat(reply.remark()).startsWith("topic names: ");
+    }
+
+    @Test
+    void account_with_read_permission_loads_over_tls() throws Exception {
+        Path accounts = Files.writeString(peer.home().resolve("accounts.yml"), """
+                accounts:
+                - {accessKey: reader, secretKey: made-up-secret}
+                - {accessKey: broker, secretKey: made-up-secret, namesrvPerm: READ|REGISTER}
+                """);
+        peer.with("aclEnable", true).with("aclFile", accounts).restart();
+        peer.request(master().register().signed("broker", "made-up-secret"));
+        bootstrapFrom(address(peer));
+        assertThat(daemon.brokerGroups()).isEmpty();
+        Files.writeString(daemon.home().resolve("conf/tools.yml"), "accessKey: reader\nsecretKey: made-up-secret\n");
+        TlsOptions plain = TlsOptions.DEFAULT;
+        daemon.with(new TlsOptions(plain.mode(), true, plain.clientAuth(), plain.server(), true, plain.client()));
+
+        daemon.restart();
+
+        assertThat(daemon.routes().allTopicList()).containsExactlyInAnyOrder("t1", "t2");
     }
 
     @Test
@@ -201,10 +268,8 @@ final class BootstrapDaemonTest {
     }
 
     @Test
-    void own_snapshot_and_key_values_are_not_replaced() throws Exception {
+    void loaded_routes_are_saved_immediately() throws Exception {
         daemon.with("routeSnapshotDir", daemon.home().resolve("saved"));
-        put(daemon, "own");
-        put(peer, "custom");
         peer.register(master());
         bootstrapFrom(address(peer));
         await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
@@ -214,13 +279,6 @@ final class BootstrapDaemonTest {
                         .anySatisfy(file -> assertThat(file).content().contains("\"t2\""));
             }
         });
-        peer.register(numbered(5));
-
-        daemon.restart();
-
-        assertThat(daemon.routes().allTopicList()).containsExactlyInAnyOrder("t1", "t2");
-        assertThat(daemon.brokerGroups()).containsExactly("b1");
-        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("own", Map.of("k", "v")));
     }
 
     @Test
@@ -242,7 +300,7 @@ final class BootstrapDaemonTest {
         try (FakeNamesrv invalid = FakeNamesrv.responding(FakeNamesrv.body(validExceptAsRoute))) {
             bootstrapFrom(invalid.address());
 
-            assertThat(invalid.requests).extracting(RemotingCommand::code).endsWith(206, 105);
+            assertThat(invalid.requests).extracting(RemotingCommand::code).containsSequence(206, 105);
             assertThat(daemon.routes().allTopicList()).isEmpty();
         }
     }

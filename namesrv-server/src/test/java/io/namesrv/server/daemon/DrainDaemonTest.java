@@ -9,6 +9,7 @@ import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
+import io.namesrv.server.client.FakeNamesrv;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import java.util.List;
 import java.util.stream.Stream;
@@ -189,13 +190,13 @@ class DrainDaemonTest {
     }
 
     @Test
-    void undo_after_a_bootstrap_explains_that_the_broker_must_register() throws Exception {
+    void undo_after_a_bootstrap_from_an_earlier_release_explains_that_the_broker_must_register() throws Exception {
         first.with("permWipeSticky", true).restart();
         first.register(master());
         CommandResult.run("drain", "b1", "--on", address(first));
-        second.with("bootstrapPeers", address(first))
-                .with("bootstrapTimeoutSeconds", 600)
-                .restart();
+        try (FakeNamesrv older = OlderPeer.EARLIER_RELEASE.relaying(first)) {
+            second.with("bootstrapPeers", older.address()).restart();
+        }
 
         assertThat(CommandResult.run("drain", "b1", "--undo", "--on", address(second))
                         .lines())

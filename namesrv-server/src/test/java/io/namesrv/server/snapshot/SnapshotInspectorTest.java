@@ -60,7 +60,8 @@ final class SnapshotInspectorTest {
                 () -> 0,
                 "namesrv 1.2.3",
                 new EventLog(16, Clock.systemUTC()));
-        assertThat(snapshots.start(HOUR)).isEmpty();
+        assertThat(snapshots.read()).isEmpty();
+        snapshots.startRecording();
         snapshots.serving();
         routes.registerBroker(broker(), CONNECTION, false);
         snapshots.close();

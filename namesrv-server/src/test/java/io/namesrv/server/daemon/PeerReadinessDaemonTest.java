@@ -1,0 +1,82 @@
+package io.namesrv.server.daemon;
+
+import static io.namesrv.server.daemon.TestBroker.master;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.FreePorts;
+import java.time.Duration;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests that a daemon is not ready while only its peers have brokers. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class PeerReadinessDaemonTest {
+    private static final int PORT = FreePorts.forServer();
+
+    private final FakeMonotonicClock clock = new FakeMonotonicClock();
+    private final Http http = new Http(PORT);
+
+    @RegisterExtension
+    final TestDaemon peer = new TestDaemon();
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with("adminPort", PORT).with(clock);
+
+    private void startBesidePeer() throws Exception {
+        daemon.with("comparePeers", "127.0.0.1:" + peer.port()).restart();
+    }
+
+    private int status(String path) throws Exception {
+        return http.get(path).statusCode();
+    }
+
+    private void awaitReadiness(int expected) {
+        await().atMost(Duration.ofSeconds(30)).until(() -> status("/readyz") == expected);
+    }
+
+    @Test
+    void daemon_is_unready_when_its_loaded_brokers_expire_until_one_registers() throws Exception {
+        peer.register(master());
+        daemon.with("brokerExpiredTimeMillis", 3000);
+        startBesidePeer();
+        assertThat(status("/readyz")).isEqualTo(200);
+
+        clock.advance(4000);
+        daemon.routes().scanNotActiveBroker(1);
+
+        assertThat(status("/readyz")).isEqualTo(503);
+        assertThat(http.get("/readyz").body())
+                .isEqualTo("[-]brokers none is registered here, but at 127.0.0.1:" + peer.port()
+                        + "; add this server to namesrvAddr of the brokers\nfailed\n");
+        assertThat(status("/livez")).isEqualTo(200);
+
+        daemon.register(master());
+        assertThat(status("/readyz")).isEqualTo(200);
+    }
+
+    @Test
+    void daemon_is_unready_from_the_start_if_the_routes_cannot_be_loaded() throws Exception {
+        peer.with("enableAllTopicList", false).restart();
+        peer.register(master());
+
+        startBesidePeer();
+
+        assertThat(status("/readyz")).isEqualTo(503);
+    }
+
+    @Test
+    void daemon_without_brokers_is_ready_while_its_peer_has_none() throws Exception {
+        startBesidePeer();
+        assertThat(status("/readyz")).isEqualTo(200);
+
+        peer.register(master());
+        awaitReadiness(503);
+
+        peer.request(master().unregister());
+        awaitReadiness(200);
+    }
+}
