@@ -167,7 +167,7 @@ public final class KVConfigManager {
         }
         try {
             writer.execute(this::writeQueued);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             failQueued(e);
         }
         return change.completion();
@@ -190,13 +190,13 @@ public final class KVConfigManager {
     }
 
     private void write(List<Change> changes) {
-        KVTable.Draft draft = new KVTable.Draft(table, limits);
         List<KVUpdateResult> results = new ArrayList<>();
-        for (Change change : changes) {
-            results.add(draft.apply(change.namespace(), change.key(), change.value()));
-        }
-        KVTable newTable = draft.build();
         try {
+            KVTable.Draft draft = new KVTable.Draft(table, limits);
+            for (Change change : changes) {
+                results.add(draft.apply(change.namespace(), change.key(), change.value()));
+            }
+            KVTable newTable = draft.build();
             if (!newTable.values().equals(table.values())) {
                 store.save(newTable.values());
                 Map<String, Map<String, String>> before = table.values();
@@ -213,7 +213,7 @@ public final class KVConfigManager {
         }
     }
 
-    private void failQueued(RuntimeException e) {
+    private void failQueued(Throwable e) {
         List<Change> changes;
         synchronized (queueLock) {
             changes = queue;

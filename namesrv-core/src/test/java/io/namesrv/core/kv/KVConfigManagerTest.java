@@ -524,4 +524,20 @@ class KVConfigManagerTest {
             }
         }
     }
+
+    @Test
+    void change_that_throws_does_not_block_later_changes() {
+        KVConfigManager manager =
+                new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE);
+
+        assertThat(putWithoutKey(manager)).isCompletedExceptionally();
+        assertThat(manager.putKVConfig("ns", "key", "value")).isCompleted();
+
+        assertThat(manager.getKVConfig("ns", "key")).contains("value");
+    }
+
+    @SuppressWarnings("NullAway") // a caller of the public API can pass null
+    private static CompletionStage<KVUpdateResult> putWithoutKey(KVConfigManager manager) {
+        return manager.putKVConfig("ns", null, "value");
+    }
 }
