@@ -64,10 +64,7 @@ final class NamesrvProcessors {
         this.access = access;
         this.rules = new NameValidator(config);
         this.bodies = new RegistrationBodyParser(
-                rules,
-                config.get(LimitKeys.JSON_MAX_DEPTH),
-                config.get(LimitKeys.JSON_MAX_NUMBER_LENGTH),
-                config.get(LimitKeys.TOPICS_PER_BROKER_MAX));
+                rules, config.get(LimitKeys.JSON_MAX_DEPTH), config.get(LimitKeys.JSON_MAX_NUMBER_LENGTH));
         this.changes = new RejectedChangeAuditor(access, context.eventLog());
         addBrokerRequests(inboundQuota);
         addRouteQueries(startupGate);

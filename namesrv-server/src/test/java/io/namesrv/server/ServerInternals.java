@@ -1,7 +1,11 @@
 package io.namesrv.server;
 
 import io.namesrv.server.access.NamesrvAccessControl;
+import io.namesrv.server.event.Event;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventType;
 import io.namesrv.server.snapshot.RouteSnapshotManager;
+import java.util.List;
 
 /** Gives the tests of other packages access to the components of a running server. */
 public record ServerInternals(NamesrvController controller) {
@@ -21,6 +25,14 @@ public record ServerInternals(NamesrvController controller) {
     /** Calls the listener after each change of the route tables, on the thread that made the change. */
     public void onRouteChange(Runnable listener) {
         controller.routeModule.changePublisher().addListener((change, origin) -> listener.run());
+    }
+
+    /** Returns the recorded events of one kind. */
+    public List<EventDetails> events(EventType kind) {
+        return controller.context.eventLog().after(0, Integer.MAX_VALUE).stream()
+                .map(Event::details)
+                .filter(details -> details.kind() == kind)
+                .toList();
     }
 
     /** Scans for expired brokers. */

@@ -3,9 +3,7 @@ package io.namesrv.core.data;
 import java.util.Comparator;
 
 /**
- * The key of {@code brokerLiveTable} and {@code filterServerTable}, as in NameServer 5.x: an address within a cluster.
- * The key is {@link Comparable}, so that a hash map stays fast even if a peer registers many addresses with equal hash
- * codes.
+ * An address within a cluster, by which NameServer 5.x identifies a broker.
  *
  * @param brokerAddr the {@code host:port} that clients connect to
  */

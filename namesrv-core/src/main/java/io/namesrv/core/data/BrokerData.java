@@ -33,13 +33,20 @@ public record BrokerData(
         return brokerAddrs.containsKey(MasterAddress.ID);
     }
 
+    /** Returns the smallest id. Members without a role have a negative id, and count only if there is no other. */
     public long minBrokerId() {
-        return brokerAddrs.firstKey();
+        return minBrokerId(brokerAddrs);
+    }
+
+    /** Returns the {@linkplain #minBrokerId() smallest id} of these members. There must be at least one. */
+    public static long minBrokerId(SortedMap<Long, String> brokerAddrs) {
+        SortedMap<Long, String> withRole = brokerAddrs.tailMap(MasterAddress.ID);
+        return withRole.isEmpty() ? brokerAddrs.firstKey() : withRole.firstKey();
     }
 
     /** Returns the address of the member with the smallest id. */
     public String minBrokerAddr() {
-        return Objects.requireNonNull(brokerAddrs.get(brokerAddrs.firstKey()));
+        return Objects.requireNonNull(brokerAddrs.get(minBrokerId()));
     }
 
     public BrokerData withAddrs(SortedMap<Long, String> addrs) {
@@ -52,7 +59,7 @@ public record BrokerData(
      */
     public BrokerData withMinimumAsMaster() {
         SortedMap<Long, String> addrs = new TreeMap<>(brokerAddrs);
-        addrs.put(MasterAddress.ID, addrs.remove(addrs.firstKey()));
+        addrs.put(MasterAddress.ID, addrs.remove(minBrokerId()));
         return withAddrs(addrs);
     }
 }

@@ -13,14 +13,27 @@ public sealed interface RegisterBrokerResult {
      * @param master the master of the broker's group; present only if the broker is a slave and the master is available
      * @param minBrokerIdChanges the groups whose smallest broker id changed
      * @param conflicts the conflicts with other brokers; the caller logs them
+     * @param skipped the topics beyond a limit; the caller reports them
      */
     record Registered(
             RouteChange change,
             boolean first,
             Optional<MasterAddress> master,
             List<MinBrokerIdChange> minBrokerIdChanges,
-            List<RegistrationConflict> conflicts)
-            implements RegisterBrokerResult {}
+            List<RegistrationConflict> conflicts,
+            Optional<SkippedTopics> skipped)
+            implements RegisterBrokerResult {
+
+        /** Creates the result of a registration without skipped topics. */
+        public Registered(
+                RouteChange change,
+                boolean first,
+                Optional<MasterAddress> master,
+                List<MinBrokerIdChange> minBrokerIdChanges,
+                List<RegistrationConflict> conflicts) {
+            this(change, first, master, minBrokerIdChanges, conflicts, Optional.empty());
+        }
+    }
 
     /**
      * Rejected: another address has registered the broker id with a greater state version.
@@ -44,6 +57,6 @@ public sealed interface RegisterBrokerResult {
      */
     record SingleTopicOfUnknownBroker() implements RegisterBrokerResult {}
 
-    /** Rejected: the registration would exceed a limit of the tables. */
+    /** Rejected: the broker itself would exceed a limit of the tables. Topics beyond a limit are only skipped. */
     record LimitReached(LimitExceeded limit) implements RegisterBrokerResult {}
 }

@@ -9,7 +9,7 @@ public record Registration(Broker broker, TopicTable table, FilterServers filter
      * A broker process as it describes itself in the header of its registration.
      *
      * @param brokerName the name of the broker group
-     * @param brokerId the id within the group, 0 = master
+     * @param brokerId the id within the group: 0 = master, negative = no role yet
      * @param brokerAddr the {@code host:port} that clients connect to
      * @param haServerAddr the {@code host:port} of the replication service; empty if the broker has none
      * @param actingMaster whether a slave of the group may act as master
@@ -28,6 +28,11 @@ public record Registration(Broker broker, TopicTable table, FilterServers filter
 
         public boolean isMaster() {
             return brokerId == MasterAddress.ID;
+        }
+
+        /** Returns whether the broker is a master or a slave. A DLedger node has the id -1 until it has a role. */
+        public boolean hasRole() {
+            return brokerId >= MasterAddress.ID;
         }
 
         public BrokerAddrInfo key() {

@@ -30,6 +30,11 @@ public record RegistrationConflict(Kind kind, String subject, String before, Str
         /**
          * A mapping of a static topic was ignored because its epoch is too old. Values: current epoch, received epoch.
          */
-        MAPPING_OUTDATED
+        MAPPING_OUTDATED,
+        /**
+         * A broker of another group on another machine has the same address. Both stay registered. Values: {@code
+         * name/id} of the other broker, and of the registering broker.
+         */
+        ADDRESS_SHARED
     }
 }

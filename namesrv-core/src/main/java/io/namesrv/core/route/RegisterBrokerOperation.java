@@ -5,7 +5,6 @@ import io.namesrv.core.data.BrokerIdentityPolicy;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ConnectionId;
-import io.namesrv.core.data.LimitExceeded;
 import io.namesrv.core.data.RegisterBrokerResult;
 import io.namesrv.core.data.RegisterBrokerResult.IdentityConflict;
 import io.namesrv.core.data.RegisterBrokerResult.LimitReached;
@@ -14,11 +13,9 @@ import io.namesrv.core.data.RegisterBrokerResult.SingleTopicOfUnknownBroker;
 import io.namesrv.core.data.RegisterBrokerResult.StaleStateVersion;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.Broker;
-import io.namesrv.core.data.Registration.TopicTable;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.RouteChange.Cause;
-import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.route.RegistrationTopicWriter.Existing;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +35,10 @@ final class RegisterBrokerOperation {
     private final Registration registration;
     private final Broker broker;
     private final ConnectionId connection;
+
+    /** The host that has opened the connection. */
+    private final String host;
+
     private final long now;
 
     /** The members of the group before the registration. */
@@ -55,8 +56,7 @@ final class RegisterBrokerOperation {
     private final List<RegistrationConflict> conflicts = new ArrayList<>();
 
     /**
-     * Brokers of other groups that this registration removes. Their addresses now belong to the registering broker or
-     * to other members of its group.
+     * Brokers of other groups that this registration removes. Their address now belongs to the registering broker.
      */
     private final List<BrokerLiveInfo> displacedBrokers = new ArrayList<>();
 
@@ -66,12 +66,14 @@ final class RegisterBrokerOperation {
     /** The members that move to another cluster together with the registering broker. */
     private final List<BrokerLiveInfo> movingMembers = new ArrayList<>();
 
-    private RegisterBrokerOperation(RouteTables tables, Registration registration, ConnectionId connection, long now) {
+    RegisterBrokerOperation(
+            RouteTables tables, Registration registration, ConnectionId connection, String host, long now) {
         this.tables = tables;
         this.transaction = new RouteTransaction(tables);
         this.registration = registration;
         this.broker = registration.broker();
         this.connection = connection;
+        this.host = host;
         this.now = now;
         this.members = tables.members(broker.brokerName());
         BrokerLiveInfo withSameId = null;
@@ -87,39 +89,20 @@ final class RegisterBrokerOperation {
     }
 
     /**
-     * Registers a broker in one transaction.
+     * Registers the broker in one transaction.
      *
-     * @param topics contains the registration and the topic changes to apply
+     * @param topics writes the topics of the registration
      * @param deleteMissing whether to remove the topics of this broker that the registration does not contain
      */
-    static RegisterBrokerResult apply(
-            RouteTables tables,
-            RouteTableLimits limits,
+    RegisterBrokerResult apply(
+            RouteTableQuota quota,
             BrokerIdentityPolicy identity,
             RegistrationTopicWriter topics,
-            ConnectionId connection,
-            long now,
             boolean deleteMissing) {
-        RegisterBrokerOperation operation = new RegisterBrokerOperation(tables, topics.registration(), connection, now);
-        return operation.findRejection(identity).orElseGet(() -> operation.register(limits, topics, deleteMissing));
-    }
-
-    private RegisterBrokerResult register(
-            RouteTableLimits limits, RegistrationTopicWriter topics, boolean deleteMissing) {
         resolveConflicts();
-        List<TopicEntry> missingTopics = deleteMissing && mayRemoveTopics() ? topics.missingTopics(tables) : List.of();
-        List<BrokerLiveInfo> removed = new ArrayList<>(displacedBrokers);
-        for (BrokerLiveInfo member : members) {
-            if (hasSameAddr(member) || replacedMembers.contains(member)) {
-                removed.add(member);
-            }
-        }
-        Registration written = mayUpdateTopics()
-                ? registration
-                : new Registration(broker, TopicTable.NONE, registration.filterServers());
-        Optional<LimitExceeded> exceeded =
-                new RouteTableQuota(tables, limits).findExceededLimit(written, connection, removed, missingTopics);
-        return exceeded.isPresent() ? new LimitReached(exceeded.get()) : accept(topics, missingTopics);
+        return findRejection(identity)
+                .or(() -> findExceededLimit(quota))
+                .orElseGet(() -> accept(quota, topics, deleteMissing));
     }
 
     // ---- checks
@@ -139,6 +122,16 @@ final class RegisterBrokerOperation {
         return identity == BrokerIdentityPolicy.STICKY ? findIdentityConflict() : Optional.empty();
     }
 
+    private Optional<RegisterBrokerResult> findExceededLimit(RouteTableQuota quota) {
+        List<BrokerLiveInfo> removed = new ArrayList<>(displacedBrokers);
+        for (BrokerLiveInfo member : members) {
+            if (hasSameAddr(member) || replacedMembers.contains(member)) {
+                removed.add(member);
+            }
+        }
+        return quota.checkBroker(registration, connection, removed).map(LimitReached::new);
+    }
+
     /**
      * Returns a rejection if the registration conflicts with a live broker: the id or address is in use, or the group
      * is in another cluster. There is no conflict if the registration has a newer data version than the live broker.
@@ -149,7 +142,7 @@ final class RegisterBrokerOperation {
                 .filter(member -> member.brokerId() == broker.brokerId()
                         ? !hasSameAddr(member)
                         : !member.clusterName().equals(broker.clusterName()));
-        return Stream.concat(rivals, brokerOfOtherGroup().stream())
+        return Stream.concat(rivals, displacedBrokers.stream())
                 .filter(row -> row.state() == BrokerState.ALIVE)
                 .filter(row -> !registration.table().dataVersion().isNewerThan(row.dataVersion()))
                 .findFirst()
@@ -160,12 +153,6 @@ final class RegisterBrokerOperation {
         return row.brokerAddr().equals(broker.brokerAddr());
     }
 
-    /** Returns the broker that already has this cluster and address, if it belongs to another group. */
-    private Optional<BrokerLiveInfo> brokerOfOtherGroup() {
-        return tables.live(broker.clusterName(), broker.brokerAddr())
-                .filter(row -> !row.brokerName().equals(broker.brokerName()));
-    }
-
     /** Determines which other brokers this registration removes or moves. */
     private void resolveConflicts() {
         if (holder != null && !hasSameAddr(holder)) {
@@ -173,46 +160,39 @@ final class RegisterBrokerOperation {
             conflicts.add(new RegistrationConflict(
                     Kind.ID_TAKEN_OVER, nameAndId(broker), holder.brokerAddr(), broker.brokerAddr()));
         }
-        // Only one process can listen at an address, so the other broker no longer runs there.
-        brokerOfOtherGroup().ifPresent(row -> displace(row, broker));
+        if (previousEntry().isEmpty()) {
+            tables.brokersAt(broker.clusterName(), broker.brokerAddr()).forEach(this::resolveAddressConflict);
+        }
         if (!members.isEmpty() && !members.get(0).clusterName().equals(broker.clusterName())) {
-            moveMembers(members.get(0).clusterName());
+            // All members of a group must be in the same cluster.
+            members.stream().filter(member -> !replacedMembers.contains(member)).forEach(movingMembers::add);
+            conflicts.add(new RegistrationConflict(
+                    Kind.GROUP_MOVED, broker.brokerName(), members.get(0).clusterName(), broker.clusterName()));
         }
     }
 
     /**
-     * Moves the other members of a group to the new cluster, because all members of a group must be in the same cluster.
-     * If a member has the same address as a broker of another group in the new cluster, the broker that registered earlier
-     * is removed.
+     * Decides about a broker of another group that has the address of this new broker. On one machine, only one process
+     * can listen at an address, so the other entry is the previous name of this broker. Containers on different machines
+     * can have the same address. The machine of a restored broker is unknown, and it counts as renamed.
      */
-    private void moveMembers(String previousCluster) {
-        for (BrokerLiveInfo member : members) {
-            if (replacedMembers.contains(member)) {
-                continue;
-            }
-            Optional<BrokerLiveInfo> conflicting =
-                    hasSameAddr(member) ? Optional.empty() : tables.live(broker.clusterName(), member.brokerAddr());
-            if (conflicting.isPresent() && conflicting.get().registration() > member.registration()) {
-                addrs.remove(member.brokerId());
-                replacedMembers.add(member);
-                recordAddressTakeover(member, conflicting.get().broker());
-            } else {
-                conflicting.ifPresent(row -> displace(row, member.broker()));
-                movingMembers.add(member);
-            }
+    private void resolveAddressConflict(BrokerLiveInfo other) {
+        boolean renamed =
+                tables.hostOfBroker.getOrDefault(BrokerKey.of(other), host).equals(host);
+        if (renamed) {
+            displacedBrokers.add(other);
         }
-        conflicts.add(
-                new RegistrationConflict(Kind.GROUP_MOVED, broker.brokerName(), previousCluster, broker.clusterName()));
-    }
-
-    private void displace(BrokerLiveInfo displaced, Broker successor) {
-        displacedBrokers.add(displaced);
-        recordAddressTakeover(displaced, successor);
-    }
-
-    private void recordAddressTakeover(BrokerLiveInfo displaced, Broker successor) {
         conflicts.add(new RegistrationConflict(
-                Kind.ADDRESS_TAKEN_OVER, displaced.brokerAddr(), nameAndId(displaced.broker()), nameAndId(successor)));
+                renamed ? Kind.ADDRESS_TAKEN_OVER : Kind.ADDRESS_SHARED,
+                other.brokerAddr(),
+                nameAndId(other.broker()),
+                nameAndId(broker)));
+    }
+
+    /** Returns the entry of the registering broker in its cluster. */
+    private Optional<BrokerLiveInfo> previousEntry() {
+        return tables.live(broker.brokerName(), broker.brokerAddr())
+                .filter(row -> row.clusterName().equals(broker.clusterName()));
     }
 
     private static String nameAndId(Broker broker) {
@@ -221,50 +201,79 @@ final class RegisterBrokerOperation {
 
     // ---- changes
 
-    private RegisterBrokerResult accept(RegistrationTopicWriter topics, List<TopicEntry> missingTopics) {
+    private RegisterBrokerResult accept(RouteTableQuota quota, RegistrationTopicWriter topics, boolean deleteMissing) {
         boolean first = holder == null;
         replacedMembers.forEach(transaction::removeBroker);
         transaction.removeAndRegroup(displacedBrokers);
         movingMembers.forEach(row -> transaction.moveMember(row, broker.clusterName()));
-        Optional<BrokerLiveInfo> previousEntry = tables.live(broker.clusterName(), broker.brokerAddr());
+
+        Optional<BrokerLiveInfo> previousEntry = previousEntry();
         transaction.putBroker(
                 newEntry(previousEntry.map(BrokerLiveInfo::registrations).orElse(0)));
+        tables.hostOfBroker.put(BrokerKey.of(broker), host);
         transaction.regroup(broker.clusterName(), broker.brokerName(), addrs);
 
-        if (mayUpdateTopics()) {
-            boolean sameVersion = !first
-                    && previousEntry
-                            .map(BrokerLiveInfo::dataVersion)
-                            .filter(registration.table().dataVersion()::equals)
-                            .isPresent();
-            boolean repeated = tables.registrationCache.isRepeated(registration, sameVersion);
-            missingTopics.forEach(row -> transaction.removeTopic(row.topic(), broker.brokerName()));
-            conflicts.addAll(topics.write(tables, transaction, existingEntries(sameVersion, repeated)));
-        } else {
-            tables.registrationCache.removeParts(broker.key());
-        }
+        boolean sameVersion = !first
+                && previousEntry
+                        .map(BrokerLiveInfo::dataVersion)
+                        .filter(registration.table().dataVersion()::equals)
+                        .isPresent();
+        writeTopics(quota, topics, sameVersion, deleteMissing);
         if (registration.filterServers().specified()) {
-            transaction.putFilterServers(
-                    broker.key(),
-                    broker.brokerName(),
-                    registration.filterServers().addresses());
+            transaction.putFilterServers(broker, registration.filterServers().addresses());
         }
         return new Registered(
                 transaction.commit(Cause.REGISTER, Optional.of(connection)),
                 first,
                 tables.masterOf(broker.brokerName(), broker.brokerId()),
                 transaction.minBrokerIdChanges(),
-                List.copyOf(conflicts));
+                List.copyOf(conflicts),
+                topics.skipped());
     }
 
-    private Existing existingEntries(boolean sameVersion, boolean repeated) {
-        if (isActingForRestoredMembers()) {
-            return Existing.KEEP;
+    /**
+     * Writes the topics if the broker has the smallest id of its group. Restored members do not count, because they may
+     * never return. Until they have returned or expired, existing entries stay as they are.
+     */
+    private void writeTopics(
+            RouteTableQuota quota, RegistrationTopicWriter topics, boolean sameVersion, boolean deleteMissing) {
+        RegistrationCache cache = tables.registrationCache;
+        List<BrokerLiveInfo> preceding = precedingMembers();
+        if (!preceding.stream().allMatch(BrokerLiveInfo::isRestored)) {
+            cache.remove(broker);
+        } else if (!broker.isMaster() && broker.actingMaster() == ActingMasterSupport.UNSPECIFIED) {
+            // A 4.x slave adds no topics, but consumers can still read the restored topics that it has.
+            cache.remove(broker);
+            if (tables.topicQueueTable.restored() > 0) {
+                topics.write(tables, transaction, quota, Existing.CONFIRM);
+            }
+        } else if (!preceding.isEmpty()) {
+            conflicts.addAll(topics.write(tables, transaction, quota, Existing.KEEP));
+            cache.markIncomplete(broker);
+        } else {
+            if (deleteMissing && registration.table().mappings().isEmpty()) {
+                topics.missingTopics(tables).forEach(row -> transaction.removeTopic(row.topic(), broker.brokerName()));
+            }
+            if (tables.restoredPermOverrides.remove(broker.brokerName())) {
+                // The broker may have restarted while this server was down. A restart ends a drain at the other
+                // servers, and does not change the data version.
+                TopicOperations.resetPerm(tables, transaction, broker.brokerName());
+            }
+            boolean repeated = cache.recordPart(registration, sameVersion);
+            Existing existing = repeated ? Existing.KEEP_TOPICS : sameVersion ? Existing.UPDATE : Existing.REPLACE;
+            conflicts.addAll(topics.write(tables, transaction, quota, existing));
+            if (topics.skipped().isPresent()) {
+                cache.markIncomplete(broker);
+            }
         }
-        if (repeated) {
-            return Existing.KEEP_TOPICS;
-        }
-        return sameVersion ? Existing.UPDATE : Existing.REPLACE;
+    }
+
+    /** Returns the other members with a smaller id. A member without a role comes after all members that have one. */
+    private List<BrokerLiveInfo> precedingMembers() {
+        return members.stream()
+                .filter(member -> member.broker().hasRole() && !hasSameAddr(member))
+                .filter(member -> member.brokerId() < broker.brokerId() || !broker.hasRole())
+                .toList();
     }
 
     private BrokerLiveInfo newEntry(int previousRegistrations) {
@@ -277,38 +286,5 @@ final class RegisterBrokerOperation {
                 previousRegistrations + 1,
                 BrokerState.ALIVE,
                 0);
-    }
-
-    /**
-     * Returns whether this registration updates the topics of the group. A master updates the topics, and so does the
-     * slave with the smallest id unless it is a 4.x broker. Members that were loaded from the snapshot and have not
-     * registered yet are ignored when the smallest id is determined. Such a member may never return, and must not
-     * prevent the other slaves from updating the topics.
-     */
-    private boolean mayUpdateTopics() {
-        if (broker.isMaster()) {
-            return true;
-        }
-        SortedMap<Long, String> smallerIds = addrs.headMap(broker.brokerId());
-        boolean hasSmallestId = members.stream()
-                .filter(member -> smallerIds.containsKey(member.brokerId()))
-                .allMatch(BrokerLiveInfo::isRestored);
-        return hasSmallestId && broker.actingMaster() != ActingMasterSupport.UNSPECIFIED;
-    }
-
-    /**
-     * Returns whether the group has members with smaller ids that were loaded from the snapshot and have not registered
-     * yet. If so, this registration neither changes nor removes existing topic entries, because those members may return
-     * and register their own changes.
-     */
-    private boolean isActingForRestoredMembers() {
-        return !addrs.headMap(broker.brokerId()).isEmpty();
-    }
-
-    /** Returns whether the topics that the registration does not contain may be removed from the broker. */
-    private boolean mayRemoveTopics() {
-        return mayUpdateTopics()
-                && !isActingForRestoredMembers()
-                && registration.table().mappings().isEmpty();
     }
 }

@@ -1,14 +1,15 @@
 package io.namesrv.core.route;
 
-import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.Registration.TopicSummary;
 import io.namesrv.core.data.TopicConfig;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,22 +21,29 @@ final class RegistrationCache {
     /** The last accepted registration of a broker, see {@link RouteInfoManager#registerBroker}. */
     record CachedRegistration(Object fingerprint, boolean deleteMissing, TopicSummary topics) {}
 
-    /** broker name → broker → last registration. */
-    private final Map<String, Map<BrokerAddrInfo, CachedRegistration>> byGroup = new HashMap<>();
-
     /**
-     * The registrations that each broker has sent with its current data version: broker → first topic of the
-     * registration → number of topics in the registration.
+     * The registrations with its current data version that a broker has written to the tables.
+     *
+     * @param sizes first topic of a registration → number of topics in the registration
      */
-    private final Map<BrokerAddrInfo, Map<String, Integer>> parts = new HashMap<>();
+    private record Parts(String brokerAddr, Map<String, Integer> sizes) {}
+
+    /** broker name → address → last registration. */
+    private final Map<String, Map<String, CachedRegistration>> byGroup = new HashMap<>();
+
+    /** broker name → the parts of the member that has written the topics of the group last. */
+    private final Map<String, Parts> parts = new HashMap<>();
+
+    /** The brokers whose last registration was written only in part. */
+    private final Set<BrokerKey> incomplete = new HashSet<>();
 
     /**
      * Returns the topics of the broker's last registration if that registration had the same {@code fingerprint} and
      * {@code deleteMissing}.
      */
     Optional<TopicSummary> find(Broker broker, Object fingerprint, boolean deleteMissing) {
-        Map<BrokerAddrInfo, CachedRegistration> group = byGroup.getOrDefault(broker.brokerName(), Map.of());
-        return Optional.ofNullable(group.get(broker.key()))
+        Map<String, CachedRegistration> group = byGroup.getOrDefault(broker.brokerName(), Map.of());
+        return Optional.ofNullable(group.get(broker.brokerAddr()))
                 .filter(cached -> cached.deleteMissing() == deleteMissing
                         && cached.fingerprint().equals(fingerprint))
                 .map(CachedRegistration::topics);
@@ -44,7 +52,7 @@ final class RegistrationCache {
     /** Replaces the last registration of a registered broker, or removes it if {@code registration} is null. */
     void put(Broker broker, @Nullable CachedRegistration registration) {
         byGroup.computeIfAbsent(broker.brokerName(), name -> new HashMap<>(2))
-                .compute(broker.key(), (key, previous) -> registration);
+                .compute(broker.brokerAddr(), (key, previous) -> registration);
     }
 
     void invalidate(String brokerName) {
@@ -52,7 +60,7 @@ final class RegistrationCache {
     }
 
     /**
-     * Records the topics of a registration.
+     * Records that the topics of a registration are being written.
      *
      * <p>Apache's NameServer ignores changed topics if the data version is unchanged. However, a broker can send its
      * topics in several registrations with the same version: in parts ({@code enableSplitRegistration}), or first a
@@ -62,15 +70,21 @@ final class RegistrationCache {
      * @param sameVersion whether the broker's previous registration had the same data version
      * @return whether the broker has already registered these topics with this data version
      */
-    boolean isRepeated(Registration registration, boolean sameVersion) {
-        if (!sameVersion) {
-            parts.remove(registration.broker().key());
-        }
+    boolean recordPart(Registration registration, boolean sameVersion) {
+        Broker broker = registration.broker();
+        incomplete.remove(BrokerKey.of(broker));
+        Map<String, Integer> sizes = parts.compute(
+                        broker.brokerName(),
+                        (name, current) -> current != null
+                                        && sameVersion
+                                        && current.brokerAddr().equals(broker.brokerAddr())
+                                ? current
+                                : new Parts(broker.brokerAddr(), new HashMap<>(2)))
+                .sizes();
         List<TopicConfig> topics = registration.table().topics();
         if (topics.isEmpty()) {
             return false;
         }
-        Map<String, Integer> sizes = parts.computeIfAbsent(registration.broker().key(), key -> new HashMap<>(2));
         String firstTopic = topics.get(0).topicName();
         if (sizes.getOrDefault(firstTopic, 0) >= topics.size()) {
             return true;
@@ -79,7 +93,21 @@ final class RegistrationCache {
         return false;
     }
 
-    void removeParts(BrokerAddrInfo key) {
-        parts.remove(key);
+    /** Records that the last registration was written only in part, so that its repetition is written again. */
+    void markIncomplete(Broker broker) {
+        remove(broker);
+        incomplete.add(BrokerKey.of(broker));
+    }
+
+    boolean isIncomplete(Broker broker) {
+        return incomplete.contains(BrokerKey.of(broker));
+    }
+
+    /** Forgets what a broker has written. */
+    void remove(Broker broker) {
+        incomplete.remove(BrokerKey.of(broker));
+        parts.computeIfPresent(
+                broker.brokerName(),
+                (name, current) -> current.brokerAddr().equals(broker.brokerAddr()) ? null : current);
     }
 }

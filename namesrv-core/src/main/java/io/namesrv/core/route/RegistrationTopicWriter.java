@@ -1,8 +1,10 @@
 package io.namesrv.core.route;
 
+import io.namesrv.core.data.LimitExceeded;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
+import io.namesrv.core.data.SkippedTopics;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
@@ -15,6 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,10 +27,14 @@ import org.jspecify.annotations.Nullable;
  * topics, even if the broker has tens of thousands of topics. The comparison runs under the read lock before the write
  * transaction, so that queries can continue. If the topics of the broker change between the comparison and the
  * transaction, all topics of the registration count as different.
+ *
+ * <p>Topics and mappings that would exceed a limit are skipped, see {@link RouteTableQuota}.
  */
 final class RegistrationTopicWriter {
     /** Determines what a registration does with the entries that its broker already has. */
     enum Existing {
+        /** Existing entries stay as they are, and no entries are added. */
+        CONFIRM,
         /** Existing entries stay as they are. */
         KEEP,
         /** Existing topics stay as they are, and mappings get the registered values. */
@@ -65,6 +74,8 @@ final class RegistrationTopicWriter {
 
     private int firstDifferent;
 
+    private Optional<SkippedTopics> skipped = Optional.empty();
+
     /**
      * Prepares a registration for {@link #compare}. Call this constructor without holding the lock, because it
      * calculates the hashes of all topic names.
@@ -78,10 +89,6 @@ final class RegistrationTopicWriter {
         for (int i = 0; i < hashes.length; i++) {
             hashes[i] = TopicHashSet.hash(topics.get(i).topicName());
         }
-    }
-
-    Registration registration() {
-        return registration;
     }
 
     /** Compares the topics with the current tables. */
@@ -136,38 +143,100 @@ final class RegistrationTopicWriter {
      *
      * @return the mappings that were ignored
      */
-    List<RegistrationConflict> write(RouteTables tables, RouteTransaction transaction, Existing existing) {
-        BrokerTopics current = tables.topicQueueTable.topicsOf(brokerName);
-        // If the broker has no topics, no entry can be kept. Otherwise, the first of two duplicates would be kept.
-        Existing existingTopics = current == null ? Existing.UPDATE : existing;
-        boolean compared = current != null && current == comparedTopics && current.changes() == comparedChanges;
-        for (int position = compared ? firstDifferent : 0; position < hashes.length; position++) {
-            int index = compared ? differentIndexes[position] : position;
-            if (current == null) {
-                current = tables.topicQueueTable.topicsOf(brokerName);
-            }
-            TopicEntry row = current == null
-                    ? null
-                    : current.rows().get(topics.get(index).topicName(), hashes[index]);
-            writeTopic(transaction, index, row, existingTopics);
-        }
-        return writeMappings(tables, transaction, existing);
+    List<RegistrationConflict> write(
+            RouteTables tables, RouteTransaction transaction, RouteTableQuota quota, Existing existing) {
+        new Write(tables, transaction, quota, existing).topics();
+        tables.previousTopics.forgetIfReturned(brokerName, tables.topicQueueTable.topicCount(brokerName));
+        return existing == Existing.CONFIRM ? List.of() : writeMappings(tables, transaction, quota, existing);
     }
 
-    private void writeTopic(RouteTransaction transaction, int index, @Nullable TopicEntry row, Existing existing) {
-        TopicConfig topic = topics.get(index);
-        TopicQueueEntry current = row == null ? null : finder.in(row);
-        if (row == null || current == null) {
-            transaction.addQueue(topic.topicName(), hashes[index], entryOf(topic, PermOverride.NONE));
-            return;
+    /** Returns what {@link #write} has skipped because of a limit. */
+    Optional<SkippedTopics> skipped() {
+        return skipped;
+    }
+
+    /** Counts a topic as skipped if it would exceed a limit. Returns whether the topic may be written. */
+    private boolean admit(String topic, Optional<LimitExceeded> exceeded) {
+        exceeded.ifPresent(limit -> skipped =
+                Optional.of(skipped.map(first -> new SkippedTopics(first.limit(), first.count() + 1, first.example()))
+                        .orElseGet(() -> new SkippedTopics(limit, 1, topic))));
+        return exceeded.isEmpty();
+    }
+
+    /** Writes the topics in one transaction. */
+    private final class Write {
+        private final RouteTables tables;
+        private final RouteTransaction transaction;
+        private final RouteTableQuota quota;
+        private final Existing existing;
+        private final boolean nearLimit;
+        private @Nullable BrokerTopics ownTopics;
+
+        Write(RouteTables tables, RouteTransaction transaction, RouteTableQuota quota, Existing existing) {
+            this.tables = tables;
+            this.transaction = transaction;
+            this.quota = quota;
+            this.ownTopics = tables.topicQueueTable.topicsOf(brokerName);
+            // If the broker has no topics, no entry can be kept. Otherwise, the first of two duplicates would be kept.
+            this.existing = ownTopics == null && existing != Existing.CONFIRM ? Existing.UPDATE : existing;
+            this.nearLimit = !quota.fitsIfAllIsNew(brokerName, topics);
         }
-        PermOverride permOverride = existing == Existing.REPLACE ? PermOverride.NONE : current.permOverride();
-        if (existing == Existing.KEEP || existing == Existing.KEEP_TOPICS || topic.matches(current.declared())) {
+
+        /** Writes the known topics first, so that new topics cannot take their place. */
+        void topics() {
+            boolean compared =
+                    ownTopics != null && ownTopics == comparedTopics && ownTopics.changes() == comparedChanges;
+            IntPredicate hadRoute = nearLimit ? tables.previousTopics.of(brokerName) : hash -> true;
+            IntStream.Builder newTopics = IntStream.builder();
+            for (int position = compared ? firstDifferent : 0; position < hashes.length; position++) {
+                int index = compared ? differentIndexes[position] : position;
+                if (updateIfPresent(index) || existing == Existing.CONFIRM) {
+                    continue;
+                }
+                if (hadRoute.test(hashes[index])) {
+                    add(index, quota::checkReturningQueues);
+                } else {
+                    newTopics.add(index);
+                }
+            }
+            newTopics.build().forEach(index -> {
+                if (!updateIfPresent(index)) {
+                    add(index, (topic, queue) -> quota.checkNewQueues(topic, List.of(queue.declared())));
+                }
+            });
+        }
+
+        private void add(int index, BiFunction<String, TopicQueueEntry, Optional<LimitExceeded>> limit) {
+            String topic = topics.get(index).topicName();
+            TopicQueueEntry queue = entryOf(topics.get(index), PermOverride.NONE);
+            if (!nearLimit || admit(topic, limit.apply(topic, queue))) {
+                transaction.addQueue(topic, hashes[index], queue);
+            }
+        }
+
+        /** Updates a topic and returns true, or returns false if the broker does not have the topic. */
+        private boolean updateIfPresent(int index) {
+            if (ownTopics == null) {
+                ownTopics = tables.topicQueueTable.topicsOf(brokerName);
+            }
+            TopicConfig topic = topics.get(index);
+            TopicEntry row = ownTopics == null ? null : ownTopics.rows().get(topic.topicName(), hashes[index]);
+            TopicQueueEntry current = row == null ? null : finder.in(row);
+            if (row == null || current == null) {
+                return false;
+            }
+            PermOverride permOverride = existing == Existing.REPLACE ? PermOverride.NONE : current.permOverride();
+            if ((existing == Existing.UPDATE || existing == Existing.REPLACE) && !topic.matches(current.declared())) {
+                TopicQueueEntry changed = entryOf(topic, permOverride);
+                if (!nearLimit || admit(topic.topicName(), quota.checkChangedQueues(changed))) {
+                    transaction.putQueue(row, current, changed);
+                    return true;
+                }
+            }
             if (current.restored() || permOverride != current.permOverride()) {
                 transaction.putQueue(row, current, new TopicQueueEntry(current.declared(), permOverride));
             }
-        } else {
-            transaction.putQueue(row, current, entryOf(topic, permOverride));
+            return true;
         }
     }
 
@@ -182,7 +251,7 @@ final class RegistrationTopicWriter {
     }
 
     private List<RegistrationConflict> writeMappings(
-            RouteTables tables, RouteTransaction transaction, Existing existing) {
+            RouteTables tables, RouteTransaction transaction, RouteTableQuota quota, Existing existing) {
         List<RegistrationConflict> conflicts = new ArrayList<>();
         Map<String, TopicQueueMappingInfo> latest = new LinkedHashMap<>();
         for (TopicQueueMappingInfo mapping : registration.table().mappings()) {
@@ -204,7 +273,8 @@ final class RegistrationTopicWriter {
                         mapping.topic(),
                         Long.toString(current.get().epoch()),
                         Long.toString(mapping.epoch())));
-            } else if (current.isEmpty() || !(outdated || existing == Existing.KEEP)) {
+            } else if ((current.isEmpty() || !(outdated || existing == Existing.KEEP))
+                    && admit(mapping.topic(), quota.checkMapping(mapping))) {
                 transaction.putMapping(mapping);
             }
         }

@@ -14,11 +14,13 @@ import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.ExpiredBrokerCount;
 import io.namesrv.core.data.HeartbeatResult;
+import io.namesrv.core.data.MinBrokerIdChange;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RegisterBrokerResult;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.RegisterTopicResult;
 import io.namesrv.core.data.Registration;
+import io.namesrv.core.data.Registration.TopicSummary;
 import io.namesrv.core.data.RegistrationRenewal;
 import io.namesrv.core.data.RestoreResult;
 import io.namesrv.core.data.RouteChange;
@@ -60,8 +62,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>topicQueueTable: topic → broker name → queues as registered by the broker, and permission changes by operators;
  *   <li>brokerAddrTable: broker name → cluster, id → address, acting-master flag, zone;
  *   <li>clusterAddrTable: cluster → broker names;
- *   <li>brokerLiveTable: (cluster, address) → last heartbeat, timeout, data version, connection;
- *   <li>filterServerTable: (cluster, address) → filter servers;
+ *   <li>brokerLiveTable: (broker name, address) → last heartbeat, timeout, data version, connection;
+ *   <li>filterServerTable: (broker name, address) → filter servers;
  *   <li>topicQueueMappingInfoTable: static topic → broker name → queue mapping.
  * </ul>
  *
@@ -77,8 +79,8 @@ import org.jspecify.annotations.Nullable;
  *       together with its last group.
  *   <li>Each group has at least one address, and each topic has queues on at least one group. Each queue entry and each
  *       mapping belongs to a registered broker group.
- *   <li>Each member of a group has an entry in brokerLiveTable, and each entry belongs to a member. Within a cluster,
- *       only one broker is registered at an address.
+ *   <li>Each member of a group has an entry in brokerLiveTable, and each entry belongs to a member. Within a group,
+ *       only one member has an address.
  *   <li>Each entry in filterServerTable belongs to a registered broker.
  *   <li>The acting-master flag and the zone of a group are those of its member with the smallest id.
  * </ol>
@@ -99,7 +101,7 @@ public final class RouteInfoManager {
     /** The versions of all tables and of the broker groups after a completed operation. */
     private record Versions(long tables, long groups) {}
 
-    final Guarded<RouteTables> tables = new Guarded<>(new RouteTables());
+    final Guarded<RouteTables> tables;
     private final PauseAwareClock clock;
     private final RouteTableLimits limits;
     private final BrokerIdentityPolicy identity;
@@ -118,6 +120,7 @@ public final class RouteInfoManager {
 
     /** Creates empty tables. */
     public RouteInfoManager(PauseAwareClock clock, RouteTableLimits limits, BrokerIdentityPolicy identity) {
+        this.tables = new Guarded<>(new RouteTables(limits));
         this.clock = clock;
         this.limits = limits;
         this.identity = identity;
@@ -144,6 +147,21 @@ public final class RouteInfoManager {
      */
     public RegisterBrokerResult registerBroker(
             Registration registration, ConnectionId connection, boolean deleteMissing, @Nullable Object fingerprint) {
+        return registerBroker(registration, connection, "", deleteMissing, fingerprint);
+    }
+
+    /**
+     * Registers a broker.
+     *
+     * @param host the host that has opened the connection. A new broker replaces brokers of other groups at its address
+     *     unless they have registered from another host.
+     */
+    public RegisterBrokerResult registerBroker(
+            Registration registration,
+            ConnectionId connection,
+            String host,
+            boolean deleteMissing,
+            @Nullable Object fingerprint) {
         long now = clock.millis();
         RegistrationTopicWriter topics = tables.read(new RegistrationTopicWriter(registration)::compare);
         CachedRegistration cached = fingerprint == null
@@ -151,12 +169,13 @@ public final class RouteInfoManager {
                 : new CachedRegistration(
                         fingerprint, deleteMissing, registration.table().summary());
         return write(t -> {
-            RegisterBrokerResult result =
-                    RegisterBrokerOperation.apply(t, limits, identity, topics, connection, now, deleteMissing);
+            RegisterBrokerResult result = new RegisterBrokerOperation(t, registration, connection, host, now)
+                    .apply(new RouteTableQuota(t, limits), identity, topics, deleteMissing);
             if (result instanceof Registered registered) {
-                // Conflicts must be logged each time the broker registers, so such a registration cannot be renewed.
-                t.registrationCache.put(
-                        registration.broker(), registered.conflicts().isEmpty() ? cached : null);
+                // Conflicts and skipped topics must be handled each time, so such a registration cannot be renewed.
+                boolean renewable =
+                        registered.conflicts().isEmpty() && registered.skipped().isEmpty();
+                t.registrationCache.put(registration.broker(), renewable ? cached : null);
             }
             return result;
         });
@@ -171,21 +190,22 @@ public final class RouteInfoManager {
             BrokerAddrInfo key, Object fingerprint, ConnectionId connection, boolean deleteMissing) {
         long now = clock.millis();
         return tables.read(t -> {
-            BrokerLiveInfo row = t.brokerLiveTable.get(key);
-            if (row == null
-                    || row.state() != BrokerState.ALIVE
-                    || !row.connection().equals(connection)) {
-                return Optional.empty();
+            for (BrokerLiveInfo row : t.brokersOn(Set.of(connection))) {
+                Optional<TopicSummary> topics =
+                        row.state() == BrokerState.ALIVE && row.key().equals(key)
+                                ? t.registrationCache.find(row.broker(), fingerprint, deleteMissing)
+                                : Optional.empty();
+                if (topics.isPresent()) {
+                    return Optional.of(new RegistrationRenewal(renew(t, row, now), topics.get()));
+                }
             }
-            return t.registrationCache
-                    .find(row.broker(), fingerprint, deleteMissing)
-                    .map(topics -> new RegistrationRenewal(renew(t, row, now), topics));
+            return Optional.empty();
         });
     }
 
     private static Registered renew(RouteTables tables, BrokerLiveInfo row, long now) {
         long number = tables.registrations.incrementAndGet();
-        tables.brokerLiveTable.computeIfPresent(row.key(), (key, current) -> current.renewed(now, number));
+        tables.brokerLiveTable.computeIfPresent(BrokerKey.of(row), (key, current) -> current.renewed(now, number));
         return new Registered(
                 new RouteChange(tables.version, Cause.REGISTER, Optional.of(row.connection()), List.of()),
                 false,
@@ -202,8 +222,8 @@ public final class RouteInfoManager {
             String cluster, String brokerName, String addr, ConnectionId connection) {
         return write(t -> BrokerRemoval.apply(
                 t,
-                t.live(cluster, addr)
-                        .filter(row -> row.brokerName().equals(brokerName))
+                t.live(brokerName, addr)
+                        .filter(row -> row.clusterName().equals(cluster))
                         .map(List::of)
                         .orElseGet(List::of),
                 Cause.UNREGISTER,
@@ -279,20 +299,53 @@ public final class RouteInfoManager {
      * heartbeat. Has no effect if the broker is not registered.
      */
     public HeartbeatResult heartbeat(String cluster, String addr) {
+        return heartbeat(cluster, "", addr);
+    }
+
+    /**
+     * Records a heartbeat. The name selects among several brokers at the address. As in NameServer 5.3.3, the heartbeat
+     * also counts if the broker at the address has another name.
+     */
+    public HeartbeatResult heartbeat(String cluster, String brokerName, String addr) {
         long now = clock.millis();
-        BrokerAddrInfo key = new BrokerAddrInfo(cluster, addr);
-        HeartbeatResult result = tables.read(t -> {
-            BrokerLiveInfo row = t.brokerLiveTable.computeIfPresent(
-                    key, (ignored, current) -> current.misses() == 0 ? current.withHeartbeat(now) : current);
-            RouteChange noChange = new RouteChange(t.version, Cause.RECOVERED, Optional.empty(), List.of());
-            return new HeartbeatResult(Optional.ofNullable(row), noChange, List.of());
-        });
-        boolean expired = result.broker().filter(row -> row.misses() > 0).isPresent();
-        return expired ? write(t -> recover(t, key, now)) : result;
+        HeartbeatResult result = tables.read(t -> new HeartbeatResult(
+                t.live(brokerName, addr)
+                        .filter(row -> row.clusterName().equals(cluster))
+                        .or(() -> t.brokersAt(cluster, addr).findFirst())
+                        .map(row -> t.brokerLiveTable.computeIfPresent(
+                                BrokerKey.of(row),
+                                (key, current) -> current.misses() == 0 ? current.withHeartbeat(now) : current)),
+                new RouteChange(t.version, Cause.RECOVERED, Optional.empty(), List.of()),
+                List.of()));
+        return result.broker()
+                .filter(row -> row.misses() > 0)
+                .map(row -> write(t -> recover(t, BrokerKey.of(row), now)))
+                .orElse(result);
+    }
+
+    /**
+     * Returns whether the last registration of a broker was written only in part, for example because of a limit. The
+     * broker should repeat it even if its data version is unchanged.
+     */
+    public boolean isRegistrationIncomplete(BrokerLiveInfo broker) {
+        return tables.read(t -> t.registrationCache.isIncomplete(broker.broker()));
+    }
+
+    /** Returns whether the last registration of any broker came over this connection. */
+    public boolean hasBrokers(ConnectionId connection) {
+        return tables.read(t -> t.brokersOfConnection.containsKey(connection));
+    }
+
+    /** Returns whether a notification still names the member with the smallest id of its group. */
+    public boolean isCurrent(MinBrokerIdChange change) {
+        return tables.read(t -> t.announcedGroup(change.brokerName())
+                .filter(group -> group.minBrokerId() == change.minBrokerId()
+                        && group.minBrokerAddr().equals(change.minBrokerAddr()))
+                .isPresent());
     }
 
     /** Makes a broker alive again after a scan has found it expired. This can change routes. */
-    private static HeartbeatResult recover(RouteTables tables, BrokerAddrInfo key, long now) {
+    private static HeartbeatResult recover(RouteTables tables, BrokerKey key, long now) {
         Optional<BrokerLiveInfo> recovered =
                 Optional.ofNullable(tables.brokerLiveTable.get(key)).map(row -> row.withHeartbeat(now));
         RouteTransaction transaction = new RouteTransaction(tables);

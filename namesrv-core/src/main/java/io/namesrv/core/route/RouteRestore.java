@@ -71,7 +71,7 @@ final class RouteRestore {
                 && clusters.getOrDefault(broker.brokerName(), broker.clusterName())
                         .equals(broker.clusterName())
                 && !addrs.containsKey(broker.brokerId())
-                && tables.live(broker.clusterName(), broker.brokerAddr()).isEmpty()
+                && tables.live(broker.brokerName(), broker.brokerAddr()).isEmpty()
                 && tables.brokerLiveTable.size() < limits.brokers();
         if (!isValid) {
             skipped++;
@@ -82,7 +82,7 @@ final class RouteRestore {
                 .put(broker.brokerId(), broker.brokerAddr());
         BrokerLiveInfo row = newEntry(member);
         transaction.putBroker(row);
-        transaction.putFilterServers(row.key(), row.brokerName(), member.filterServers());
+        transaction.putFilterServers(row.broker(), member.filterServers());
     }
 
     private BrokerLiveInfo newEntry(Member member) {
@@ -106,10 +106,7 @@ final class RouteRestore {
                 skipped++;
             }
         }
-        boolean isValid = !topic.topic().isEmpty()
-                && !tables.topicQueueTable.contains(topic.topic())
-                && tables.topicQueueTable.size() < limits.topics()
-                && tables.bytes() < limits.bytes();
+        boolean isValid = !topic.topic().isEmpty() && !tables.topicQueueTable.contains(topic.topic()) && hasMemory();
         if (queues.isEmpty()) {
             return;
         }
@@ -118,6 +115,11 @@ final class RouteRestore {
         } else {
             skipped++;
         }
+    }
+
+    /** Restored topics are known topics, so only the memory limit with its reserve applies to them. */
+    private boolean hasMemory() {
+        return new RouteTableQuota(tables, limits).checkReserve(1).isEmpty();
     }
 
     private static boolean containsBroker(List<TopicQueueEntry> queues, String brokerName) {
@@ -130,9 +132,8 @@ final class RouteRestore {
     }
 
     private void restoreMapping(TopicQueueMappingInfo mapping) {
-        boolean isValid = !mapping.topic().isEmpty()
-                && tables.brokerAddrTable.containsKey(mapping.bname())
-                && tables.bytes() < limits.bytes();
+        boolean isValid =
+                !mapping.topic().isEmpty() && tables.brokerAddrTable.containsKey(mapping.bname()) && hasMemory();
         if (isValid) {
             transaction.putMapping(mapping);
         } else {

@@ -12,6 +12,8 @@ import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicConfig;
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +21,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Checks before a change whether it would exceed a limit of the tables. A limit is checked only if the request adds
- * entries that count towards it. For example, a request without new topics is accepted even if there are already too
- * many topics.
+ * Checks before a change whether it would exceed a limit of the tables. A limit is checked only if the change adds
+ * entries that count towards it.
+ *
+ * <p>New topics must not take the place of existing routes. Therefore the limits for topics apply only to topics that
+ * are new to their broker group. Brokers and their known topics need only memory, and may also use a reserve of a
+ * quarter of the memory limit.
  */
 final class RouteTableQuota {
     private final RouteTables tables;
@@ -32,45 +37,65 @@ final class RouteTableQuota {
         this.limits = limits;
     }
 
-    /**
-     * Returns the limit that a registration would exceed, if any.
-     *
-     * @param removed the brokers that the registration removes, including the previous entry of its own broker
-     * @param missingTopics the topics that the registration removes from its own group
-     */
-    Optional<LimitExceeded> findExceededLimit(
-            Registration registration,
-            ConnectionId connection,
-            List<BrokerLiveInfo> removed,
-            List<TopicEntry> missingTopics) {
-        Broker broker = registration.broker();
-        Optional<LimitExceeded> exceeded = checkBrokers(broker, connection, removed);
-        if (exceeded.isPresent()) {
-            return exceeded;
-        }
-        long brokerBytes = addedBrokerBytes(registration, removed);
-        if (fitsIfAllIsNew(registration, brokerBytes)) {
-            return Optional.empty();
-        }
-        TopicGrowth growth = new TopicGrowth(tables, registration, removed, missingTopics);
-        return checkTopics(growth.topics())
-                .or(() -> checkGroupTopics(broker.brokerName(), growth.groupTopics()))
-                .or(() -> checkStaticTopics(growth.staticTopics()))
-                .or(() -> checkBytes(brokerBytes + growth.bytes()));
+    /** Returns the bytes that {@link PreviousTopics} may use. */
+    static long previousTopicsBytes(RouteTableLimits limits) {
+        return Math.max(1 << 20, Math.min(32 << 20, limits.bytes() / 16));
     }
 
-    /** Returns the limit that the registration of a single topic would exceed, if any. */
-    Optional<LimitExceeded> findExceededLimit(String topic, List<QueueData> queues) {
+    /**
+     * Returns the limit that a broker would exceed without its topics, if any.
+     *
+     * @param removed the brokers that the registration removes, including the previous entry of its own broker
+     */
+    Optional<LimitExceeded> checkBroker(
+            Registration registration, ConnectionId connection, List<BrokerLiveInfo> removed) {
+        return checkBrokers(registration.broker(), connection, removed)
+                .or(() -> checkReserve(addedBrokerBytes(registration, removed)));
+    }
+
+    /** Returns the limit that a topic would exceed on the broker groups that do not have it yet, if any. */
+    Optional<LimitExceeded> checkNewQueues(String topic, List<QueueData> queues) {
         TopicEntry row = tables.topicQueueTable.get(topic);
         Optional<LimitExceeded> exceeded = checkTopics(row == null ? 1 : 0);
         long bytes = row == null ? RouteTableSizeEstimator.ofTopic(topic) : 0;
         for (QueueData queue : queues) {
             if (row == null || row.find(queue.brokerName()) == null) {
                 exceeded = exceeded.or(() -> checkGroupTopics(queue.brokerName(), 1));
-                bytes += RouteTableSizeEstimator.QUEUE + RouteTableSizeEstimator.DIFFERENT_QUEUE;
+                bytes += RouteTableSizeEstimator.QUEUE + bytesOf(new TopicQueueEntry(queue, PermOverride.NONE));
             }
         }
         return exceeded.isPresent() ? exceeded : checkBytes(bytes);
+    }
+
+    /** Returns the limit that a topic would exceed on a broker group that had it before the group was removed, if any. */
+    Optional<LimitExceeded> checkReturningQueues(String topic, TopicQueueEntry queue) {
+        long topicBytes = tables.topicQueueTable.contains(topic) ? 0 : RouteTableSizeEstimator.ofTopic(topic);
+        return checkReserve(topicBytes + RouteTableSizeEstimator.QUEUE + bytesOf(queue));
+    }
+
+    /** Returns the limit that the changed queues of a known topic would exceed, if any. */
+    Optional<LimitExceeded> checkChangedQueues(TopicQueueEntry queue) {
+        return checkReserve(bytesOf(queue));
+    }
+
+    /** Returns the limit that the mapping of a static topic would exceed, if any. */
+    Optional<LimitExceeded> checkMapping(TopicQueueMappingInfo mapping) {
+        long bytes = RouteTableSizeEstimator.of(mapping)
+                - tables.mapping(mapping.topic(), mapping.bname())
+                        .map(RouteTableSizeEstimator::of)
+                        .orElse(0L);
+        TopicEntry row = tables.topicQueueTable.get(mapping.topic());
+        if (row != null && row.find(mapping.bname()) != null) {
+            return checkReserve(bytes);
+        }
+        return checkStaticTopics(tables.mappings(mapping.topic()).isEmpty() ? 1 : 0)
+                .or(() -> checkBytes(bytes));
+    }
+
+    /** Returns the bytes of a queue entry, or 0 if it can share the entry of another topic. */
+    private long bytesOf(TopicQueueEntry queue) {
+        BrokerTopics topics = tables.topicQueueTable.topicsOf(queue.brokerName());
+        return topics != null && topics.has(queue) ? 0 : RouteTableSizeEstimator.DIFFERENT_QUEUE;
     }
 
     private Optional<LimitExceeded> checkBrokers(Broker broker, ConnectionId connection, List<BrokerLiveInfo> removed) {
@@ -113,25 +138,15 @@ final class RouteTableQuota {
         return (removed.isEmpty() ? brokerBytes : Math.min(0, brokerBytes)) + filterBytes;
     }
 
-    /**
-     * Returns whether the registration stays within the limits even if all its topics are new. This worst case is much
-     * cheaper to calculate than {@link TopicGrowth}.
-     */
-    private boolean fitsIfAllIsNew(Registration registration, long brokerBytes) {
-        List<TopicConfig> topics = registration.table().topics();
-        List<TopicQueueMappingInfo> mappings = registration.table().mappings();
+    /** Returns whether these topics stay within the limits even if all of them are new. */
+    boolean fitsIfAllIsNew(String brokerName, List<TopicConfig> topics) {
         long bytes = (RouteTableSizeEstimator.QUEUE + RouteTableSizeEstimator.DIFFERENT_QUEUE) * topics.size();
         for (TopicConfig topic : topics) {
             bytes += RouteTableSizeEstimator.ofTopic(topic.topicName());
         }
-        for (TopicQueueMappingInfo mapping : mappings) {
-            bytes += RouteTableSizeEstimator.of(mapping);
-        }
         return checkTopics(topics.size()).isEmpty()
-                && checkGroupTopics(registration.broker().brokerName(), topics.size())
-                        .isEmpty()
-                && checkStaticTopics(mappings.size()).isEmpty()
-                && checkBytes(brokerBytes + bytes).isEmpty();
+                && checkGroupTopics(brokerName, topics.size()).isEmpty()
+                && checkBytes(bytes).isEmpty();
     }
 
     private Optional<LimitExceeded> checkTopics(int added) {
@@ -149,5 +164,10 @@ final class RouteTableQuota {
 
     private Optional<LimitExceeded> checkBytes(long added) {
         return check("routeTablesMax", tables.bytes(), added, limits.bytes());
+    }
+
+    /** Returns the memory limit if these bytes fit neither below it nor into its reserve. */
+    Optional<LimitExceeded> checkReserve(long added) {
+        return check("routeTablesMax", tables.bytes() - limits.bytes() / 4, added, limits.bytes());
     }
 }

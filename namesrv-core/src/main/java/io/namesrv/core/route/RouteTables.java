@@ -1,17 +1,18 @@
 package io.namesrv.core.route;
 
-import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.MasterAddress;
+import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,9 +22,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The route tables, protected by the lock of {@link RouteInfoManager}. Operations read the tables directly. Only {@link
@@ -41,13 +44,13 @@ final class RouteTables {
     final Map<String, SortedSet<String>> clusterAddrTable = new HashMap<>();
 
     /**
-     * (cluster, address) → registered broker. The heartbeat time and the registration counters affect neither routes
+     * (broker name, address) → registered broker. The heartbeat time and the registration counters affect neither routes
      * nor indexes. Only these values may be updated under the read lock, with {@code computeIfPresent}.
      */
-    final ConcurrentMap<BrokerAddrInfo, BrokerLiveInfo> brokerLiveTable = new ConcurrentHashMap<>();
+    final ConcurrentNavigableMap<BrokerKey, BrokerLiveInfo> brokerLiveTable = new ConcurrentSkipListMap<>();
 
-    /** (cluster, address) → filter servers, never an empty list. */
-    final Map<BrokerAddrInfo, List<String>> filterServerTable = new HashMap<>();
+    /** (broker name, address) → filter servers, never an empty list. */
+    final Map<BrokerKey, List<String>> filterServerTable = new HashMap<>();
 
     /** static topic → broker name → queue mapping; the inner maps are immutable. */
     final Map<String, SortedMap<String, TopicQueueMappingInfo>> topicQueueMappingInfoTable = new ConcurrentHashMap<>();
@@ -56,7 +59,10 @@ final class RouteTables {
     Set<String> writeWithheld = Set.of();
 
     /** Index: connection → keys of the brokers whose last registration arrived over this connection. */
-    final Map<ConnectionId, Set<BrokerAddrInfo>> brokersOfConnection = new HashMap<>();
+    final Map<ConnectionId, Set<BrokerKey>> brokersOfConnection = new HashMap<>();
+
+    /** broker → the host from which it registered last. Restored brokers have no entry. */
+    final Map<BrokerKey, String> hostOfBroker = new HashMap<>();
 
     /** Index: broker name → static topics with a mapping of this broker. */
     final Map<String, Set<String>> mappedTopicsOfBroker = new HashMap<>();
@@ -85,16 +91,33 @@ final class RouteTables {
     /** How long queues from the snapshot stay in the tables if no registration confirms them, in milliseconds. */
     long restoredTimeoutMillis;
 
+    /** The broker groups whose permission changes were all made before the tables were restored. */
+    final Set<String> restoredPermOverrides = new HashSet<>();
+
+    /** The topics of the removed broker groups. */
+    final PreviousTopics previousTopics;
+
+    RouteTables(RouteTableLimits limits) {
+        previousTopics = new PreviousTopics(RouteTableQuota.previousTopicsBytes(limits));
+    }
+
     Optional<BrokerData> group(String brokerName) {
         return Optional.ofNullable(brokerAddrTable.get(brokerName)).map(BrokerGroupEntry::data);
     }
 
-    Optional<BrokerLiveInfo> live(String cluster, String addr) {
-        return Optional.ofNullable(brokerLiveTable.get(new BrokerAddrInfo(cluster, addr)));
+    Optional<BrokerLiveInfo> live(String brokerName, String addr) {
+        return Optional.ofNullable(brokerLiveTable.get(new BrokerKey(brokerName, addr)));
+    }
+
+    /** Returns the brokers of a cluster that have this address; usually at most one. */
+    Stream<BrokerLiveInfo> brokersAt(String cluster, String addr) {
+        return brokerLiveTable.tailMap(new BrokerKey("", addr)).values().stream()
+                .takeWhile(row -> row.brokerAddr().equals(addr))
+                .filter(row -> row.clusterName().equals(cluster));
     }
 
     List<String> filterServersOf(BrokerLiveInfo row) {
-        return filterServerTable.getOrDefault(row.key(), List.of());
+        return filterServerTable.getOrDefault(BrokerKey.of(row), List.of());
     }
 
     /**
@@ -108,12 +131,17 @@ final class RouteTables {
 
     /**
      * Returns a group with the members that are considered when its smallest broker id is determined. The result
-     * contains the members that clients see, except brokers that were loaded from the snapshot and have not registered
-     * yet. It includes brokers that became provisional after a pause, so that a pause does not trigger notifications.
+     * contains the members that clients see, except brokers without a role, and brokers that were loaded from the
+     * snapshot and have not registered yet. It includes brokers that became provisional after a pause, so that a pause
+     * does not trigger notifications.
      */
     Optional<BrokerData> announcedGroup(String brokerName) {
         return group(brokerName)
-                .flatMap(group -> filterMembers(group, row -> row.state().isVisible() && !row.isRestored()));
+                .flatMap(group -> filterMembers(
+                        group,
+                        row -> row.state().isVisible()
+                                && !row.isRestored()
+                                && row.broker().hasRole()));
     }
 
     /**
@@ -133,7 +161,7 @@ final class RouteTables {
     SortedMap<Long, String> addrsOf(BrokerData group, Predicate<BrokerLiveInfo> filter) {
         SortedMap<Long, String> addrs = new TreeMap<>(group.brokerAddrs());
         addrs.values()
-                .removeIf(addr -> live(group.cluster(), addr).filter(filter).isEmpty());
+                .removeIf(addr -> live(group.brokerName(), addr).filter(filter).isEmpty());
         return addrs;
     }
 
@@ -142,7 +170,7 @@ final class RouteTables {
         List<BrokerLiveInfo> members = new ArrayList<>();
         group(brokerName).ifPresent(group -> {
             for (String addr : group.brokerAddrs().values()) {
-                live(group.cluster(), addr).ifPresent(members::add);
+                live(group.brokerName(), addr).ifPresent(members::add);
             }
         });
         return members;
@@ -153,8 +181,8 @@ final class RouteTables {
      * brokerLiveTable}. The acting-master flag and the zone are those of the member with the smallest id.
      */
     BrokerData groupOf(String cluster, String brokerName, SortedMap<Long, String> addrs) {
-        String smallestAddr = Objects.requireNonNull(addrs.get(addrs.firstKey()));
-        BrokerLiveInfo firstMember = live(cluster, smallestAddr)
+        String smallestAddr = Objects.requireNonNull(addrs.get(BrokerData.minBrokerId(addrs)));
+        BrokerLiveInfo firstMember = live(brokerName, smallestAddr)
                 .orElseThrow(
                         () -> new IllegalStateException("member is missing in brokerLiveTable, group " + brokerName));
         return new BrokerData(cluster, brokerName, addrs, firstMember.enableActingMaster(), firstMember.zoneName());
@@ -167,7 +195,7 @@ final class RouteTables {
     Optional<MasterAddress> masterOf(String brokerName, long brokerId) {
         return group(brokerName)
                 .filter(group -> brokerId != MasterAddress.ID && group.hasMaster())
-                .flatMap(group -> live(group.cluster(), group.minBrokerAddr()))
+                .flatMap(group -> live(group.brokerName(), group.minBrokerAddr()))
                 .filter(live -> live.state().isAvailable())
                 .map(live -> new MasterAddress(live.brokerAddr(), live.haServerAddr()));
     }
@@ -198,7 +226,7 @@ final class RouteTables {
     List<BrokerLiveInfo> brokersOn(Set<ConnectionId> connections) {
         List<BrokerLiveInfo> brokers = new ArrayList<>();
         for (ConnectionId connection : connections) {
-            for (BrokerAddrInfo key : brokersOfConnection.getOrDefault(connection, Set.of())) {
+            for (BrokerKey key : brokersOfConnection.getOrDefault(connection, Set.of())) {
                 brokers.add(brokerLiveTable.get(key));
             }
         }

@@ -1,10 +1,10 @@
 package io.namesrv.core.route;
 
-import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.MinBrokerIdChange;
+import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteChange.Edit;
@@ -17,6 +17,7 @@ import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.RouteChange.QueuesAddition;
 import io.namesrv.core.data.RouteChange.WritePermEdit;
 import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -78,7 +79,7 @@ final class RouteTransaction {
             if (previous.isPresent() && current.isPresent()) {
                 BrokerData group = current.get();
                 BrokerLiveInfo smallest =
-                        tables.live(group.cluster(), group.minBrokerAddr()).orElseThrow();
+                        tables.live(group.brokerName(), group.minBrokerAddr()).orElseThrow();
                 MinBrokerIdChange.between(previous.get(), group, smallest.haServerAddr())
                         .ifPresent(changes::add);
             }
@@ -106,18 +107,18 @@ final class RouteTransaction {
 
     /** Adds or replaces a broker. */
     void putBroker(BrokerLiveInfo row) {
-        BrokerLiveInfo before = tables.brokerLiveTable.get(row.key());
+        BrokerLiveInfo before = tables.brokerLiveTable.get(BrokerKey.of(row));
         if (before == null || before.brokerId() != row.brokerId() || before.state() != row.state()) {
             previousGroups.computeIfAbsent(row.brokerName(), tables::announcedGroup);
         }
-        tables.brokerLiveTable.put(row.key(), row);
+        tables.brokerLiveTable.put(BrokerKey.of(row), row);
         tables.otherBytes += RouteTableSizeEstimator.of(row.broker());
         if (before != null) {
             release(before);
         }
         tables.brokersOfConnection
-                .computeIfAbsent(row.connection(), connection -> new HashSet<>(2))
-                .add(row.key());
+                .computeIfAbsent(row.connection(), connection -> new TreeSet<>())
+                .add(BrokerKey.of(row));
         if (before == null || !isInvisibleChange(before, row)) {
             record(row.brokerName(), new MemberEdit(Optional.ofNullable(before), Optional.of(row)));
         }
@@ -132,9 +133,10 @@ final class RouteTransaction {
      */
     void removeBroker(BrokerLiveInfo row) {
         previousGroups.computeIfAbsent(row.brokerName(), tables::announcedGroup);
-        putFilterServers(row.key(), row.brokerName(), List.of());
-        tables.brokerLiveTable.remove(row.key());
-        tables.registrationCache.removeParts(row.key());
+        putFilterServers(row.broker(), List.of());
+        tables.brokerLiveTable.remove(BrokerKey.of(row));
+        tables.hostOfBroker.remove(BrokerKey.of(row));
+        tables.registrationCache.remove(row.broker());
         release(row);
         record(row.brokerName(), new MemberEdit(Optional.of(row), Optional.empty()));
     }
@@ -158,25 +160,34 @@ final class RouteTransaction {
                 regroup(group.cluster(), group.brokerName(), addrs);
             }
         }
+        for (String brokerName : emptyGroups.keySet()) {
+            BrokerTopics topics = tables.topicQueueTable.topicsOf(brokerName);
+            if (topics != null) {
+                tables.previousTopics.remember(brokerName, topics.rows());
+            }
+        }
         tables.topicQueueTable.removeAll(emptyGroups.keySet(), version).ifPresent(edits::add);
         emptyGroups.values().forEach(this::removeGroup);
     }
 
     /**
-     * Moves a broker and its filter servers to another cluster, which must not contain the broker's address yet. Call
-     * {@link #regroup} afterwards.
+     * Moves a broker and its filter servers to another cluster. Call {@link #regroup} afterwards.
      */
     void moveMember(BrokerLiveInfo row, String cluster) {
         List<String> filterServers = tables.filterServersOf(row);
         BrokerLiveInfo moved = row.inCluster(cluster);
+        String host = tables.hostOfBroker.get(BrokerKey.of(row));
         removeBroker(row);
         putBroker(moved);
-        putFilterServers(moved.key(), moved.brokerName(), filterServers);
+        if (host != null) {
+            tables.hostOfBroker.put(BrokerKey.of(moved), host);
+        }
+        putFilterServers(moved.broker(), filterServers);
     }
 
     private void release(BrokerLiveInfo row) {
         tables.otherBytes -= RouteTableSizeEstimator.of(row.broker());
-        removeFromIndex(tables.brokersOfConnection, row.connection(), row.key());
+        removeFromIndex(tables.brokersOfConnection, row.connection(), BrokerKey.of(row));
     }
 
     private static boolean isInvisibleChange(BrokerLiveInfo first, BrokerLiveInfo second) {
@@ -220,6 +231,7 @@ final class RouteTransaction {
     private void removeGroup(BrokerData group) {
         String brokerName = group.brokerName();
         tables.brokerAddrTable.remove(brokerName);
+        tables.restoredPermOverrides.remove(brokerName);
         tables.groupsVersion = version;
         removeFromIndex(tables.clusterAddrTable, group.cluster(), brokerName);
         for (String topic : List.copyOf(tables.mappedTopicsOfBroker.getOrDefault(brokerName, Set.of()))) {
@@ -229,7 +241,8 @@ final class RouteTransaction {
     }
 
     /** Sets the filter servers of a broker. An empty list removes the filter servers. */
-    void putFilterServers(BrokerAddrInfo key, String brokerName, List<String> after) {
+    void putFilterServers(Broker broker, List<String> after) {
+        BrokerKey key = BrokerKey.of(broker);
         List<String> before =
                 after.isEmpty() ? tables.filterServerTable.remove(key) : tables.filterServerTable.put(key, after);
         List<String> previous = before == null ? List.of() : before;
@@ -238,8 +251,8 @@ final class RouteTransaction {
         if (previous.equals(after)) {
             return;
         }
-        record(brokerName, new FilterServerEdit(key, brokerName, previous, after));
-        bumpGroupVersion(brokerName);
+        record(key.brokerName(), new FilterServerEdit(broker.key(), key.brokerName(), previous, after));
+        bumpGroupVersion(key.brokerName());
     }
 
     private void bumpGroupVersion(String brokerName) {
@@ -314,6 +327,9 @@ final class RouteTransaction {
      */
     void restoreQueue(String topic, TopicQueueEntry queue) {
         tables.topicQueueTable.put(tables.topicQueueTable.getOrAdd(topic), null, queue, version);
+        if (queue.permOverride() != PermOverride.NONE) {
+            tables.restoredPermOverrides.add(queue.brokerName());
+        }
     }
 
     /** Removes the queues and the mapping of a topic on a broker. Removes the topic too if no queues remain. */

@@ -33,7 +33,13 @@ final class TopicOperations {
             ConnectionId connection) {
         RouteTransaction transaction = new RouteTransaction(tables);
         int topics = changePerm(tables, transaction, brokerName, mark);
+        tables.restoredPermOverrides.remove(brokerName);
         return new WritePermResult(topics, transaction.commit(cause, Optional.of(connection)));
+    }
+
+    /** Discards the permission changes of operators for all topics of a broker. */
+    static void resetPerm(RouteTables tables, RouteTransaction transaction, String brokerName) {
+        changePerm(tables, transaction, brokerName, TopicQueueEntry::asDeclared);
     }
 
     private static int changePerm(
@@ -60,7 +66,7 @@ final class TopicOperations {
         SortedSet<String> restoredBrokers = new TreeSet<>(tables.writeWithheld);
         restoredBrokers.removeIf(brokerNames::contains);
         transaction.withholdWrite(brokerNames);
-        restoredBrokers.forEach(brokerName -> changePerm(tables, transaction, brokerName, TopicQueueEntry::asDeclared));
+        restoredBrokers.forEach(brokerName -> resetPerm(tables, transaction, brokerName));
         return transaction.commit(Cause.KV_CHANGED, Optional.empty());
     }
 
@@ -110,7 +116,7 @@ final class TopicOperations {
         boolean allRegistered =
                 queues.stream().allMatch(queue -> tables.brokerAddrTable.containsKey(queue.brokerName()));
         if (allRegistered && !queues.isEmpty()) {
-            Optional<LimitExceeded> exceeded = new RouteTableQuota(tables, limits).findExceededLimit(topic, queues);
+            Optional<LimitExceeded> exceeded = new RouteTableQuota(tables, limits).checkNewQueues(topic, queues);
             if (exceeded.isPresent()) {
                 return new LimitReached(exceeded.get());
             }

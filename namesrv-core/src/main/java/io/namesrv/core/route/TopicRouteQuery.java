@@ -1,7 +1,7 @@
 package io.namesrv.core.route;
 
-import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteLayout;
@@ -66,7 +66,7 @@ final class TopicRouteQuery {
             BrokerData data = visible.get();
             boolean masterAway = data.enableActingMaster() && !data.hasMaster();
             queueDatas.add(toQueueData(queue, masterAway || tables.writeWithheld.contains(queue.brokerName())));
-            if (substitute && masterAway) {
+            if (substitute && masterAway && data.minBrokerId() > MasterAddress.ID) {
                 actingMasterIds.put(data.brokerName(), data.minBrokerId());
                 data = data.withMinimumAsMaster();
             }
@@ -91,7 +91,7 @@ final class TopicRouteQuery {
             return;
         }
         for (String addr : group.brokerAddrs().values()) {
-            List<String> filterServers = tables.filterServerTable.get(new BrokerAddrInfo(group.cluster(), addr));
+            List<String> filterServers = tables.filterServerTable.get(new BrokerKey(group.brokerName(), addr));
             if (filterServers != null) {
                 result.put(addr, filterServers);
             }

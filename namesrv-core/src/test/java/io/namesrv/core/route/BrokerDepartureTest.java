@@ -21,7 +21,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.core.data.BrokerAddrInfo;
-import io.namesrv.core.data.BrokerIdentityPolicy;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerRemovalResult;
 import io.namesrv.core.data.ConnectionId;
@@ -333,16 +332,9 @@ class BrokerDepartureTest {
 
     @Test
     void removed_brokers_leave_no_connection_in_the_index() {
-        RouteTables tables = new RouteTables();
+        RouteTables tables = new RouteTables(RouteTableLimits.NONE);
         for (long number = 1; number <= 3; number++) {
-            RegisterBrokerOperation.apply(
-                    tables,
-                    RouteTableLimits.NONE,
-                    BrokerIdentityPolicy.LATEST,
-                    new RegistrationTopicWriter(master().build()),
-                    new ConnectionId(number),
-                    0,
-                    false);
+            SampleBrokers.register(tables, master().build(), new ConnectionId(number));
         }
 
         BrokerRemoval.apply(

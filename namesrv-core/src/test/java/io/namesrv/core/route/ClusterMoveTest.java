@@ -22,7 +22,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerRemovalResult;
 import io.namesrv.core.data.ClusterInfo;
-import io.namesrv.core.data.MinBrokerIdChange;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.RegistrationConflict;
@@ -30,7 +29,6 @@ import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -204,32 +202,17 @@ class ClusterMoveTest {
     }
 
     @Test
-    void moving_member_is_removed_if_its_address_was_registered_later_by_another_broker() {
+    void moving_member_and_another_broker_with_its_address_both_stay() {
         tables.register(master());
         tables.register(slave());
         tables.register(otherMaster().cluster(OTHER_CLUSTER).addr(SLAVE_ADDR));
 
         Registered result = tables.register(master().cluster(OTHER_CLUSTER));
 
-        assertThat(tables.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR));
+        assertThat(tables.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR, 1, SLAVE_ADDR));
         assertThat(tables.members(OTHER_BROKER)).isEqualTo(addrs(0, SLAVE_ADDR));
         assertThat(result.conflicts())
-                .containsExactly(
-                        new RegistrationConflict(
-                                Kind.ADDRESS_TAKEN_OVER, SLAVE_ADDR, BROKER + "/1", OTHER_BROKER + "/0"),
-                        new RegistrationConflict(Kind.GROUP_MOVED, BROKER, CLUSTER, OTHER_CLUSTER));
-    }
-
-    @Test
-    void moving_member_replaces_an_earlier_registration_of_its_address() {
-        tables.register(otherMaster().cluster(OTHER_CLUSTER).addr(SLAVE_ADDR));
-        tables.register(master());
-        tables.register(slave());
-
-        tables.register(master().cluster(OTHER_CLUSTER));
-
-        assertThat(tables.routes.clusterInfo())
-                .isEqualTo(oneGroup(OTHER_CLUSTER, addrs(0, MASTER_ADDR, 1, SLAVE_ADDR)));
+                .containsExactly(new RegistrationConflict(Kind.GROUP_MOVED, BROKER, CLUSTER, OTHER_CLUSTER));
     }
 
     // ---- notifications
@@ -243,35 +226,6 @@ class ClusterMoveTest {
         Registered result =
                 tables.register(master().acting().cluster(OTHER_CLUSTER).addr(THIRD_ADDR));
 
-        assertThat(result.minBrokerIdChanges()).isEmpty();
-    }
-
-    @Test
-    void smallest_id_that_is_lost_in_a_move_is_reported_as_removed() {
-        tables.register(master().acting());
-        tables.register(slave().acting());
-        tables.register(otherMaster().cluster(OTHER_CLUSTER).addr(MASTER_ADDR));
-
-        Registered result = tables.register(slave().acting().cluster(OTHER_CLUSTER));
-
-        assertThat(result.minBrokerIdChanges())
-                .containsExactly(new MinBrokerIdChange(
-                        BROKER, 1, SLAVE_ADDR, Optional.empty(), Optional.of(MASTER_ADDR), List.of(SLAVE_ADDR)));
-    }
-
-    /**
-     * Both members of broker-a lose their address in one transaction: one to the registering broker, one to a member
-     * that moves with it.
-     */
-    @Test
-    void removed_group_is_not_notified() {
-        tables.register(master().acting());
-        tables.register(slave().acting());
-        tables.register(otherMaster().id(1).cluster(OTHER_CLUSTER).addr(SLAVE_ADDR));
-
-        Registered result = tables.register(otherMaster().addr(MASTER_ADDR));
-
-        assertThat(tables.members(BROKER)).isEmpty();
         assertThat(result.minBrokerIdChanges()).isEmpty();
     }
 

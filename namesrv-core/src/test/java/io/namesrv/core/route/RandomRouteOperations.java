@@ -30,7 +30,11 @@ final class RandomRouteOperations {
     /** An operation on the route tables. */
     sealed interface Operation {}
 
-    record Register(Registration registration, ConnectionId connection, boolean deleteMissing) implements Operation {}
+    record Register(Registration registration, ConnectionId connection, boolean deleteMissing) implements Operation {
+        String host() {
+            return hostOf(connection);
+        }
+    }
 
     record Unregister(String cluster, String name, String addr) implements Operation {}
 
@@ -42,9 +46,9 @@ final class RandomRouteOperations {
 
     record Restart() implements Operation {}
 
-    record Heartbeat(String cluster, String addr) implements Operation {}
+    record Heartbeat(String cluster, String name, String addr) implements Operation {}
 
-    record Query(String cluster, String addr) implements Operation {}
+    record Query(String cluster, String name, String addr) implements Operation {}
 
     record Wipe(String name) implements Operation {}
 
@@ -65,6 +69,11 @@ final class RandomRouteOperations {
 
     RandomRouteOperations(long seed) {
         this.random = new Random(seed);
+    }
+
+    /** Returns the host of a connection. Most connections come from the same host. */
+    static String hostOf(ConnectionId connection) {
+        return connection.value() == 1 ? "host-1" : "host-2";
     }
 
     Operation next() {
@@ -91,10 +100,10 @@ final class RandomRouteOperations {
             return random.nextInt(3) == 0 ? new Restart() : new Pause(5_001 + random.nextInt(200_000));
         }
         if (dice < 77) {
-            return new Heartbeat(pick(CLUSTERS), pick(ADDRS));
+            return new Heartbeat(pick(CLUSTERS), pick(NAMES), pick(ADDRS));
         }
         if (dice < 81) {
-            return new Query(pick(CLUSTERS), pick(ADDRS));
+            return new Query(pick(CLUSTERS), pick(NAMES), pick(ADDRS));
         }
         if (dice < 84) {
             return new Wipe(pick(NAMES));
@@ -146,7 +155,7 @@ final class RandomRouteOperations {
                 new Registration.Broker(
                         pick(CLUSTERS),
                         name,
-                        random.nextInt(3),
+                        random.nextInt(10) == 0 ? -1 : random.nextInt(3),
                         pick(ADDRS),
                         pick(List.of("", "ha1", "ha2")),
                         pick(List.of(ActingMasterSupport.values())),

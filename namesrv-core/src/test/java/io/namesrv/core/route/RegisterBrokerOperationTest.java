@@ -22,7 +22,6 @@ import static io.namesrv.core.route.SampleBrokers.stateVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerData;
-import io.namesrv.core.data.BrokerIdentityPolicy;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ClusterInfo;
@@ -408,15 +407,8 @@ class RegisterBrokerOperationTest {
     void unconfirmed_member_does_not_keep_its_id() {
         RouteTables tables = withProvisionalMaster();
 
-        RegisterBrokerResult result = RegisterBrokerOperation.apply(
-                tables,
-                RouteTableLimits.NONE,
-                BrokerIdentityPolicy.LATEST,
-                new RegistrationTopicWriter(
-                        master().addr(THIRD_ADDR).version(stateVersion(1)).build()),
-                CONNECTION,
-                0,
-                false);
+        RegisterBrokerResult result = SampleBrokers.register(
+                tables, master().addr(THIRD_ADDR).version(stateVersion(1)).build(), CONNECTION);
 
         assertThat(result).isInstanceOf(Registered.class);
         assertThat(RouteInvariants.violations(tables)).isEmpty();
@@ -426,14 +418,7 @@ class RegisterBrokerOperationTest {
     void unconfirmed_master_is_not_returned_to_slaves() {
         RouteTables tables = withProvisionalMaster();
 
-        RegisterBrokerResult result = RegisterBrokerOperation.apply(
-                tables,
-                RouteTableLimits.NONE,
-                BrokerIdentityPolicy.LATEST,
-                new RegistrationTopicWriter(slave().build()),
-                CONNECTION,
-                0,
-                false);
+        RegisterBrokerResult result = SampleBrokers.register(tables, slave().build(), CONNECTION);
 
         assertThat(result)
                 .isInstanceOfSatisfying(
@@ -442,15 +427,8 @@ class RegisterBrokerOperationTest {
     }
 
     private static RouteTables withProvisionalMaster() {
-        RouteTables tables = new RouteTables();
-        RegisterBrokerOperation.apply(
-                tables,
-                RouteTableLimits.NONE,
-                BrokerIdentityPolicy.LATEST,
-                new RegistrationTopicWriter(master().version(stateVersion(2)).build()),
-                CONNECTION,
-                0,
-                false);
+        RouteTables tables = new RouteTables(RouteTableLimits.NONE);
+        SampleBrokers.register(tables, master().version(stateVersion(2)).build(), CONNECTION);
         tables.brokerLiveTable.replaceAll((key, row) -> provisional(row));
         return tables;
     }

@@ -183,10 +183,10 @@ class RegistrationRenewalPropertyTest {
                 return clock.millis();
             }
             if (operation instanceof Heartbeat s) {
-                return routes.heartbeat(s.cluster(), s.addr());
+                return routes.heartbeat(s.cluster(), s.name(), s.addr());
             }
             if (operation instanceof Query s) {
-                return routes.heartbeat(s.cluster(), s.addr());
+                return routes.heartbeat(s.cluster(), s.name(), s.addr());
             }
             if (operation instanceof Wipe s) {
                 return routes.wipeWritePermOfBroker(s.name(), OPERATOR);

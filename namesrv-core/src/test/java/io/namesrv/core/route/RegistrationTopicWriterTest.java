@@ -21,7 +21,6 @@ import static io.namesrv.core.route.SampleBrokers.topic;
 import static io.namesrv.core.route.SampleBrokers.topicWithPerm;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.core.data.BrokerIdentityPolicy;
 import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.Registration;
@@ -568,27 +567,23 @@ class RegistrationTopicWriterTest {
 
     @Test
     void topics_that_change_after_the_comparison_are_overwritten() {
-        RouteTables tables = new RouteTables();
-        write(tables, new RegistrationTopicWriter(master().build()));
-        RegistrationTopicWriter diff =
-                new RegistrationTopicWriter(master().version(NEXT_VERSION).build()).compare(tables);
-        write(
+        RouteTables tables = new RouteTables(RouteTableLimits.NONE);
+        SampleBrokers.register(tables, master().build(), CONNECTION);
+        Registration registration = master().version(NEXT_VERSION).build();
+        RegistrationTopicWriter compared = new RegistrationTopicWriter(registration).compare(tables);
+        SampleBrokers.register(
                 tables,
-                new RegistrationTopicWriter(master().version(new DataVersion(0, 9, 9))
+                master().version(new DataVersion(0, 9, 9))
                         .topics(MORE_ORDERS, TBW102)
-                        .build()));
+                        .build(),
+                CONNECTION);
 
-        write(tables, diff);
+        SampleBrokers.register(tables, registration, CONNECTION, compared);
 
         assertThat(tables.topicQueueTable.rows())
                 .allSatisfy(row -> assertThat(row.queues())
                         .extracting(queue -> queue.declared().readQueueNums())
                         .containsExactly(row.topic().equals("orders") ? 4 : 8));
         assertThat(RouteInvariants.violations(tables)).isEmpty();
-    }
-
-    private static void write(RouteTables tables, RegistrationTopicWriter diff) {
-        RegisterBrokerOperation.apply(
-                tables, RouteTableLimits.NONE, BrokerIdentityPolicy.LATEST, diff, CONNECTION, 0, false);
     }
 }

@@ -153,7 +153,7 @@ class RouteInfoManagerPropertyTest {
             routes = new RouteInfoManager(clock, RouteTableLimits.NONE);
             routes.withholdWritePerm(model.withheld());
             RestoreResult result = routes.restore(snapshot, 120_000);
-            model.restart(clock.millis(), snapshot.members());
+            model.restart(clock.millis());
             assertSame("skipped entries", result.skipped(), 0);
             replica.restart(model, routes.version());
             routesByVersion.clear(); // versions start again after a restart
@@ -203,17 +203,17 @@ class RouteInfoManagerPropertyTest {
                 return Optional.empty();
             }
             if (operation instanceof Heartbeat s) {
-                HeartbeatResult heartbeat = routes.heartbeat(s.cluster(), s.addr());
+                HeartbeatResult heartbeat = routes.heartbeat(s.cluster(), s.name(), s.addr());
                 assertThat(new HashSet<>(heartbeat.minBrokerIdChanges()))
-                        .isEqualTo(model.changesAfterHeartbeat(s.cluster(), s.addr(), clock.millis()));
+                        .isEqualTo(model.changesAfterHeartbeat(s.cluster(), s.name(), s.addr(), clock.millis()));
                 assertThat(heartbeat.broker().isPresent())
-                        .isEqualTo(model.heartbeat(s.cluster(), s.addr(), clock.millis()));
+                        .isEqualTo(model.heartbeat(s.cluster(), s.name(), s.addr(), clock.millis()));
                 return Optional.of(heartbeat.change());
             }
             if (operation instanceof Query s) {
-                HeartbeatResult heartbeat = routes.heartbeat(s.cluster(), s.addr());
+                HeartbeatResult heartbeat = routes.heartbeat(s.cluster(), s.name(), s.addr());
                 assertThat(heartbeat.dataVersion())
-                        .isEqualTo(model.queryDataVersion(s.cluster(), s.addr(), clock.millis()));
+                        .isEqualTo(model.queryDataVersion(s.cluster(), s.name(), s.addr(), clock.millis()));
                 return Optional.of(heartbeat.change());
             }
             if (operation instanceof Wipe s) {
@@ -255,7 +255,8 @@ class RouteInfoManagerPropertyTest {
         }
 
         private Optional<RouteChange> register(Register s) {
-            RegisterBrokerResult result = routes.registerBroker(s.registration(), s.connection(), s.deleteMissing());
+            RegisterBrokerResult result =
+                    routes.registerBroker(s.registration(), s.connection(), s.host(), s.deleteMissing(), null);
             Outcome expected = model.register(s.registration(), s.connection(), clock.millis(), s.deleteMissing());
             if (!(result instanceof Registered registered)) {
                 assertThat(expected.accepted()).as("accepted").isFalse();
@@ -277,7 +278,7 @@ class RouteInfoManagerPropertyTest {
 
         private static Optional<RouteChange> compareRemoval(BrokerRemovalResult result, Removal expected, Cause cause) {
             HashSet<Object> brokers = new HashSet<>();
-            result.brokers().forEach(row -> brokers.add(row.key()));
+            result.brokers().forEach(row -> brokers.add(BrokerKey.of(row)));
             assertThat(brokers).as("removed brokers").isEqualTo(expected.brokers());
             assertThat(result.minBrokerIdChanges()).containsExactlyInAnyOrderElementsOf(expected.changes());
             assertThat(result.orphanedConnections()).containsExactlyInAnyOrderElementsOf(expected.orphans());
@@ -462,6 +463,7 @@ class RouteInfoManagerPropertyTest {
             }
             return edit instanceof FilterServerEdit servers
                     && groups.stream()
+                            .filter(group -> group.brokerName().equals(servers.brokerName()))
                             .anyMatch(group -> group.cluster()
                                             .equals(servers.broker().clusterName())
                                     && group.brokerAddrs()

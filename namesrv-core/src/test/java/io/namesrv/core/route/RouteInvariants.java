@@ -1,6 +1,5 @@
 package io.namesrv.core.route;
 
-import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
@@ -89,19 +88,22 @@ public final class RouteInvariants {
     }
 
     private void membersAndLiveRowsAgree() {
-        Set<BrokerAddrInfo> members = new HashSet<>();
+        Set<BrokerKey> members = new HashSet<>();
         for (BrokerGroupEntry row : tables.brokerAddrTable.values()) {
             BrokerData group = row.data();
             require(!group.brokerName().isEmpty(), "broker group without a name", group);
             group.brokerAddrs().forEach((id, addr) -> {
-                BrokerAddrInfo key = new BrokerAddrInfo(group.cluster(), addr);
+                BrokerKey key = new BrokerKey(group.brokerName(), addr);
                 require(!addr.isEmpty(), "broker without an address", group);
-                require(members.add(key), "address is registered twice in a cluster", key);
+                require(members.add(key), "address is registered twice in a group", key);
                 BrokerLiveInfo live = tables.brokerLiveTable.get(key);
-                boolean matches = live != null && live.brokerName().equals(group.brokerName()) && live.brokerId() == id;
+                boolean matches = live != null
+                        && live.brokerName().equals(group.brokerName())
+                        && live.brokerId() == id
+                        && live.clusterName().equals(group.cluster());
                 require(matches, "group member does not match its entry in brokerLiveTable", key + " " + live);
             });
-            boolean matchesSmallest = tables.live(group.cluster(), group.minBrokerAddr())
+            boolean matchesSmallest = tables.live(group.brokerName(), group.minBrokerAddr())
                     .filter(live -> live.enableActingMaster() == group.enableActingMaster()
                             && live.zoneName().equals(group.zoneName()))
                     .isPresent();
@@ -115,7 +117,7 @@ public final class RouteInvariants {
         }
         tables.brokerLiveTable.forEach((key, live) -> {
             require(members.contains(key), "brokerLiveTable has a broker that is not in a group", key);
-            require(key.equals(live.key()), "brokerLiveTable has a broker under a wrong key", key);
+            require(key.equals(BrokerKey.of(live)), "brokerLiveTable has a broker under a wrong key", key);
         });
     }
 
@@ -154,13 +156,16 @@ public final class RouteInvariants {
     }
 
     private void indexesAgree() {
-        Map<ConnectionId, Set<BrokerAddrInfo>> connections = new HashMap<>();
+        Map<ConnectionId, Set<BrokerKey>> connections = new HashMap<>();
         tables.brokerLiveTable
                 .values()
                 .forEach(live -> connections
                         .computeIfAbsent(live.connection(), id -> new HashSet<>())
-                        .add(live.key()));
+                        .add(BrokerKey.of(live)));
         require(connections.equals(tables.brokersOfConnection), "wrong index of connections, expected", connections);
+        tables.hostOfBroker
+                .keySet()
+                .forEach(key -> require(tables.brokerLiveTable.containsKey(key), "host of an unknown broker", key));
 
         Map<String, Set<String>> topics = new HashMap<>();
         tables.topicQueueTable

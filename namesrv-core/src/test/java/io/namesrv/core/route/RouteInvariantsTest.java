@@ -5,7 +5,6 @@ import static io.namesrv.core.route.SampleBrokers.CLUSTER;
 import static io.namesrv.core.route.SampleBrokers.CONNECTION;
 import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
 import static io.namesrv.core.route.SampleBrokers.ORDERS;
-import static io.namesrv.core.route.SampleBrokers.OTHER_BROKER;
 import static io.namesrv.core.route.SampleBrokers.OTHER_CONNECTION;
 import static io.namesrv.core.route.SampleBrokers.THIRD_ADDR;
 import static io.namesrv.core.route.SampleBrokers.addrs;
@@ -15,9 +14,7 @@ import static io.namesrv.core.route.SampleBrokers.mapping;
 import static io.namesrv.core.route.SampleBrokers.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerData;
-import io.namesrv.core.data.BrokerIdentityPolicy;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicQueueEntry;
@@ -42,17 +39,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class RouteInvariantsTest {
     private static RouteTables consistentTables() {
-        RouteTables tables = new RouteTables();
-        RegisterBrokerOperation.apply(
+        RouteTables tables = new RouteTables(RouteTableLimits.NONE);
+        SampleBrokers.register(
                 tables,
-                RouteTableLimits.NONE,
-                BrokerIdentityPolicy.LATEST,
-                new RegistrationTopicWriter(master().mappings(mapping("orders", BROKER, 1))
+                master().mappings(mapping("orders", BROKER, 1))
                         .filterServers("10.0.0.1:1")
-                        .build()),
-                CONNECTION,
-                0,
-                false);
+                        .build(),
+                CONNECTION);
         return tables;
     }
 
@@ -60,7 +53,7 @@ class RouteInvariantsTest {
         return Arguments.of(message, change);
     }
 
-    private static final BrokerAddrInfo KEY = new BrokerAddrInfo(CLUSTER, MASTER_ADDR);
+    private static final BrokerKey KEY = new BrokerKey(BROKER, MASTER_ADDR);
 
     static Stream<Arguments> violations() {
         return Stream.of(
@@ -90,10 +83,9 @@ class RouteInvariantsTest {
                         t -> t.topicQueueMappingInfoTable.put(
                                 "lost", new TreeMap<>(Map.of("nobody", mapping("lost", "nobody", 1))))),
                 violation(
-                        "address is registered twice in a cluster",
-                        t -> t.brokerAddrTable.put(
-                                OTHER_BROKER,
-                                groupEntry(new BrokerData(CLUSTER, OTHER_BROKER, addrs(0, MASTER_ADDR), false, "")))),
+                        "address is registered twice in a group",
+                        t -> t.brokerAddrTable.put(BROKER, groupEntry(group(addrs(0, MASTER_ADDR, 1, MASTER_ADDR))))),
+                violation("host of an unknown broker", t -> t.hostOfBroker.put(new BrokerKey(BROKER, THIRD_ADDR), "")),
                 violation(
                         "visible members of a group are outdated",
                         t -> t.brokerLiveTable.computeIfPresent(
@@ -117,7 +109,7 @@ class RouteInvariantsTest {
                 violation(
                         "brokerLiveTable has a broker that is not in a group",
                         t -> t.brokerLiveTable.put(
-                                new BrokerAddrInfo(CLUSTER, THIRD_ADDR),
+                                new BrokerKey(BROKER, THIRD_ADDR),
                                 liveRow(master().addr(THIRD_ADDR).build(), 0))),
                 violation(
                         "brokerLiveTable has a broker under a wrong key",
@@ -125,7 +117,7 @@ class RouteInvariantsTest {
                                 KEY, liveRow(master().addr(THIRD_ADDR).build(), 0))),
                 violation(
                         "filter servers of an unknown broker",
-                        t -> t.filterServerTable.put(new BrokerAddrInfo(CLUSTER, THIRD_ADDR), List.of("f"))),
+                        t -> t.filterServerTable.put(new BrokerKey(BROKER, THIRD_ADDR), List.of("f"))),
                 violation("empty list of filter servers", t -> t.filterServerTable.put(KEY, List.of())),
                 violation(
                         "wrong index of connections, expected",

@@ -2,9 +2,7 @@ package io.namesrv.core.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerData;
-import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Edit;
 import io.namesrv.core.data.RouteChange.FilterServerEdit;
@@ -30,11 +28,11 @@ import java.util.TreeSet;
  * each edit is correct.
  */
 final class RouteReplica {
-    private final Map<BrokerAddrInfo, String> liveRows = new HashMap<>();
+    private final Map<BrokerKey, String> liveRows = new HashMap<>();
     private final Map<String, BrokerData> groups = new TreeMap<>();
     private final Map<String, Map<String, String>> queues = new TreeMap<>();
     private final Map<String, Map<String, TopicQueueMappingInfo>> mappings = new TreeMap<>();
-    private final Map<BrokerAddrInfo, List<String>> filterServers = new HashMap<>();
+    private final Map<BrokerKey, List<String>> filterServers = new HashMap<>();
     private final Set<String> withheld = new TreeSet<>();
     private long version;
 
@@ -56,8 +54,7 @@ final class RouteReplica {
         if (edit instanceof MemberEdit member) {
             Optional<String> before = member.before().map(RouteTableModel::describe);
             Optional<String> after = member.after().map(RouteTableModel::describe);
-            BrokerAddrInfo key =
-                    member.after().or(member::before).map(BrokerLiveInfo::key).orElseThrow();
+            BrokerKey key = member.after().or(member::before).map(BrokerKey::of).orElseThrow();
             replace(liveRows, key, before, after);
         } else if (edit instanceof GroupEdit group) {
             String name =
@@ -87,7 +84,7 @@ final class RouteReplica {
         } else if (edit instanceof FilterServerEdit servers) {
             replace(
                     filterServers,
-                    servers.broker(),
+                    new BrokerKey(servers.brokerName(), servers.broker().brokerAddr()),
                     Optional.of(servers.before()).filter(list -> !list.isEmpty()),
                     Optional.of(servers.after()).filter(list -> !list.isEmpty()));
         } else if (edit instanceof WritePermEdit perm) {

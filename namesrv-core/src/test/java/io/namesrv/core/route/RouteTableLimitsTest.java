@@ -8,7 +8,6 @@ import static io.namesrv.core.route.SampleBrokers.OPERATOR;
 import static io.namesrv.core.route.SampleBrokers.OTHER_BROKER;
 import static io.namesrv.core.route.SampleBrokers.OTHER_CLUSTER;
 import static io.namesrv.core.route.SampleBrokers.OTHER_CONNECTION;
-import static io.namesrv.core.route.SampleBrokers.SLAVE_ADDR;
 import static io.namesrv.core.route.SampleBrokers.mapping;
 import static io.namesrv.core.route.SampleBrokers.master;
 import static io.namesrv.core.route.SampleBrokers.otherMaster;
@@ -24,13 +23,14 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RegisterBrokerResult.LimitReached;
 import io.namesrv.core.data.RegisterTopicResult;
 import io.namesrv.core.data.RouteTableLimits;
-import io.namesrv.core.data.RouteTableSizes;
+import io.namesrv.core.data.SkippedTopics;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.route.SampleBrokers.QueryResults;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
@@ -56,19 +56,13 @@ class RouteTableLimitsTest {
         assertRejected(tables, broker, OTHER_CONNECTION, false, new LimitExceeded(key, max));
     }
 
-    // ---- topics
-
-    @Test
-    void registration_beyond_the_topic_limit_is_rejected_and_existing_topics_can_be_renewed() {
-        TestTables tables = new TestTables(new RouteTableLimits(3, ANY, ANY, ANY, ANY, ANY, Long.MAX_VALUE));
-        tables.register(master());
-
-        assertRejected(tables, otherMaster().topics(topic("a"), topic("b"), topic("orders")), "topicsMax", 3);
-        tables.register(otherMaster().topics(topic("a"), topic("a"), topic("orders")));
-        assertRejected(tables, master().version(NEXT_VERSION).topics(topic("orders"), topic("b")), "topicsMax", 3);
-        tables.register(master().version(NEXT_VERSION));
-        assertThat(tables.topics()).containsExactly("TBW102", "a", "orders");
+    private static void assertSkipped(
+            TestTables tables, RegistrationBuilder broker, String key, long max, int count, String example) {
+        assertThat(tables.register(broker).skipped())
+                .contains(new SkippedTopics(new LimitExceeded(key, max), count, example));
     }
+
+    // ---- topics
 
     @Test
     void ignored_topics_of_a_slave_do_not_count() {
@@ -99,27 +93,14 @@ class RouteTableLimitsTest {
         TestTables tables = new TestTables(new RouteTableLimits(ANY, 3, ANY, ANY, ANY, ANY, Long.MAX_VALUE));
         tables.register(master());
 
-        assertRejected(tables, master().version(NEXT_VERSION).topics(topic("a"), topic("b")), "topicsPerBrokerMax", 3);
-        tables.register(master().version(NEXT_VERSION).topics(topic("a"), topic("orders")));
+        assertSkipped(
+                tables, master().version(NEXT_VERSION).topics(topic("a"), topic("b")), "topicsPerBrokerMax", 3, 1, "b");
         tables.register(otherMaster().topics(topic("b"), topic("c"), topic("d")));
+
+        assertThat(tables.routes.topicsOfBroker(BROKER)).containsExactlyInAnyOrder("TBW102", "orders", "a");
+        assertThat(tables.routes.topicsOfBroker(OTHER_BROKER)).containsExactlyInAnyOrder("b", "c", "d");
         assertThat(tables.routes.registerTopic("b", List.of(new QueueData(BROKER, 1, 1, 6, 0)), OPERATOR))
                 .isEqualTo(new RegisterTopicResult.LimitReached(new LimitExceeded("topicsPerBrokerMax", 3)));
-    }
-
-    @Test
-    void registration_that_replaces_topics_counts_only_its_own_topics() {
-        TestTables tables = new TestTables(new RouteTableLimits(ANY, 3, ANY, ANY, ANY, ANY, Long.MAX_VALUE));
-        tables.register(master());
-
-        tables.registerDeletingMissing(master().version(NEXT_VERSION).topics(topic("a"), topic("b"), topic("orders")));
-
-        assertThat(tables.topics()).containsExactly("a", "b", "orders");
-        assertRejected(
-                tables,
-                master().topics(topic("a"), topic("b"), topic("c"), topic("d")),
-                CONNECTION,
-                true,
-                new LimitExceeded("topicsPerBrokerMax", 3));
     }
 
     @Test
@@ -192,70 +173,65 @@ class RouteTableLimitsTest {
         TestTables tables = new TestTables(new RouteTableLimits(2, ANY, ANY, ANY, ANY, ANY, Long.MAX_VALUE));
         tables.register(master());
 
-        assertRejected(
+        assertSkipped(
                 tables,
                 master().version(NEXT_VERSION)
                         .mappings(mapping("a", BROKER, 1), mapping("b", BROKER, 1), mapping("c", BROKER, 1)),
                 "topicsMax",
-                2);
-        tables.register(master().version(NEXT_VERSION).mappings(mapping("a", BROKER, 1), mapping("b", BROKER, 1)));
+                2,
+                1,
+                "c");
         tables.register(master().mappings(mapping("a", BROKER, 2)));
+
+        assertThat(tables.routes.snapshot().mappings())
+                .containsExactlyInAnyOrder(mapping("a", BROKER, 2), mapping("b", BROKER, 1));
     }
 
     // ---- bytes
 
     @Test
-    void different_queue_entries_count_towards_the_memory_limit() {
+    void known_topics_can_change_until_the_reserve_is_used_up() {
         List<TopicConfig> equal = new ArrayList<>();
         List<TopicConfig> different = new ArrayList<>();
         for (int number = 0; number < 50; number++) {
             equal.add(topic("topic-" + number));
             different.add(topicWithSysFlag("topic-" + number, number + 1));
         }
-        TestTables measured = new TestTables(new RouteTableLimits(ANY, ANY, ANY, ANY, ANY, ANY, Long.MAX_VALUE));
-        measured.register(master().topics(equal.toArray(TopicConfig[]::new)));
-        long limit = measured.routes.bytes() + 40 * RouteTableSizeEstimator.DIFFERENT_QUEUE;
+        TestTables measured = new TestTables();
+        measured.register(master().topics(equal));
+        long limit = measured.routes.bytes();
+        int fitting = (int) (limit / 4 / RouteTableSizeEstimator.DIFFERENT_QUEUE);
         TestTables tables = new TestTables(new RouteTableLimits(ANY, ANY, ANY, ANY, ANY, ANY, limit));
+        tables.register(master().topics(equal));
 
-        assertRejected(tables, master().topics(different.toArray(TopicConfig[]::new)), "routeTablesMax", limit);
-        tables.register(master().topics(equal.toArray(TopicConfig[]::new)));
-        assertRejected(
+        assertSkipped(
                 tables,
-                master().version(NEXT_VERSION).topics(different.toArray(TopicConfig[]::new)),
+                master().version(NEXT_VERSION).topics(different),
                 "routeTablesMax",
-                limit);
-        List<TopicConfig> partlyDifferent = new ArrayList<>(different.subList(0, 40));
-        partlyDifferent.addAll(equal.subList(40, 50));
-        tables.register(master().version(NEXT_VERSION).topics(partlyDifferent.toArray(TopicConfig[]::new)));
+                limit,
+                50 - fitting,
+                "topic-" + fitting);
 
-        assertThat(tables.routes.bytes()).isEqualTo(limit);
+        assertThat(tables.topics()).hasSize(50);
+        assertThat(tables.route("topic-0").queueDatas().get(0).topicSysFlag()).isEqualTo(1);
+        assertThat(tables.routes.bytes()).isBetween(limit, limit + limit / 4);
     }
 
     @Test
-    void every_addition_beyond_the_memory_limit_is_rejected() {
-        TestTables measured = new TestTables(new RouteTableLimits(ANY, ANY, ANY, ANY, ANY, ANY, Long.MAX_VALUE));
-        measured.register(master());
-        measured.register(otherMaster());
-        long limit = measured.routes.bytes();
-        TestTables tables = new TestTables(new RouteTableLimits(ANY, ANY, ANY, ANY, ANY, ANY, limit));
-        tables.register(master());
-        assertRejected(
-                tables, otherMaster().topics(topic("a"), topic("b"), topic("c"), topic("d")), "routeTablesMax", limit);
-        tables.register(otherMaster());
+    void brokers_can_register_until_the_reserve_is_used_up() {
+        List<TopicConfig> topics = IntStream.range(0, 40)
+                .mapToObj(number -> topic("topic-" + number))
+                .toList();
+        TestTables tables = new TestTables(new RouteTableLimits(ANY, ANY, ANY, ANY, ANY, ANY, 6000));
+        assertThat(tables.register(master().topics(topics)).skipped()).isPresent();
 
-        assertRejected(tables, master().version(NEXT_VERSION).topics(topic("x"), topic("y")), "routeTablesMax", limit);
-        tables.register(master().version(NEXT_VERSION).topics(topicWithPerm("orders", 4)));
-        tables.register(master().version(NEXT_VERSION));
-        assertRejected(tables, master().mappings(mapping("a", BROKER, 1)), "routeTablesMax", limit);
-        assertRejected(tables, master().filterServers("10.0.0.1:1"), "routeTablesMax", limit);
-        assertRejected(tables, slave(), "routeTablesMax", limit);
-        assertThat(tables.routes.registerTopic("third", List.of(new QueueData(BROKER, 1, 1, 6, 0)), OPERATOR))
-                .isEqualTo(new RegisterTopicResult.LimitReached(new LimitExceeded("routeTablesMax", limit)));
-
-        tables.register(master().version(NEXT_VERSION));
-        tables.register(master().addr("10.0.0.9:10911").version(NEXT_VERSION));
-        tables.routes.unregisterBroker(SampleBrokers.CLUSTER, OTHER_BROKER, SampleBrokers.THIRD_ADDR, CONNECTION);
         tables.register(slave());
+
+        assertRejected(tables, otherMaster(), "routeTablesMax", 6000);
+        assertRejected(tables, slave().filterServers("f".repeat(500)), "routeTablesMax", 6000);
+        assertThat(tables.routes.registerTopic("a-new-topic", List.of(new QueueData(BROKER, 1, 1, 6, 0)), OPERATOR))
+                .isEqualTo(new RegisterTopicResult.LimitReached(new LimitExceeded("routeTablesMax", 6000)));
+        tables.register(master().addr("10.0.0.9:10911").topics(topics));
     }
 
     // ---- brokers
@@ -312,18 +288,5 @@ class RouteTableLimitsTest {
         tables.routes.unregisterBroker(SampleBrokers.CLUSTER, OTHER_BROKER, SampleBrokers.THIRD_ADDR, CONNECTION);
         tables.register(master().cluster(OTHER_CLUSTER));
         assertThat(tables.routes.clusterInfo().clusterAddrTable()).containsOnlyKeys(OTHER_CLUSTER);
-        assertThat(tables.members(BROKER)).doesNotContainValue(SLAVE_ADDR);
-    }
-
-    @Test
-    void broker_that_a_moving_group_displaces_does_not_count() {
-        TestTables tables = new TestTables(new RouteTableLimits(ANY, ANY, 2, ANY, 2, ANY, Long.MAX_VALUE));
-        tables.register(otherMaster().cluster(OTHER_CLUSTER).addr(MASTER_ADDR));
-        tables.register(master());
-
-        tables.register(slave().cluster(OTHER_CLUSTER));
-
-        assertThat(tables.members(BROKER)).isEqualTo(SampleBrokers.addrs(0, MASTER_ADDR, 1, SLAVE_ADDR));
-        assertThat(tables.routes.sizes()).isEqualTo(new RouteTableSizes(1, 1, 2, 2));
     }
 }

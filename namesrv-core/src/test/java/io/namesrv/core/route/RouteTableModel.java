@@ -1,7 +1,8 @@
 package io.namesrv.core.route;
 
+import static io.namesrv.core.route.RandomRouteOperations.hostOf;
+
 import io.namesrv.core.data.ActingMasterSupport;
-import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
@@ -13,7 +14,6 @@ import io.namesrv.core.data.MinBrokerIdChange;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.RouteOrder;
-import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.SystemTopics;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueMappingInfo;
@@ -21,6 +21,7 @@ import io.namesrv.core.data.TopicRouteData;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -47,7 +48,7 @@ final class RouteTableModel {
         final Registration registration;
         ConnectionId connection;
         long timeout;
-        long number;
+
         long lastSeen;
         boolean provisional;
 
@@ -61,12 +62,12 @@ final class RouteTableModel {
         boolean hidden;
         List<String> filterServers;
 
-        Member(Registration registration, ConnectionId connection, long number, long now, List<String> filterServers) {
+        Member(Registration registration, ConnectionId connection, long now, List<String> filterServers) {
             this.cluster = registration.broker().clusterName();
             this.registration = registration;
             this.connection = connection;
             this.timeout = registration.broker().timeoutMillis();
-            this.number = number;
+
             this.lastSeen = now;
             this.filterServers = filterServers;
         }
@@ -92,11 +93,26 @@ final class RouteTableModel {
         }
 
         boolean isAnnounced() {
-            return !hidden && !restored;
+            return !hidden && !restored && id() >= 0;
+        }
+
+        /** Returns the position in the group: by id, but members without a role come last. */
+        long rank() {
+            return id() < 0 ? Long.MAX_VALUE : id();
         }
 
         boolean isAvailable() {
             return !hidden && !provisional;
+        }
+
+        /** Returns whether the broker has registered these topics before. */
+        boolean recordPart(List<TopicConfig> topics) {
+            if (topics.isEmpty()) {
+                return false;
+            }
+            int previousSize = parts.getOrDefault(topics.get(0).topicName(), 0);
+            parts.put(topics.get(0).topicName(), Math.max(previousSize, topics.size()));
+            return previousSize >= topics.size();
         }
 
         void markAlive() {
@@ -131,13 +147,13 @@ final class RouteTableModel {
             Set<MinBrokerIdChange> changes) {}
 
     /** The expected result of a removal. */
-    record Removal(Set<BrokerAddrInfo> brokers, Set<MinBrokerIdChange> changes, Set<ConnectionId> orphans) {}
+    record Removal(Set<BrokerKey> brokers, Set<MinBrokerIdChange> changes, Set<ConnectionId> orphans) {}
 
     private List<Member> members = new ArrayList<>();
     private final Map<String, Map<String, Declared>> topics = new TreeMap<>();
     private final Map<String, Map<String, TopicQueueMappingInfo>> mappings = new TreeMap<>();
     private Set<String> withheld = Set.of();
-    private long registrations;
+    private final Set<String> marksFromSnapshot = new HashSet<>();
 
     /** The clock reading at the last pause. */
     private long pausedAt;
@@ -167,8 +183,13 @@ final class RouteTableModel {
         }
         Map<String, SortedMap<Long, String>> before = groups(Member::isAnnounced);
 
-        members.removeIf(p -> hasAddress(p, r.broker().clusterName(), r.broker().brokerAddr())
-                && !p.name().equals(r.broker().brokerName()));
+        List<Member> atAddress = members.stream()
+                .filter(p -> hasAddress(p, r.broker().clusterName(), r.broker().brokerAddr()))
+                .toList();
+        if (atAddress.stream().noneMatch(p -> p.name().equals(r.broker().brokerName()))) {
+            members.removeIf(p ->
+                    atAddress.contains(p) && (p.restored || hostOf(p.connection).equals(hostOf(connection))));
+        }
         members.removeIf(p -> p.name().equals(r.broker().brokerName())
                 && p.id() == r.broker().brokerId()
                 && !p.addr().equals(r.broker().brokerAddr()));
@@ -179,43 +200,45 @@ final class RouteTableModel {
         for (Member member : List.copyOf(members)) {
             if (member.name().equals(r.broker().brokerName())
                     && !member.cluster.equals(r.broker().clusterName())) {
-                move(member, r.broker().clusterName());
+                member.cluster = r.broker().clusterName();
+                member.parts.clear();
             }
         }
         previous.ifPresent(members::remove);
         List<String> filterServers = r.filterServers().specified()
                 ? r.filterServers().addresses()
                 : previous.map(p -> p.filterServers).orElse(List.of());
-        Member registered = new Member(r, connection, ++registrations, now, filterServers);
+        Member registered = new Member(r, connection, now, filterServers);
         members.add(registered);
 
-        boolean hasSmallestId = members.stream()
-                .noneMatch(p -> p.name().equals(r.broker().brokerName())
-                        && p.id() < r.broker().brokerId()
-                        && !p.restored);
-        if (r.broker().brokerId() == 0
-                || (hasSmallestId && r.broker().actingMaster() != ActingMasterSupport.UNSPECIFIED)) {
-            boolean isActing = members.stream()
-                    .anyMatch(p -> p.name().equals(r.broker().brokerName())
-                            && p.id() < r.broker().brokerId()
-                            && p.restored);
-            boolean changed = !isActing
-                    && (first
-                            || previous.isEmpty()
-                            || !previous.get().version().equals(r.table().dataVersion()));
-            if (!first
-                    && previous.isPresent()
-                    && previous.get().version().equals(r.table().dataVersion())) {
-                registered.parts.putAll(previous.get().parts);
+        String name = registered.name();
+        List<Member> preceding = members.stream()
+                .filter(p -> p.name().equals(name) && p.rank() < registered.rank())
+                .toList();
+        boolean sameVersion = !first
+                && previous.isPresent()
+                && previous.get().version().equals(r.table().dataVersion());
+        if (preceding.stream().allMatch(p -> p.restored)) {
+            if (registered.id() != 0 && r.broker().actingMaster() == ActingMasterSupport.UNSPECIFIED) {
+                r.table()
+                        .topics()
+                        .forEach(t -> topics.getOrDefault(t.topicName(), new TreeMap<>())
+                                .computeIfPresent(name, (key, row) -> new Declared(row.queue(), row.mark())));
+            } else if (!preceding.isEmpty()) {
+                writeTopics(r, false, true, false, false);
+            } else {
+                if (marksFromSnapshot.remove(name)) {
+                    topics.values()
+                            .forEach(rows -> rows.computeIfPresent(
+                                    name, (key, row) -> new Declared(row.queue(), ' ', row.restored())));
+                }
+                members.stream().filter(p -> p.name().equals(name)).forEach(p -> p.parts.clear());
+                if (sameVersion) {
+                    registered.parts.putAll(previous.get().parts);
+                }
+                writeTopics(
+                        r, !sameVersion, false, registered.recordPart(r.table().topics()), deleteMissing);
             }
-            boolean repeated = false;
-            if (!r.table().topics().isEmpty()) {
-                String firstTopic = r.table().topics().get(0).topicName();
-                int size = r.table().topics().size();
-                repeated = registered.parts.getOrDefault(firstTopic, 0) >= size;
-                registered.parts.merge(firstTopic, size, Math::max);
-            }
-            writeTopics(r, changed, isActing, repeated, deleteMissing);
         }
         removeOrphans();
 
@@ -223,23 +246,6 @@ final class RouteTableModel {
                 ? Optional.empty()
                 : masterOf(r.broker().brokerName());
         return new Outcome(true, false, first, master, smallestIdChanges(before));
-    }
-
-    /**
-     * Moves a member to another cluster. If another broker has its address there, the one that registered later is
-     * kept.
-     */
-    private void move(Member member, String cluster) {
-        Optional<Member> conflicting = members.stream()
-                .filter(p -> hasAddress(p, cluster, member.addr()))
-                .findFirst();
-        if (conflicting.isPresent() && conflicting.get().number > member.number) {
-            members.remove(member);
-            return;
-        }
-        conflicting.ifPresent(members::remove);
-        member.cluster = cluster;
-        member.parts.clear();
     }
 
     private void writeTopics(
@@ -290,20 +296,10 @@ final class RouteTableModel {
                 .toList());
     }
 
-    /**
-     * Simulates a restart with a snapshot: members are provisional for two minutes.
-     *
-     * @param order the members in the order in which they are restored, which replaces the order of their registrations
-     */
-    void restart(long now, List<RouteSnapshot.Member> order) {
+    /** Simulates a restart with a snapshot: members are provisional for two minutes. */
+    void restart(long now) {
         restoredAt = now;
-        for (RouteSnapshot.Member member : order) {
-            registrations++;
-            members.stream()
-                    .filter(p -> hasAddress(
-                            p, member.broker().clusterName(), member.broker().brokerAddr()))
-                    .forEach(p -> p.number = registrations);
-        }
+        members.forEach(p -> marksFromSnapshot.add(p.name()));
         for (Member p : members) {
             p.markAlive();
             p.provisional = true;
@@ -311,6 +307,7 @@ final class RouteTableModel {
             p.lastSeen = now;
             p.timeout = 120_000;
             p.connection = ConnectionId.NONE;
+            p.parts.clear();
         }
         topics.values().forEach(rows -> rows.replaceAll((name, row) -> new Declared(row.queue(), row.mark(), true)));
     }
@@ -397,10 +394,10 @@ final class RouteTableModel {
     private Removal remove(List<Member> removed, Map<String, SortedMap<Long, String>> before) {
         members.removeAll(removed);
         removeOrphans();
-        Set<BrokerAddrInfo> brokers = new HashSet<>();
+        Set<BrokerKey> brokers = new HashSet<>();
         Set<ConnectionId> orphans = new HashSet<>();
         for (Member p : removed) {
-            brokers.add(new BrokerAddrInfo(p.cluster, p.addr()));
+            brokers.add(new BrokerKey(p.name(), p.addr()));
             if (!p.restored && members.stream().noneMatch(other -> other.connection.equals(p.connection))) {
                 orphans.add(p.connection);
             }
@@ -408,30 +405,32 @@ final class RouteTableModel {
         return new Removal(brokers, smallestIdChanges(before), orphans);
     }
 
+    /** Returns the member that a heartbeat renews: the one with this name, or else the first one at the address. */
+    private Optional<Member> sender(String cluster, String name, String addr) {
+        return members.stream()
+                .filter(p -> hasAddress(p, cluster, addr))
+                .min(Comparator.comparing((Member p) -> !p.name().equals(name)).thenComparing(Member::name));
+    }
+
     /** Records a heartbeat and returns whether the broker is registered. */
-    boolean heartbeat(String cluster, String addr, long now) {
-        for (Member p : members) {
-            if (hasAddress(p, cluster, addr) && !p.restored) {
-                p.lastSeen = now;
-                p.markAlive();
-            }
-        }
-        return members.stream().anyMatch(p -> hasAddress(p, cluster, addr));
+    boolean heartbeat(String cluster, String name, String addr, long now) {
+        sender(cluster, name, addr).filter(p -> !p.restored).ifPresent(p -> {
+            p.lastSeen = now;
+            p.markAlive();
+        });
+        return sender(cluster, name, addr).isPresent();
     }
 
     /** Records a heartbeat and returns the expected notifications. */
-    Set<MinBrokerIdChange> changesAfterHeartbeat(String cluster, String addr, long now) {
+    Set<MinBrokerIdChange> changesAfterHeartbeat(String cluster, String name, String addr, long now) {
         Map<String, SortedMap<Long, String>> before = groups(Member::isAnnounced);
-        heartbeat(cluster, addr, now);
+        heartbeat(cluster, name, addr, now);
         return smallestIdChanges(before);
     }
 
-    Optional<DataVersion> queryDataVersion(String cluster, String addr, long now) {
-        heartbeat(cluster, addr, now);
-        return members.stream()
-                .filter(p -> hasAddress(p, cluster, addr) && !p.provisional)
-                .map(Member::version)
-                .findFirst();
+    Optional<DataVersion> queryDataVersion(String cluster, String name, String addr, long now) {
+        heartbeat(cluster, name, addr, now);
+        return sender(cluster, name, addr).filter(p -> !p.provisional).map(Member::version);
     }
 
     int wipe(String name) {
@@ -443,6 +442,7 @@ final class RouteTableModel {
     }
 
     private int mark(String name, boolean wipe) {
+        marksFromSnapshot.remove(name);
         int count = 0;
         for (Map<String, Declared> rows : topics.values()) {
             Declared current = rows.get(name);
@@ -531,7 +531,7 @@ final class RouteTableModel {
         return members.stream()
                 .filter(p -> p.name().equals(name))
                 .filter(filter)
-                .min((a, b) -> Long.compare(a.id(), b.id()));
+                .min(Comparator.comparingLong(Member::rank));
     }
 
     private Set<MinBrokerIdChange> smallestIdChanges(Map<String, SortedMap<Long, String>> before) {
@@ -565,7 +565,7 @@ final class RouteTableModel {
         Member smallestMember = smallestOf(name, filter).orElseThrow();
         SortedMap<Long, String> addrs = new TreeMap<>(groups(filter).getOrDefault(name, new TreeMap<>()));
         boolean acting = smallestMember.registration.broker().actingMaster() == ActingMasterSupport.ENABLED;
-        if (showAsMaster && acting && smallestMember.id() != 0) {
+        if (showAsMaster && acting && smallestMember.id() > 0) {
             addrs.remove(smallestMember.id());
             addrs.put(0L, smallestMember.addr());
         }
@@ -689,11 +689,11 @@ final class RouteTableModel {
     // ---- complete tables, for comparison with a replica
 
     /** Returns all brokers, without the fields that heartbeats and renewed registrations change. */
-    Map<BrokerAddrInfo, String> brokerRows() {
-        Map<BrokerAddrInfo, String> rows = new HashMap<>();
+    Map<BrokerKey, String> brokerRows() {
+        Map<BrokerKey, String> rows = new HashMap<>();
         for (Member p : members) {
             rows.put(
-                    new BrokerAddrInfo(p.cluster, p.addr()),
+                    new BrokerKey(p.name(), p.addr()),
                     describe(
                             p.name(),
                             p.id(),
@@ -723,11 +723,11 @@ final class RouteTableModel {
         return List.of(facts).toString();
     }
 
-    Map<BrokerAddrInfo, List<String>> filterServers() {
-        Map<BrokerAddrInfo, List<String>> rows = new HashMap<>();
+    Map<BrokerKey, List<String>> filterServers() {
+        Map<BrokerKey, List<String>> rows = new HashMap<>();
         members.stream()
                 .filter(p -> !p.filterServers.isEmpty())
-                .forEach(p -> rows.put(new BrokerAddrInfo(p.cluster, p.addr()), p.filterServers));
+                .forEach(p -> rows.put(new BrokerKey(p.name(), p.addr()), p.filterServers));
         return rows;
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a limit on a number of entries rejects random registrations exactly if they do not fit. */
+/** Tests that the limits let random registrations pass if they fit, and reject brokers that do not fit. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class RouteTableQuotaPropertyTest {
     private static final List<String> SETTINGS = List.of(
@@ -46,7 +46,7 @@ class RouteTableQuotaPropertyTest {
             }
 
             assertThat(firstRejection(operations, peaks)).as("seed %d", seed).isEmpty();
-            for (int i = 0; i < peaks.length; i++) {
+            for (int i = SETTINGS.indexOf("brokersMax"); i < peaks.length; i++) {
                 if (peaks[i] > 0) {
                     int[] limits = peaks.clone();
                     limits[i]--;
@@ -79,7 +79,12 @@ class RouteTableQuotaPropertyTest {
         TestTables tables =
                 new TestTables(new RouteTableLimits(max[0], max[1], max[2], max[3], max[4], max[5], Long.MAX_VALUE));
         for (Register operation : operations) {
-            if (register(tables.routes, operation) instanceof RegisterBrokerResult.LimitReached rejected) {
+            RegisterBrokerResult result = register(tables.routes, operation);
+            if (result instanceof RegisterBrokerResult.Registered registered
+                    && registered.skipped().isPresent()) {
+                return Optional.of(registered.skipped().get().limit());
+            }
+            if (result instanceof RegisterBrokerResult.LimitReached rejected) {
                 return Optional.of(rejected.limit());
             }
         }

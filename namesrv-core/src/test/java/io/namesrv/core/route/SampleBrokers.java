@@ -3,6 +3,7 @@ package io.namesrv.core.route;
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.core.data.ActingMasterSupport;
 import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.BrokerIdentityPolicy;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ClusterInfo;
@@ -16,6 +17,7 @@ import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.Registration.TopicTable;
 import io.namesrv.core.data.RouteChange;
+import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.TopicConfig;
@@ -116,6 +118,17 @@ final class SampleBrokers {
                 1,
                 BrokerState.ALIVE,
                 0);
+    }
+
+    /** Applies a registration to tables that have no lock. */
+    static RegisterBrokerResult register(RouteTables tables, Registration registration, ConnectionId connection) {
+        return register(tables, registration, connection, new RegistrationTopicWriter(registration));
+    }
+
+    static RegisterBrokerResult register(
+            RouteTables tables, Registration registration, ConnectionId connection, RegistrationTopicWriter topics) {
+        return new RegisterBrokerOperation(tables, registration, connection, "", 0)
+                .apply(new RouteTableQuota(tables, RouteTableLimits.NONE), BrokerIdentityPolicy.LATEST, topics, false);
     }
 
     /** Builds a broker registration. */
@@ -234,14 +247,23 @@ final class SampleBrokers {
     /** Empty tables with their own clock, and helper methods for tests. */
     static final class TestTables {
         final FakeMonotonicClock ticker = new FakeMonotonicClock(1_000);
-        final RouteInfoManager routes;
+        private final RouteTableLimits limits;
+        RouteInfoManager routes;
 
         TestTables() {
             this(RouteTableLimits.NONE);
         }
 
         TestTables(RouteTableLimits limits) {
+            this.limits = limits;
             routes = new RouteInfoManager(new PauseAwareClock(ticker), limits);
+        }
+
+        /** Replaces the tables by new ones that are restored from a snapshot. */
+        void restart() {
+            RouteSnapshot snapshot = routes.snapshot();
+            routes = new RouteInfoManager(new PauseAwareClock(ticker), limits);
+            routes.restore(snapshot, 120_000);
         }
 
         /** Registers a single topic; fails if a limit rejects it. */

@@ -48,10 +48,7 @@ public class TableBenchmark {
     private final RouteInfoManager routes = new RouteInfoManager(() -> 0);
     private final GlobalInboundQuota inboundQuota = new GlobalInboundQuota(0, "registrationInFlightMax");
     private final RegistrationBodyParser parser = new RegistrationBodyParser(
-            new NameValidator(TestConfig.of("topicNameMax=127", "brokerNameMax=127", "clusterNameMax=127")),
-            32,
-            64,
-            1_000_000);
+            new NameValidator(TestConfig.of("topicNameMax=127", "brokerNameMax=127", "clusterNameMax=127")), 32, 64);
     private byte[] json = {};
     private long counter;
 

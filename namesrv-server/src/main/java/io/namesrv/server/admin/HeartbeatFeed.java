@@ -1,8 +1,8 @@
 package io.namesrv.server.admin;
 
 import io.namesrv.core.MonotonicClock;
-import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.Registration.Broker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.Map;
 final class HeartbeatFeed {
     private final RouteTableCache tables;
     private final MonotonicClock monotonicClock;
-    private Map<BrokerAddrInfo, Long> lastSeenByBroker = Map.of();
+    private Map<Broker, Long> lastSeenByBroker = Map.of();
 
     /**
      * Creates a feed.
@@ -40,13 +40,13 @@ final class HeartbeatFeed {
      * {@link #all}.
      */
     List<List<Object>> drain() {
-        Map<BrokerAddrInfo, Long> previous = lastSeenByBroker;
-        Map<BrokerAddrInfo, Long> current = new HashMap<>();
+        Map<Broker, Long> previous = lastSeenByBroker;
+        Map<Broker, Long> current = new HashMap<>();
         List<BrokerLiveInfo> brokers = tables.brokers();
-        brokers.forEach(row -> current.put(row.key(), row.lastSeen()));
+        brokers.forEach(row -> current.put(row.broker(), row.lastSeen()));
         lastSeenByBroker = current;
         return toJson(brokers.stream()
-                .filter(row -> row.lastSeen() > previous.getOrDefault(row.key(), Long.MIN_VALUE))
+                .filter(row -> row.lastSeen() > previous.getOrDefault(row.broker(), Long.MIN_VALUE))
                 .toList());
     }
 

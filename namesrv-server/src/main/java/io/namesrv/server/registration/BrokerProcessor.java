@@ -47,14 +47,16 @@ public final class BrokerProcessor {
     public RemotingCommand brokerHeartbeat(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         ExtFields fields = request.fields();
-        String cluster = fields.required("clusterName");
-        fields.required("brokerName"); // not used, but Apache's NameServer rejects a heartbeat without it
-        heartbeat(cluster, fields.required("brokerAddr"), connection);
+        heartbeat(
+                fields.required("clusterName"),
+                fields.required("brokerName"),
+                fields.required("brokerAddr"),
+                connection);
         return RemotingCommand.success();
     }
 
-    private HeartbeatResult heartbeat(String cluster, String addr, Connection connection) {
-        HeartbeatResult result = routes.heartbeat(cluster, addr);
+    private HeartbeatResult heartbeat(String cluster, String brokerName, String addr, Connection connection) {
+        HeartbeatResult result = routes.heartbeat(cluster, brokerName, addr);
         if (!result.change().isEmpty()) {
             publisher.heartbeatReceived(result, connection.remote());
         }
@@ -65,9 +67,11 @@ public final class BrokerProcessor {
             throws RemotingCommandException {
         RequestHeaders.BrokerIdentity broker = RequestHeaders.BrokerIdentity.from(request.fields());
         Optional<DataVersion> requested = requestedVersion(request);
-        Optional<DataVersion> registered =
-                heartbeat(broker.clusterName(), broker.brokerAddr(), connection).dataVersion();
-        boolean changed = registered.isEmpty() || !registered.equals(requested);
+        HeartbeatResult result = heartbeat(broker.clusterName(), broker.brokerName(), broker.brokerAddr(), connection);
+        Optional<DataVersion> registered = result.dataVersion();
+        boolean changed = registered.isEmpty()
+                || !registered.equals(requested)
+                || result.broker().filter(routes::isRegistrationIncomplete).isPresent();
         return RemotingCommand.success(
                         registered.map(ResponseBodyEncoder::dataVersion).orElseGet(() -> new byte[0]))
                 .withExtField("changed", Boolean.toString(changed));

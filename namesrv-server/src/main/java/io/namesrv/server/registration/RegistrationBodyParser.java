@@ -45,20 +45,17 @@ public final class RegistrationBodyParser {
     private final NameValidator validator;
     private final int jsonMaxDepth;
     private final int jsonMaxNumberLength;
-    private final int topicsMax;
 
     /**
      * Creates a parser.
      *
      * @param jsonMaxDepth the maximum nesting depth
      * @param jsonMaxNumberLength the maximum number of digits of a number
-     * @param topicsMax the maximum number of topics of one registration
      */
-    public RegistrationBodyParser(NameValidator validator, int jsonMaxDepth, int jsonMaxNumberLength, int topicsMax) {
+    public RegistrationBodyParser(NameValidator validator, int jsonMaxDepth, int jsonMaxNumberLength) {
         this.validator = validator;
         this.jsonMaxDepth = jsonMaxDepth;
         this.jsonMaxNumberLength = jsonMaxNumberLength;
-        this.topicsMax = topicsMax;
     }
 
     /** Parses a complete JSON text. */
@@ -89,7 +86,7 @@ public final class RegistrationBodyParser {
 
     /** Creates a builder for the topics of one body. */
     TopicTableBuilder newTableBuilder(GlobalInboundQuota.DecodeReservation reservation) {
-        return new TopicTableBuilder(validator, topicsMax, reservation);
+        return new TopicTableBuilder(validator, reservation);
     }
 
     /**

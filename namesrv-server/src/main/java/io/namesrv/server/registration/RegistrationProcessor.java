@@ -1,5 +1,6 @@
 package io.namesrv.server.registration;
 
+import io.namesrv.core.Plurals;
 import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.RegisterBrokerResult;
@@ -9,6 +10,7 @@ import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.RegisterBrokerResult.StaleStateVersion;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.TopicSummary;
+import io.namesrv.core.data.SkippedTopics;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.Connection;
@@ -106,6 +108,7 @@ public final class RegistrationProcessor {
             return decoder.decode(request, reservation);
         } catch (RemotingCommandException e) {
             reportRejection(e.remark(), request.broker(), connection);
+            keepAlive(request.broker(), connection);
             throw e;
         }
     }
@@ -130,8 +133,12 @@ public final class RegistrationProcessor {
         requireOpen(connection);
         Registration registration = decode(connection, request, reservation);
         requireOpen(connection);
-        RegisterBrokerResult result =
-                routes.registerBroker(registration, connectionId(connection), deleteMissing(), request.fingerprint());
+        RegisterBrokerResult result = routes.registerBroker(
+                registration,
+                connectionId(connection),
+                connection.remoteAddress().getHostString(),
+                deleteMissing(),
+                request.fingerprint());
         if (result instanceof Registered registered) {
             if (registered.first()) {
                 logClampedTimeout(registration, request, connection);
@@ -139,6 +146,21 @@ public final class RegistrationProcessor {
             return accept(registered, request.broker(), registration.table().summary(), connection);
         }
         return reject(result, request.broker(), connection);
+    }
+
+    /**
+     * Counts a registration that cannot be applied as a heartbeat. Most brokers send no other heartbeats, and they
+     * repeat the same registration after a rejection.
+     */
+    void keepAlive(BrokerIdentity broker, Connection connection) {
+        boolean registered = routes.membersOfGroup(broker.brokerName()).stream()
+                .anyMatch(row ->
+                        row.brokerId() == broker.brokerId() && row.brokerAddr().equals(broker.brokerAddr()));
+        if (registered) {
+            publisher.heartbeatReceived(
+                    routes.heartbeat(broker.clusterName(), broker.brokerName(), broker.brokerAddr()),
+                    connection.remote());
+        }
     }
 
     private static ConnectionId connectionId(Connection connection) {
@@ -169,8 +191,24 @@ public final class RegistrationProcessor {
                     broker,
                     connection);
         }
+        registered.skipped().ifPresent(skipped -> reportSkipped(skipped, broker, connection));
         publisher.registered(registered, connection.remote());
         return RemotingCommand.success(orderTopicConf()).withExtFields(masterFields(registered));
+    }
+
+    private void reportSkipped(SkippedTopics skipped, BrokerIdentity broker, Connection connection) {
+        String example = UntrustedText.sanitizeForLog(skipped.example());
+        String message =
+                "topics beyond a limit skipped setting=" + skipped.limit().key() + " limit="
+                        + skipped.limit().max() + " count=" + skipped.count() + " example=" + example;
+        if (warn(message, broker, connection)) {
+            eventLog.record(EventDetails.of(
+                            EventType.LIMIT_HIT,
+                            Plurals.count(skipped.count(), "topic") + " skipped, " + skipped.limit())
+                    .broker(broker.clusterName(), broker.brokerName(), broker.brokerId(), broker.brokerAddr())
+                    .topic(skipped.example())
+                    .by(connection.remote()));
+        }
     }
 
     private RemotingCommand reject(RegisterBrokerResult result, BrokerIdentity broker, Connection connection)
@@ -201,6 +239,7 @@ public final class RegistrationProcessor {
         }
         if (result instanceof LimitReached limitReached) {
             recordRejection(RegistrationRejection.INVALID, limitReached.limit().toString(), broker, connection);
+            keepAlive(broker, connection);
             throw new RemotingCommandException(
                     ResponseCode.SYSTEM_ERROR, "register broker failed, " + limitReached.limit());
         }

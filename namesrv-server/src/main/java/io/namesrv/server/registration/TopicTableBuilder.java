@@ -5,7 +5,6 @@ import io.namesrv.core.data.Registration.TopicTable;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.remoting.GlobalInboundQuota;
-import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.server.protocol.NameValidator;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,7 +30,7 @@ final class TopicTableBuilder {
     private static final int RESERVATION_BATCH_BYTES = 16 << 10;
 
     private final NameValidator validator;
-    private final int topicsMax;
+
     private final GlobalInboundQuota.DecodeReservation reservation;
     private int unreservedBytes;
     private final List<TopicConfig> topics = new ArrayList<>();
@@ -40,9 +39,9 @@ final class TopicTableBuilder {
     private DataVersion dataVersion = DataVersion.NONE;
     private int size;
 
-    TopicTableBuilder(NameValidator validator, int topicsMax, GlobalInboundQuota.DecodeReservation reservation) {
+    TopicTableBuilder(NameValidator validator, GlobalInboundQuota.DecodeReservation reservation) {
         this.validator = validator;
-        this.topicsMax = topicsMax;
+
         this.reservation = reservation;
     }
 
@@ -64,7 +63,7 @@ final class TopicTableBuilder {
     }
 
     void add(TopicConfig topic) {
-        countEntry();
+        size++;
         boolean valid = validator.checkTopic(topic.topicName()).isEmpty()
                 && validator
                         .checkQueues(topic.readQueueNums(), topic.writeQueueNums(), topic.perm(), topic.topicSysFlag())
@@ -79,29 +78,17 @@ final class TopicTableBuilder {
         reserve(TOPIC_BYTES + 2 * topic.topicName().length());
     }
 
-    /** Skips an entry without a valid topic. The entry still counts towards the maximum number of topics. */
+    /** Skips an entry without a valid topic.  */
     void skip() {
-        countEntry();
+        size++;
     }
 
     void add(TopicQueueMappingInfo mapping) {
-        if (mappings.size() >= topicsMax) {
-            throw tooManyTopics();
-        }
+
         if (validator.checkMapping(mapping).isEmpty()) {
             mappings.add(mapping);
             reserve(MAPPING_BYTES);
         }
-    }
-
-    private void countEntry() {
-        if (++size > topicsMax) {
-            throw tooManyTopics();
-        }
-    }
-
-    private JsonFormatException tooManyTopics() {
-        return new JsonFormatException("more than " + topicsMax + " topics (topicsPerBrokerMax)");
     }
 
     TopicTable build() {

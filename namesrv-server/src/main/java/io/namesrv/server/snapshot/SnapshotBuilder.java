@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -193,7 +194,8 @@ final class SnapshotBuilder {
     }
 
     private void putFilterServers(SnapshotRow change) {
-        for (String brokerName : groups.keySet()) {
+        // Older files identify the broker only by its cluster and address.
+        for (String brokerName : change.brokerName.isEmpty() ? groups.keySet() : Set.of(change.brokerName)) {
             membersAt(brokerName, change).forEach(member -> member.filterServers = change.filterServers);
         }
     }

@@ -168,7 +168,11 @@ final class SnapshotChangeLog {
                 line("removeMapping", JSONObject.of("topic", row.topic(), "bname", row.bname()));
             }
         } else if (edit instanceof FilterServerEdit servers) {
-            line("putFilterServers", SnapshotJson.key(servers.broker()).fluentPut("filterServers", servers.after()));
+            line(
+                    "putFilterServers",
+                    SnapshotJson.key(servers.broker())
+                            .fluentPut("brokerName", servers.brokerName())
+                            .fluentPut("filterServers", servers.after()));
         }
     }
 

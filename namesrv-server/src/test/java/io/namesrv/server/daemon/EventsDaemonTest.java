@@ -195,11 +195,7 @@ class EventsDaemonTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "bodyCrc32, 5, crc32 not match",
-        "clusterName, ' ', the custom field <clusterName> is blank",
-        "brokerId, -1, brokerId is negative"
-    })
+    @CsvSource({"bodyCrc32, 5, crc32 not match", "clusterName, ' ', the custom field <clusterName> is blank"})
     void invalid_registration_is_recorded_with_the_reason(String field, String value, String reason) throws Exception {
         assertThat(daemon.request(master().register().with(field, value)).code())
                 .isEqualTo(1);

@@ -3,13 +3,15 @@ package io.namesrv.server.daemon;
 import static io.namesrv.server.daemon.TestBroker.master;
 import static io.namesrv.server.daemon.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.server.daemon.TestBroker.Topic;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -68,29 +70,24 @@ final class LimitsDaemonTest {
     // Route tables.
 
     @Test
-    void registration_above_the_topic_limit_is_rejected_and_existing_topics_can_be_renewed() throws Exception {
+    void topics_above_the_limit_are_skipped_and_reported() throws Exception {
         daemon.register(master(), numbered(5).topics(topics("a", 5)));
+        TestBroker broker = numbered(2).topics(topics("b", 3));
 
-        assertRejected(numbered(2).topics(topics("b", 2)), "topicsMax", 8);
-        daemon.register(master().counter(2), numbered(5).topics(topics("a", 5)).counter(2));
-        assertThat(daemon.routes().sizes()).isEqualTo(new RouteTableSizes(1, 2, 2, 7));
-        assertThat(daemon.request(Request.of(105).with("topic", "a4")).code()).isZero();
+        daemon.register(broker);
+
+        assertThat(daemon.routes().topicsOfBroker("b2")).containsExactly("b0");
+        assertThat(daemon.request(broker.queryDataVersion()).fields()).containsEntry("changed", "true");
+        assertThat(daemon.internals().events(EventType.LIMIT_HIT))
+                .extracting(EventDetails::broker, EventDetails::topic, EventDetails::text)
+                .containsExactly(tuple("b2", "b1", "2 topics skipped, topicsMax: the limit of 8 is reached"));
     }
 
     @Test
-    void topics_per_broker_are_limited_in_one_registration_and_in_total() throws Exception {
-        daemon.register(master());
+    void registration_with_more_topics_than_a_broker_may_have_is_accepted() throws Exception {
+        daemon.register(master().topics(topics("a", 7)));
 
-        Reply tooManyInBody =
-                daemon.request(master().counter(2).topics(topics("a", 6)).register());
-        Reply tooManyInTotal =
-                daemon.request(master().counter(2).topics(topics("a", 4)).register());
-
-        assertThat(tooManyInBody)
-                .isEqualTo(Reply.error(ERROR, "the body cannot be read: more than 5 topics (topicsPerBrokerMax)"));
-        assertThat(tooManyInTotal)
-                .isEqualTo(Reply.error(ERROR, "register broker failed, topicsPerBrokerMax: the limit of 5 is reached"));
-        daemon.register(master().counter(2).topics(topics("a", 3)));
+        assertThat(daemon.routes().topicsOfBroker("b1")).containsExactlyInAnyOrder("a0", "a1", "a2", "a3", "a4");
     }
 
     @Test

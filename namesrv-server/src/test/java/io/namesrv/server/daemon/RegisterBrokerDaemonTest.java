@@ -231,7 +231,6 @@ final class RegisterBrokerDaemonTest {
         "brokerAddr, 10.0.0.1, the custom field <brokerAddr> is not host:port",
         "brokerAddr, 10.0.0.1:0, the custom field <brokerAddr> is not host:port",
         "brokerAddr, :10911, the custom field <brokerAddr> is not host:port",
-        "brokerId, -1, brokerId is negative",
     })
     void invalid_identity_is_rejected(String field, String value, String remark) throws Exception {
         daemon.register(slave());

@@ -142,7 +142,7 @@ final class WarmRestartDaemonTest {
     }
 
     @Test
-    void wiped_permission_survives_a_restart_and_an_unchanged_registration() throws Exception {
+    void wiped_permission_survives_a_restart_until_the_broker_registers() throws Exception {
         daemon.register(master());
         daemon.request(Request.of(205).with("brokerName", "b1"));
         daemon.restart();
@@ -150,8 +150,6 @@ final class WarmRestartDaemonTest {
 
         daemon.register(master());
 
-        assertThat(daemon.request(ROUTE).body()).contains("\"perm\":4");
-        daemon.request(Request.of(327).with("brokerName", "b1"));
         assertThat(daemon.request(ROUTE).body()).contains("\"perm\":6");
     }
 

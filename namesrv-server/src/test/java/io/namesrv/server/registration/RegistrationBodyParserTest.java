@@ -40,7 +40,7 @@ class RegistrationBodyParserTest {
     private static final GlobalInboundQuota QUOTA = new GlobalInboundQuota(0, "");
 
     private final RegistrationBodyParser parser =
-            new RegistrationBodyParser(new NameValidator(TestConfig.of()), 32, 64, 1000);
+            new RegistrationBodyParser(new NameValidator(TestConfig.of()), 32, 64);
     private final CompressedRegistrationDecoder compressedDecoder =
             new CompressedRegistrationDecoder(parser, MAX_INFLATED);
 
@@ -193,18 +193,6 @@ class RegistrationBodyParserTest {
             })
     void malformed_body_is_rejected(String json) {
         assertThatExceptionOfType(JsonFormatException.class).isThrownBy(() -> parse(json));
-    }
-
-    @Test
-    void body_with_too_many_topics_is_rejected() {
-        StringBuilder topics = new StringBuilder();
-        for (int i = 0; i <= 1000; i++) {
-            topics.append(i == 0 ? "" : ",").append("\"t").append(i).append("\":null");
-        }
-
-        assertThatExceptionOfType(JsonFormatException.class)
-                .isThrownBy(() -> parse("{\"topicConfigSerializeWrapper\":{\"topicConfigTable\":{" + topics + "}}}"))
-                .withMessageContaining("topicsPerBrokerMax");
     }
 
     // ---- compressed bodies
@@ -421,7 +409,7 @@ class RegistrationBodyParserTest {
 
     @Test
     void number_with_too_many_digits_is_rejected() {
-        RegistrationBodyParser strictParser = new RegistrationBodyParser(new NameValidator(TestConfig.of()), 32, 5, 10);
+        RegistrationBodyParser strictParser = new RegistrationBodyParser(new NameValidator(TestConfig.of()), 32, 5);
 
         assertThat(strictParser.parseDataVersion(utf8("{\"counter\":12345}")).counter())
                 .isEqualTo(12345);

@@ -34,8 +34,7 @@ class RegistrationFuzzTest {
             new NameValidator(
                     TestConfig.of("topicNameMax=127", "brokerNameMax=127", "clusterNameMax=127", "addressMax=127")),
             32,
-            64,
-            100);
+            64);
     private final CompressedRegistrationDecoder compressedDecoder = new CompressedRegistrationDecoder(parser, 4 << 20);
 
     private static Optional<Body> tryParse(Supplier<Body> parser) {

@@ -22,6 +22,8 @@ import io.namesrv.server.event.EventLog;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.route.MinBrokerIdNotifier;
 import io.namesrv.server.route.RouteChangePublisher;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -53,7 +55,7 @@ class RegistrationProcessorTest {
     private final List<RouteChange> changes = new ArrayList<>();
     private final List<RegistrationRejection> rejections = new ArrayList<>();
     private final RegistrationBodyParser parser =
-            new RegistrationBodyParser(new NameValidator(TestConfig.of()), 32, 64, 1000);
+            new RegistrationBodyParser(new NameValidator(TestConfig.of()), 32, 64);
     private final RegistrationDecoder decoder = Mockito.spy(new RegistrationDecoder(
             new NameValidator(TestConfig.of()),
             parser,
@@ -119,6 +121,7 @@ class RegistrationProcessorTest {
         Connection peer = Mockito.mock(Connection.class);
         Mockito.when(peer.id()).thenReturn(connection);
         Mockito.when(peer.isOpen()).thenReturn(true);
+        Mockito.when(peer.remoteAddress()).thenReturn(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
         Mockito.when(peer.remote()).thenReturn("test");
         return new QueuedRegistrationProcessor(processor, quota, Runnable::run, Duration.ZERO)
                 .process(peer, request)

@@ -735,15 +735,15 @@ final class SnapshotTest {
     }
 
     @Test
-    void limits_apply_to_restored_routes() throws Exception {
+    void restored_routes_are_limited_only_by_memory() throws Exception {
         SnapshotWriter writer = newWriter();
         register(1, 10);
         writer.writeFinalSnapshot();
         RouteInfoManager small = new RouteInfoManager(
-                new PauseAwareClock(() -> millis), new RouteTableLimits(3, 100, 10, 10, 10, 10, Long.MAX_VALUE));
+                new PauseAwareClock(() -> millis), new RouteTableLimits(3, 100, 10, 10, 10, 10, 2400));
 
-        assertThat(small.restore(load().orElseThrow(), 1_000).skipped()).isEqualTo(17);
-        assertThat(small.sizes().topics()).isEqualTo(3);
+        assertThat(small.restore(load().orElseThrow(), 1_000).skipped()).isEqualTo(12);
+        assertThat(small.sizes().topics()).isEqualTo(8);
         assertThat(RouteInvariants.violations(small)).isEmpty();
     }
 

@@ -1,0 +1,73 @@
+package io.namesrv.core.route;
+
+import static io.namesrv.core.route.SampleBrokers.BROKER;
+import static io.namesrv.core.route.SampleBrokers.CLUSTER;
+import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
+import static io.namesrv.core.route.SampleBrokers.OTHER_CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.SLAVE_ADDR;
+import static io.namesrv.core.route.SampleBrokers.THIRD_ADDR;
+import static io.namesrv.core.route.SampleBrokers.addrs;
+import static io.namesrv.core.route.SampleBrokers.master;
+import static io.namesrv.core.route.SampleBrokers.slave;
+import static io.namesrv.core.route.SampleBrokers.topic;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.MasterAddress;
+import io.namesrv.core.data.MinBrokerIdChange;
+import io.namesrv.core.data.RegisterBrokerResult.Registered;
+import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
+import io.namesrv.core.route.SampleBrokers.TestTables;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+/** Tests DLedger nodes, which register with the id -1 until they have a role. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class BrokerWithoutRoleTest {
+
+    private final TestTables tables = new TestTables();
+
+    private static RegistrationBuilder candidate() {
+        return master().acting().id(-1).addr(THIRD_ADDR);
+    }
+
+    @Test
+    void candidate_is_listed_and_changes_nothing_else_in_a_group_with_a_master() {
+        tables.register(master().acting().zone("z1"));
+
+        Registered result = tables.register(candidate().zone("z2").topics(topic("a"), topic("b")));
+
+        assertThat(result.minBrokerIdChanges()).isEmpty();
+        assertThat(tables.topics()).containsExactly("TBW102", "orders");
+        assertThat(tables.actingRoute("orders").brokerDatas())
+                .containsExactly(new BrokerData(CLUSTER, BROKER, addrs(-1, THIRD_ADDR, 0, MASTER_ADDR), true, "z1"));
+        assertThat(tables.register(slave()).master()).contains(new MasterAddress(MASTER_ADDR, ""));
+    }
+
+    @Test
+    void slave_acts_as_master_although_a_candidate_has_a_smaller_id() {
+        tables.register(master().acting(), OTHER_CONNECTION);
+        tables.register(candidate());
+        tables.register(slave().acting());
+
+        assertThat(tables.routes.connectionClosed(OTHER_CONNECTION).minBrokerIdChanges())
+                .extracting(MinBrokerIdChange::minBrokerAddr)
+                .containsExactly(SLAVE_ADDR);
+        assertThat(tables.actingRoute("orders").brokerDatas().get(0).brokerAddrs())
+                .isEqualTo(addrs(-1, THIRD_ADDR, 0, SLAVE_ADDR));
+    }
+
+    @Test
+    void candidate_alone_is_no_acting_master_and_becomes_the_master_with_its_role() {
+        tables.register(candidate());
+        assertThat(tables.actingRoute("orders").brokerDatas().get(0).brokerAddrs())
+                .isEqualTo(addrs(-1, THIRD_ADDR));
+
+        tables.register(candidate().id(0));
+
+        assertThat(tables.actingRoute("orders").brokerDatas().get(0).brokerAddrs())
+                .isEqualTo(addrs(0, THIRD_ADDR));
+        assertThat(tables.perm("orders")).contains(6);
+    }
+}

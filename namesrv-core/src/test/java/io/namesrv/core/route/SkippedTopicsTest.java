@@ -1,0 +1,144 @@
+package io.namesrv.core.route;
+
+import static io.namesrv.core.route.SampleBrokers.BROKER;
+import static io.namesrv.core.route.SampleBrokers.CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.NEXT_VERSION;
+import static io.namesrv.core.route.SampleBrokers.ORDERS;
+import static io.namesrv.core.route.SampleBrokers.OTHER_CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.TBW102;
+import static io.namesrv.core.route.SampleBrokers.master;
+import static io.namesrv.core.route.SampleBrokers.otherMaster;
+import static io.namesrv.core.route.SampleBrokers.topic;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.data.LimitExceeded;
+import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.RouteTableLimits;
+import io.namesrv.core.data.SkippedTopics;
+import io.namesrv.core.data.TopicConfig;
+import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
+import io.namesrv.core.route.SampleBrokers.TestTables;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests that a topic beyond a limit costs no existing route. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class SkippedTopicsTest {
+
+    private static final int ANY = Integer.MAX_VALUE;
+
+    /** A new topic comes first in the table, and a known topic has more queues than before. */
+    private static RegistrationBuilder grownMaster() {
+        return master().version(NEXT_VERSION).topics(topic("extras"), new TopicConfig("orders", 16, 16, 6, 0), TBW102);
+    }
+
+    /** Returns limits that the two topics of the master reach. */
+    static Stream<Arguments> limits() {
+        TestTables measured = new TestTables();
+        measured.register(master());
+        long bytes = measured.routes.bytes();
+        return Stream.of(
+                Arguments.of(
+                        new LimitExceeded("topicsMax", 2),
+                        new RouteTableLimits(2, ANY, ANY, ANY, ANY, ANY, Long.MAX_VALUE)),
+                Arguments.of(
+                        new LimitExceeded("topicsPerBrokerMax", 2),
+                        new RouteTableLimits(ANY, 2, ANY, ANY, ANY, ANY, Long.MAX_VALUE)),
+                Arguments.of(
+                        new LimitExceeded("routeTablesMax", bytes),
+                        new RouteTableLimits(ANY, ANY, ANY, ANY, ANY, ANY, bytes)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("limits")
+    void broker_stays_alive_and_its_known_topics_are_updated(LimitExceeded limit, RouteTableLimits limits) {
+        TestTables tables = new TestTables(limits);
+        tables.register(master());
+
+        for (int round = 0; round < 6; round++) {
+            tables.ticker.advance(30_000);
+            assertThat(tables.register(grownMaster()).skipped()).contains(new SkippedTopics(limit, 1, "extras"));
+            tables.routes.scanNotActiveBroker(1);
+        }
+
+        assertThat(tables.topics()).containsExactly("TBW102", "orders");
+        assertThat(tables.route("orders").queueDatas()).containsExactly(new QueueData(BROKER, 16, 16, 6, 0));
+    }
+
+    @ParameterizedTest
+    @MethodSource("limits")
+    void restarted_broker_gets_the_routes_that_it_had(LimitExceeded limit, RouteTableLimits limits) {
+        TestTables tables = new TestTables(limits);
+        tables.register(master());
+        tables.routes.connectionClosed(CONNECTION);
+
+        assertThat(tables.register(grownMaster(), OTHER_CONNECTION).skipped())
+                .contains(new SkippedTopics(limit, 1, "extras"));
+
+        assertThat(tables.topics()).containsExactly("TBW102", "orders");
+    }
+
+    @ParameterizedTest
+    @MethodSource("limits")
+    void restart_of_the_server_keeps_the_same_routes(LimitExceeded limit, RouteTableLimits limits) {
+        TestTables tables = new TestTables(limits);
+        tables.register(master());
+        tables.restart();
+
+        assertThat(tables.register(grownMaster()).skipped()).contains(new SkippedTopics(limit, 1, "extras"));
+
+        assertThat(tables.topics()).containsExactly("TBW102", "orders");
+    }
+
+    @Test
+    void restarted_broker_gets_its_routes_although_another_broker_has_used_the_free_capacity() {
+        TestTables tables = new TestTables(new RouteTableLimits(2, ANY, ANY, ANY, ANY, ANY, Long.MAX_VALUE));
+        tables.register(master());
+        tables.routes.connectionClosed(CONNECTION);
+        tables.register(otherMaster().topics(topic("a"), topic("b")), OTHER_CONNECTION);
+
+        tables.register(grownMaster());
+        assertThat(tables.topics()).containsExactly("TBW102", "a", "b", "orders");
+
+        tables.restart();
+        assertThat(tables.topics()).containsExactly("TBW102", "a", "b", "orders");
+    }
+
+    @Test
+    void skipped_topic_is_added_by_the_same_registration_when_there_is_capacity() {
+        TestTables tables = new TestTables(new RouteTableLimits(3, ANY, ANY, ANY, ANY, ANY, Long.MAX_VALUE));
+        tables.register(otherMaster().topics(topic("a"), ORDERS, TBW102), OTHER_CONNECTION);
+        tables.routes.registerBroker(grownMaster().build(), CONNECTION, false, "fingerprint");
+        assertThat(tables.routes.isRegistrationIncomplete(
+                        tables.routes.membersOfGroup(BROKER).get(0)))
+                .isTrue();
+        tables.routes.connectionClosed(OTHER_CONNECTION);
+
+        assertThat(tables.routes.renewRegistration(master().build().broker().key(), "fingerprint", CONNECTION, false))
+                .isEmpty();
+        assertThat(tables.register(grownMaster()).skipped()).isEmpty();
+
+        assertThat(tables.topics()).containsExactly("TBW102", "extras", "orders");
+        assertThat(tables.routes.isRegistrationIncomplete(
+                        tables.routes.membersOfGroup(BROKER).get(0)))
+                .isFalse();
+    }
+
+    @Test
+    void topics_of_the_group_that_was_removed_first_are_forgotten_first() {
+        TopicHashSet topics = new TopicHashSet();
+        int hash = TopicHashSet.hash("orders");
+        topics.add(new TopicEntry("orders", hash));
+        PreviousTopics previous = new PreviousTopics(1500);
+
+        Stream.of("a", "b", "c").forEach(group -> previous.remember(group, topics));
+
+        assertThat(Stream.of("a", "b", "c").filter(group -> previous.of(group).test(hash)))
+                .containsExactly("b", "c");
+    }
+}
