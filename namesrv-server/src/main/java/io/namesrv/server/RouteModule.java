@@ -50,7 +50,7 @@ record RouteModule(
                 routes, queryService, serverContext.executors().routes(), serverContext.config());
         VersionTimestamps timestamps = new VersionTimestamps(Clock.systemUTC());
         RouteChangePublisher changePublisher = new RouteChangePublisher(
-                new MinBrokerIdNotifier(sender, serverContext.dynamicConfig()),
+                new MinBrokerIdNotifier(routes, sender, serverContext.dynamicConfig()),
                 List.of(
                         timestamps, // first, because the response to an HTTP wait contains the time
                         (change, origin) -> watchers.monitor().onRouteChange(change),

@@ -1,6 +1,7 @@
 package io.namesrv.server.route;
 
 import io.namesrv.core.data.MinBrokerIdChange;
+import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.netty.ClientOptions;
 import io.namesrv.remoting.netty.RemotingClient;
@@ -34,10 +35,12 @@ public final class MinBrokerIdNotifier {
     private static final int RESPONSE_BYTES_MAX = 4096;
 
     private final LogRateLimiter failureLog = new LogRateLimiter(20, Duration.ofSeconds(10));
+    private final RouteInfoManager routes;
     private final RemotingClient sender;
     private final DynamicConfig config;
 
-    public MinBrokerIdNotifier(RemotingClient sender, DynamicConfig config) {
+    public MinBrokerIdNotifier(RouteInfoManager routes, RemotingClient sender, DynamicConfig config) {
+        this.routes = routes;
         this.sender = sender;
         this.config = config;
     }
@@ -55,11 +58,18 @@ public final class MinBrokerIdNotifier {
                 Optional.empty());
     }
 
-    void notifyMinBrokerIdChanged(List<MinBrokerIdChange> changes) {
+    /**
+     * Sends the notifications that are still current. Threads can arrive here in another order than they changed the
+     * tables. The method is synchronized, so that the last notification of a group describes its current state.
+     */
+    synchronized void notifyMinBrokerIdChanged(List<MinBrokerIdChange> changes) {
         if (!config.get(ConfigKeys.NOTIFY_MIN_BROKER_ID_CHANGED)) {
             return;
         }
         for (MinBrokerIdChange change : changes) {
+            if (!routes.isCurrent(change)) {
+                continue;
+            }
             Map<String, String> fields = new LinkedHashMap<>();
             fields.put("brokerName", change.brokerName());
             fields.put("minBrokerId", Long.toString(change.minBrokerId()));

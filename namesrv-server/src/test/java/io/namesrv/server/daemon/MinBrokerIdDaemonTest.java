@@ -3,11 +3,14 @@ package io.namesrv.server.daemon;
 import static io.namesrv.server.daemon.TestBroker.master;
 import static io.namesrv.server.daemon.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.remoting.protocol.SerializeType;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -73,6 +76,29 @@ final class MinBrokerIdDaemonTest {
         connection.close();
         assertThat(listener2.nextFrame()).isEqualTo(removed(1, broker1, broker0));
         assertThat(listener1.nextFrame()).isEqualTo(removed(1, broker1, broker0));
+    }
+
+    @Test
+    void notification_that_a_later_one_has_overtaken_is_not_sent() throws Exception {
+        daemon.register(broker1);
+        DaemonConnection previous = daemon.connect();
+        TestDaemon.register(previous, broker0);
+        assertThat(listener1.nextFrame()).isEqualTo(joined(0, broker0));
+        // The master returns after its removal from the tables, and before the removal is published.
+        AtomicBoolean returned = new AtomicBoolean();
+        daemon.internals().onRouteChange(() -> {
+            if (!returned.getAndSet(true)) {
+                assertThatNoException().isThrownBy(() -> daemon.register(broker0));
+            }
+        });
+
+        assertThat(previous.request(broker0.unregister())).isEqualTo(Reply.SUCCESS);
+        previous.close();
+        daemon.request(broker0.unregister());
+        daemon.register(broker0);
+
+        assertThat(List.of(listener1.nextFrame(), listener1.nextFrame(), listener1.nextFrame()))
+                .containsExactly(joined(0, broker0), removed(1, broker1, broker0), joined(0, broker0));
     }
 
     @Test
