@@ -18,7 +18,7 @@ record BackgroundMonitors(
     /**
      * Creates the monitors.
      *
-     * @param onFatalError called with the name of the component if the scanner cannot be restarted
+     * @param onFatalError called with the name of the component if the scanner completes no scans
      */
     static BackgroundMonitors create(
             PersistentState state,

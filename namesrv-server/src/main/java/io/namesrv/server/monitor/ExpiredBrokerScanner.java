@@ -58,8 +58,8 @@ public final class ExpiredBrokerScanner implements Runnable {
     private void completeScan(ScanResult result, int misses) {
         suppressed = false;
         routeChangePublisher.scanCompleted(result, monotonicClock.millis(), misses);
-        result.removal()
-                .orphanedConnections()
+        result.removal().orphanedConnections().stream()
+                .filter(connection -> !routes.hasBrokers(connection)) // the broker may have registered again
                 .forEach(connection -> server.close(connection.value(), CloseReason.EVICTED));
     }
 

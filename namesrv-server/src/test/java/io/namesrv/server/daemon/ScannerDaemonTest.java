@@ -2,10 +2,12 @@ package io.namesrv.server.daemon;
 
 import static io.namesrv.server.daemon.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -67,7 +69,38 @@ final class ScannerDaemonTest {
         });
 
         assertThat(daemon.fatalErrors()).containsExactly("expired broker scanner");
-        assertThat(daemon.internals().scanAgeMillis()).isGreaterThan(5_000);
+        assertThat(daemon.internals().scanAgeMillis()).isGreaterThan(10_000);
+    }
+
+    @Test
+    void connection_stays_open_if_the_evicted_broker_has_registered_on_it_again() throws Exception {
+        daemon.register(numbered(1));
+        AtomicBoolean evicted = new AtomicBoolean();
+        daemon.internals().onRouteChange(() -> {
+            if (!evicted.getAndSet(true)) {
+                assertThatNoException().isThrownBy(() -> daemon.register(numbered(1)));
+            }
+        });
+
+        ticker.advance(121_000);
+        daemon.internals().scanNow();
+
+        assertThat(evicted).isTrue();
+        assertThat(daemon.request(numbered(1).queryDataVersion()).fields()).containsEntry("changed", "false");
+    }
+
+    @Test
+    void registration_that_cannot_be_decoded_counts_as_a_heartbeat_of_the_same_broker() throws Exception {
+        daemon.register(numbered(1), numbered(2));
+        ticker.advance(100_000);
+
+        assertThat(daemon.request(numbered(1).register().body("{")).code()).isEqualTo(1);
+        assertThat(daemon.request(numbered(2).id(1).register().body("{")).code())
+                .isEqualTo(1);
+        ticker.advance(100_000);
+        daemon.internals().scanNow();
+
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
     }
 
     @Test

@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,18 +17,17 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 final class ScannerWatchdogTest {
     private static final Duration INTERVAL = Duration.ofMillis(2);
-    private static final long LATE = 5_001;
+    private static final long LATE = 10_001;
 
     private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 1_000);
     private final AtomicInteger scans = new AtomicInteger();
     private final AtomicInteger hanging = new AtomicInteger();
     private final List<String> fatalErrors = new CopyOnWriteArrayList<>();
-    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+
     private volatile Runnable scan = () -> {};
 
     private final ScannerWatchdog watchdog = new ScannerWatchdog(
             () -> {
-                threads.add(Thread.currentThread());
                 scans.incrementAndGet();
                 scan.run();
             },
@@ -44,7 +41,7 @@ final class ScannerWatchdogTest {
     }
 
     @Test
-    void working_scanner_is_not_restarted() {
+    void working_scanner_is_not_reported() {
         watchdog.start();
 
         for (int i = 0; i < 10; i++) {
@@ -53,30 +50,26 @@ final class ScannerWatchdogTest {
             watchdog.run();
         }
 
-        assertThat(restarts()).isZero();
         assertThat(fatalErrors).isEmpty();
     }
 
     @Test
-    void hanging_scanner_is_restarted_on_a_new_thread() {
-        CountDownLatch never = new CountDownLatch(1);
-        scan = () -> hang(never);
+    void hanging_scanner_is_reported_once() {
+        CountDownLatch end = new CountDownLatch(1);
+        scan = () -> hang(end);
         watchdog.start();
         awaitHanging(1);
-        scan = () -> {};
 
         now.addAndGet(LATE);
-        assertThat(watchdog.ageMillis()).isGreaterThanOrEqualTo(LATE);
         watchdog.run();
+        watchdog.run();
+        end.countDown();
 
-        awaitScans(3);
-        assertThat(restarts()).isEqualTo(1);
-        assertThat(watchdog.ageMillis()).isZero();
-        assertThat(fatalErrors).isEmpty();
+        assertThat(fatalErrors).containsExactly("expired broker scanner");
     }
 
     @Test
-    void scanner_that_always_fails_is_restarted_once_and_then_reported() {
+    void scanner_that_always_fails_is_reported() {
         scan = () -> {
             throw new IllegalStateException("each time");
         };
@@ -85,52 +78,24 @@ final class ScannerWatchdogTest {
 
         now.addAndGet(LATE);
         watchdog.run();
-        assertThat(fatalErrors).isEmpty();
-        awaitScans(2);
-        now.addAndGet(LATE);
-        watchdog.run();
-        watchdog.run();
 
         assertThat(fatalErrors).containsExactly("expired broker scanner");
     }
 
     @Test
-    void scanner_that_recovers_can_be_restarted_again() {
-        CountDownLatch never = new CountDownLatch(1);
-        for (int i = 1; i <= 3; i++) {
-            scan = () -> hang(never);
-            if (i == 1) {
-                watchdog.start();
-            }
-            awaitHanging(i);
-            scan = () -> {};
-            now.addAndGet(LATE);
-            watchdog.run();
-            awaitScans(3);
-            assertThat(restarts()).isEqualTo(i);
+    void scanner_is_late_after_more_than_twelve_intervals() {
+        try (ScannerWatchdog slowWatchdog =
+                new ScannerWatchdog(() -> {}, Duration.ofMinutes(5), now::get, fatalErrors::add)) {
+            slowWatchdog.start();
+
+            now.addAndGet(3_600_000);
+            slowWatchdog.run();
+            assertThat(fatalErrors).isEmpty();
+
+            now.addAndGet(1);
+            slowWatchdog.run();
+            assertThat(fatalErrors).containsExactly("expired broker scanner");
         }
-
-        assertThat(fatalErrors).isEmpty();
-    }
-
-    @Test
-    void scanner_is_late_after_more_than_six_intervals() {
-        ScannerWatchdog slowWatchdog = new ScannerWatchdog(() -> {}, Duration.ofMinutes(5), now::get, fatalErrors::add);
-        slowWatchdog.start();
-
-        now.addAndGet(1_800_000);
-        slowWatchdog.run();
-        assertThat(slowWatchdog.ageMillis()).isEqualTo(1_800_000);
-        now.addAndGet(1);
-        slowWatchdog.run();
-
-        assertThat(slowWatchdog.ageMillis()).isZero();
-        slowWatchdog.close();
-    }
-
-    /** Returns the number of restarts, each of which moves the scans to a new thread. */
-    private int restarts() {
-        return threads.size() - 1;
     }
 
     private void awaitScans(int more) {
