@@ -1,6 +1,7 @@
 package io.namesrv.server.admin;
 
-import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import java.nio.charset.StandardCharsets;
 
 /**
  * The endpoint that returns the addresses of the name servers to brokers and clients that have no {@code namesrvAddr}.
@@ -24,7 +25,11 @@ public final class NameServerAddressEndpoint {
                         "this server does not provide a list of name servers",
                         "set nsaddrList, nsaddrFile or nsaddrDns");
             }
-            return AdminResponse.text(HttpResponseStatus.OK, list);
+            // RocketMQ's Go client would take the final line feed as a part of the last address.
+            boolean goClient =
+                    request.headers().get(HttpHeaderNames.USER_AGENT, "").startsWith("Go-http-client");
+            byte[] body = (goClient ? list : list + "\n").getBytes(StandardCharsets.UTF_8);
+            return AdminResponse.of("text/plain; charset=utf-8", body).with("Vary", "User-Agent");
         });
     }
 }

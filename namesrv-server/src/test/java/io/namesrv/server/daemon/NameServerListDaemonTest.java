@@ -34,4 +34,19 @@ final class NameServerListDaemonTest {
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> http.get("/rocketmq/nsaddr").body().strip(), "10.0.0.2:9876;10.0.0.3:9876"::equals);
     }
+
+    @Test
+    void list_ends_with_a_line_feed_except_for_go_clients() throws Exception {
+        int port = FreePorts.forServer();
+        daemon.with("nsaddrList", "10.0.0.1:9876;10.0.0.2:9876")
+                .with("metricsPort", port)
+                .restart();
+        Http http = new Http(port);
+
+        assertThat(http.get("/rocketmq/nsaddr", "User-Agent", "curl/8.5.0").body())
+                .isEqualTo("10.0.0.1:9876;10.0.0.2:9876\n");
+        assertThat(http.get("/rocketmq/nsaddr", "User-Agent", "Go-http-client/1.1")
+                        .body())
+                .isEqualTo("10.0.0.1:9876;10.0.0.2:9876");
+    }
 }
