@@ -89,6 +89,11 @@ public record TopicQueueEntry(QueueData declared, PermOverride permOverride, boo
         };
     }
 
+    /** Returns the entry with the permission that the broker registered, if code 205 has removed the write bit. */
+    public TopicQueueEntry withWritePermRestored() {
+        return permOverride == PermOverride.ADDED ? this : asDeclared();
+    }
+
     @Override
     public int compareTo(TopicQueueEntry other) {
         return ORDER.compare(this, other);

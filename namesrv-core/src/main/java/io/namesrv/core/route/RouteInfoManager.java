@@ -387,6 +387,12 @@ public final class RouteInfoManager {
                 t, brokerName, TopicQueueEntry::withWritePermAdded, Cause.PERM_ADDED, connection));
     }
 
+    /** Reverses {@link #wipeWritePermOfBroker}. Topics whose write permission was not removed stay unchanged. */
+    public WritePermResult restoreWritePermOfBroker(String brokerName, ConnectionId connection) {
+        return write(t -> TopicOperations.changePerm(
+                t, brokerName, TopicQueueEntry::withWritePermRestored, Cause.PERM_ADDED, connection));
+    }
+
     /**
      * Replaces the set of brokers whose write permission is withheld. The brokers need not be registered. Clients see
      * the topics of these brokers without the write bit, even if the brokers register with write permission. When a

@@ -3,7 +3,9 @@ package io.namesrv.server.cli;
 import io.namesrv.core.Plurals;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.compare.DrainResult;
+import io.namesrv.server.compare.DrainResult.Change;
 import io.namesrv.server.compare.DrainResult.Outcome;
+import io.namesrv.server.layout.NameSample.Names;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -12,8 +14,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +30,8 @@ final class DrainResultPrinter {
                     + " writable again at its next registration with a change (a topic created or changed), and at its"
                     + " first registration after a restart or a lost connection. Then repeat the command.";
     private static final String UNDO_NOTE =
-            "Note: Apache's name servers make all topics of the broker readable and writable (permission 6), even"
-                    + " read-only topics. This project's restore the permissions that the broker declared, but a second"
-                    + " --undo makes all topics readable and writable, too. A restart of the broker corrects this.";
+            "Note: Apache's name servers can only make all topics of a broker readable and writable (permission 6),"
+                    + " even read-only topics. A restart of the broker corrects this. Affected if they are Apache's: ";
 
     private DrainResultPrinter() {}
 
@@ -40,6 +43,10 @@ final class DrainResultPrinter {
         }
         for (Outcome server : result.servers()) {
             describeRoutes(result, server).ifPresent(lines::add);
+            if (server.opened().total() > 0) {
+                lines.add(server.server() + ": read-only at the broker, but writable in the routes of "
+                        + describeTopics(server.opened()));
+            }
         }
         if (!result.everywhere()) {
             long successful = result.servers().stream()
@@ -53,10 +60,7 @@ final class DrainResultPrinter {
         if (result.reached() && !result.known()) {
             lines.add("No name server knows a broker " + broker + ", check the name.");
         }
-        String storing = result.servers().stream()
-                .filter(server -> server.stored() && !server.registered())
-                .map(Outcome::server)
-                .collect(Collectors.joining(";"));
+        String storing = addresses(result, server -> server.stored() && !server.registered());
         if (!storing.isEmpty()) {
             lines.add("The name " + broker
                     + " is stored (permWipeSticky): if a broker with this name registers, producers"
@@ -74,12 +78,19 @@ final class DrainResultPrinter {
                     + TIME_FORMAT.withZone(ZoneId.systemDefault()).format(refreshedAt) + ", in " + remainingSeconds
                     + " s.");
             if (result.undo()) {
-                lines.add(UNDO_NOTE);
+                String opening = addresses(result, server -> server.change() == Change.ALL_TOPICS_OPENED);
+                if (!opening.isEmpty()) {
+                    lines.add(UNDO_NOTE + opening);
+                }
             } else if (!result.servers().stream().allMatch(Outcome::stored)) {
                 lines.add(DRAIN_NOTE);
             }
         });
         return lines;
+    }
+
+    private static String addresses(DrainResult result, Predicate<Outcome> condition) {
+        return result.servers().stream().filter(condition).map(Outcome::server).collect(Collectors.joining(";"));
     }
 
     private static String describeOutcome(DrainResult result, Outcome server) {
@@ -89,6 +100,9 @@ final class DrainResultPrinter {
         long touched = server.touched().get();
         String action = result.undo() ? " restored" : " removed";
         String suffix = server.registered() ? "" : " (the broker is not registered)";
+        if (server.change() == Change.NOT_NEEDED) {
+            return server.server() + ": write permission unchanged, nothing to restore" + suffix;
+        }
         return server.server() + ": write permission" + action + ", " + Plurals.count(touched, "topic") + suffix;
     }
 
@@ -100,18 +114,22 @@ final class DrainResultPrinter {
             return Optional.of(
                     server.server() + ": not all routes could be checked: " + HumanReadable.failure(server.unseen()));
         }
-        if (!result.undo() && server.writable() == 0) {
+        if (!result.undo() && server.writable().total() == 0) {
             return Optional.empty();
         }
-        if (server.writable() == 0 && server.touched().orElse(0L) > 0) {
+        if (server.writable().total() == 0 && server.touched().orElse(0L) > 0) {
             // For example, the routes of a bootstrap peer do not show the permissions from before the drain.
             return Optional.of(server.server() + ": broker is not writable yet: its master must first register at this"
                     + " name server with writable topics");
         }
-        String topics = Plurals.count(server.writable(), "topic");
-        String examples = server.examples().isEmpty() ? "" : ": " + String.join(", ", server.examples());
-        String ellipsis = server.writable() > server.examples().size() ? ", ..." : "";
-        return Optional.of(server.server() + ": broker is writable in the routes of " + topics + examples + ellipsis);
+        return Optional.of(
+                server.server() + ": broker is writable in the routes of " + describeTopics(server.writable()));
+    }
+
+    private static String describeTopics(Names topics) {
+        String examples = topics.items().isEmpty() ? "" : ": " + String.join(", ", topics.items());
+        String ellipsis = topics.total() > topics.items().size() ? ", ..." : "";
+        return Plurals.count(topics.total(), "topic") + examples + ellipsis;
     }
 
     static Map<String, @Nullable Object> json(DrainResult result) {
@@ -141,8 +159,10 @@ final class DrainResultPrinter {
         json.put("failure", server.failure().isEmpty() ? null : server.failure());
         json.put("registered", server.registered());
         json.put("stored", server.stored());
-        json.put("writable", server.writable());
-        json.put("examples", server.examples());
+        json.put("writable", server.writable().total());
+        json.put("examples", server.writable().items());
+        json.put("change", server.change().name().toLowerCase(Locale.ROOT));
+        json.put("opened", server.opened().toJson());
         json.put("unseen", server.unseen().isEmpty() ? null : server.unseen());
         return json;
     }

@@ -68,12 +68,28 @@ final class CommonRequests {
 
     /** @param countField the header field of the response that contains the number of changed topics */
     static RequestSpec<Long> writePerm(int code, String countField, String brokerName) {
-        return RequestSpec.of(code, Map.of("brokerName", brokerName), response -> {
-            String changedTopics = response.fields().optional(countField).orElse("");
-            if (!DIGITS.matcher(changedTopics).matches()) {
-                throw new JsonFormatException("no number in " + countField);
-            }
-            return Long.parseLong(changedTopics);
-        });
+        return RequestSpec.of(code, Map.of("brokerName", brokerName), response -> topicCount(response, countField));
+    }
+
+    /**
+     * Creates a request that restores the declared permissions of a broker. A server that does not know the field {@code
+     * restoreBroker} changes nothing, because the field {@code brokerName} names no broker.
+     */
+    static RequestSpec<Optional<RestoredWritePerm>> restoreWritePerm(String brokerName) {
+        return RequestSpec.of(
+                RequestCode.ADD_WRITE_PERM_OF_BROKER,
+                Map.of("brokerName", "RMQ_SYS_NO_BROKER", "restoreBroker", brokerName),
+                response -> response.fields()
+                        .optional("masterConfirmed")
+                        .map(confirmed -> new RestoredWritePerm(
+                                topicCount(response, "addTopicCount"), Boolean.parseBoolean(confirmed))));
+    }
+
+    private static long topicCount(RemotingCommand response, String countField) {
+        String changedTopics = response.fields().optional(countField).orElse("");
+        if (!DIGITS.matcher(changedTopics).matches()) {
+            throw new JsonFormatException("no number in " + countField);
+        }
+        return Long.parseLong(changedTopics);
     }
 }

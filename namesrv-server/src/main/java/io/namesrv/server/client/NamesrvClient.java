@@ -202,6 +202,14 @@ public final class NamesrvClient implements AutoCloseable {
                 CommonRequests.writePerm(RequestCode.ADD_WRITE_PERM_OF_BROKER, "addTopicCount", brokerName));
     }
 
+    /**
+     * Restores the permissions that a broker declared at all servers. Unlike {@link #addWritePerm}, never makes a
+     * read-only topic writable. Servers without this feature, such as Apache's, change nothing and return an empty value.
+     */
+    public CompletableFuture<Answers<Optional<RestoredWritePerm>>> restoreWritePerm(String brokerName) {
+        return servers.queryAll(CommonRequests.restoreWritePerm(brokerName));
+    }
+
     /** Returns the state of all servers, in the order in which the client would query them now. */
     public List<ServerState> servers() {
         return servers.inPreferenceOrder("").stream()

@@ -1,9 +1,7 @@
 package io.namesrv.server.compare;
 
 import io.namesrv.core.data.ClusterInfo;
-import io.namesrv.core.data.PermName;
-import io.namesrv.core.kv.KVConfigManager;
-import io.namesrv.server.client.RouteAnswer;
+import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.layout.Impact;
 import io.namesrv.server.layout.NameSample;
 import io.netty.handler.ssl.SslContext;
@@ -13,13 +11,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Removes or restores the write permission of a broker at all name servers. Then queries the routes of each server to
@@ -67,7 +66,7 @@ public final class BrokerDrain implements AutoCloseable {
                         options.concurrency(),
                         progress,
                         (topic, responses) -> responses.values().forEach(response -> routes.add(topic, response)));
-                String failure = whyUnverified(server, inventories);
+                String failure = DrainState.whyUnverified(server, inventories, options);
                 if (!failure.isEmpty()) {
                     throw new IOException(failure);
                 }
@@ -86,74 +85,43 @@ public final class BrokerDrain implements AutoCloseable {
      */
     public DrainResult run(String broker, boolean undo, ProgressListener progress) throws InterruptedException {
         servers.forEach(ServerProbe::reset);
-        Map<String, String> failures = new HashMap<>();
-        Map<String, Long> touched =
-                ServerInventories.queryAll(servers, server -> server.writePerm(undo, broker), failures);
-        Optional<Instant> lastSuccess = touched.isEmpty() ? Optional.empty() : Optional.of(clock.instant());
-        ServerInventories inventories = ServerInventories.query(servers, options);
-        Map<String, NameSample> writable = writableTopics(broker, inventories, progress);
-        BrokerComparator brokers = new BrokerComparator(inventories.clusters());
+        DrainRequests requests = new DrainRequests(broker, servers);
+        if (undo) {
+            requests.restore();
+            if (!requests.remaining().isEmpty()) {
+                requests.addWhereDrained(DrainState.query(servers, options, broker, progress));
+            }
+        } else {
+            requests.wipe();
+        }
+        Optional<Instant> lastSuccess = requests.anySucceeded() ? Optional.of(clock.instant()) : Optional.empty();
+        Map<String, DrainState> states = DrainState.query(servers, options, broker, progress);
+        Set<String> declaredReadOnly =
+                requests.declared(states).map(BrokerPermissions::readOnly).orElse(Set.of());
         List<DrainResult.Outcome> outcomes = new ArrayList<>();
         for (ServerProbe server : servers) {
             String address = server.address();
-            NameSample writableTopics = writable.getOrDefault(address, new NameSample(Difference.MAX_EXAMPLES));
+            DrainState state = Objects.requireNonNull(states.get(address));
+            Set<String> writable = state.permissions().writable();
             outcomes.add(new DrainResult.Outcome(
                     address,
-                    Optional.ofNullable(touched.get(address)),
-                    failures.getOrDefault(address, ""),
+                    requests.touched(address),
+                    requests.change(address),
+                    requests.failure(address),
                     server.reached(),
-                    !brokers.members(address, broker).isEmpty(),
-                    isStored(server, broker),
-                    writableTopics.names().total(),
-                    writableTopics.names().items(),
-                    whyUnverified(server, inventories)));
+                    !state.members().isEmpty(),
+                    state.stored(),
+                    sample(writable.stream()),
+                    sample(writable.stream().filter(declaredReadOnly::contains)),
+                    state.unverified()));
         }
         return new DrainResult(broker, undo, outcomes, lastSuccess);
     }
 
-    /** Returns the topics whose routes show the broker as writable, by server address. */
-    private Map<String, NameSample> writableTopics(
-            String broker, ServerInventories inventories, ProgressListener progress) throws InterruptedException {
-        Map<String, NameSample> writable = new ConcurrentHashMap<>();
-        RouteFetcher.fetch(
-                inventories.responding(),
-                inventories.topics(options),
-                options.concurrency(),
-                progress,
-                (topic, responses) -> responses.forEach((server, response) -> {
-                    if (isWritable(response, broker)) {
-                        writable.computeIfAbsent(server, first -> new NameSample(Difference.MAX_EXAMPLES))
-                                .add(topic);
-                    }
-                }));
-        return writable;
-    }
-
-    /** Returns whether the server has stored permanently that the broker has no write permission. */
-    private static boolean isStored(ServerProbe server, String broker) {
-        return server.settings(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED)
-                .join()
-                .value()
-                .map(brokers -> brokers.containsKey(broker))
-                .orElse(false);
-    }
-
-    /** Returns the reason why some routes of a server could not be checked, or an empty string if all were checked. */
-    private String whyUnverified(ServerProbe server, ServerInventories inventories) {
-        String failure = inventories.unreachable().getOrDefault(server.address(), "");
-        if (!failure.isEmpty()) {
-            return failure;
-        }
-        if (inventories.topicCounts().isEmpty() && options.topics().isEmpty()) {
-            return "no server returned its topic list";
-        }
-        return server.describeFailures().orElse("");
-    }
-
-    private static boolean isWritable(RouteAnswer response, String broker) {
-        return response instanceof RouteAnswer.Found found
-                && found.route().data().queueDatas().stream()
-                        .anyMatch(queue -> queue.brokerName().equals(broker) && (queue.perm() & PermName.WRITE) != 0);
+    private static NameSample.Names sample(Stream<String> topics) {
+        NameSample sample = new NameSample(Difference.MAX_EXAMPLES);
+        topics.map(UntrustedText::sanitizeForLog).forEach(sample::add);
+        return sample.names();
     }
 
     @Override

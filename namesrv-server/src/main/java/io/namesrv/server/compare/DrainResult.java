@@ -1,6 +1,6 @@
 package io.namesrv.server.compare;
 
-import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.layout.NameSample.Names;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +18,16 @@ public record DrainResult(String broker, boolean undo, List<Outcome> servers, Op
         servers = List.copyOf(servers);
     }
 
+    /** How the command changed the permissions at a server. */
+    public enum Change {
+        /** The server removed the write permission, or restored the permissions that the broker declared. */
+        AS_REQUESTED,
+        /** The server got no request to add the write permission, because its routes showed no drain. */
+        NOT_NEEDED,
+        /** The server got the plain request 327, with which Apache's servers make all topics writable. */
+        ALL_TOPICS_OPENED
+    }
+
     /**
      * The result at one server.
      *
@@ -26,24 +36,21 @@ public record DrainResult(String broker, boolean undo, List<Outcome> servers, Op
      * @param reached whether the server responded to any request, even if only with an error
      * @param registered whether the broker is registered at the server
      * @param stored whether the server has stored the removal permanently, because {@code permWipeSticky} is true
-     * @param writable the number of topics whose routes show the broker as writable after the change
-     * @param examples the names of some topics whose routes show the broker as writable
+     * @param writable the topics whose routes show the broker as writable after the change
+     * @param opened the writable topics that the broker is known to declare read-only
      * @param unseen the reason why some routes could not be checked; empty if all routes were checked
      */
     public record Outcome(
             String server,
             Optional<Long> touched,
+            Change change,
             String failure,
             boolean reached,
             boolean registered,
             boolean stored,
-            long writable,
-            List<String> examples,
-            String unseen) {
-        public Outcome {
-            examples = examples.stream().map(UntrustedText::sanitizeForLog).toList();
-        }
-    }
+            Names writable,
+            Names opened,
+            String unseen) {}
 
     /** Returns whether all servers changed the permission. */
     public boolean everywhere() {
@@ -66,7 +73,8 @@ public record DrainResult(String broker, boolean undo, List<Outcome> servers, Op
      */
     public boolean maybeWritable() {
         return servers.stream()
-                .anyMatch(server -> server.writable() > 0 || !server.unseen().isEmpty());
+                .anyMatch(server ->
+                        server.writable().total() > 0 || !server.unseen().isEmpty());
     }
 
     /**

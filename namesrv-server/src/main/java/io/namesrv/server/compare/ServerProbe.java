@@ -8,6 +8,7 @@ import io.namesrv.server.client.Answer;
 import io.namesrv.server.client.Answers;
 import io.namesrv.server.client.NamesrvClient;
 import io.namesrv.server.client.NamesrvClientOptions;
+import io.namesrv.server.client.RestoredWritePerm;
 import io.namesrv.server.client.RouteAnswer;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
@@ -118,6 +119,11 @@ final class ServerProbe implements AutoCloseable {
     /** Restores or removes the write permission of a broker and returns the number of changed topics. */
     CompletableFuture<ServerReply<Long>> writePerm(boolean add, String brokerName) {
         return toReply(add ? client.addWritePerm(brokerName) : client.wipeWritePerm(brokerName));
+    }
+
+    /** See {@link NamesrvClient#restoreWritePerm}. */
+    CompletableFuture<ServerReply<Optional<RestoredWritePerm>>> restoreWritePerm(String brokerName) {
+        return toReply(client.restoreWritePerm(brokerName));
     }
 
     /** Queries the route of a topic; empty if there is no valid response. */

@@ -48,11 +48,11 @@ public final class AdminOperations {
     }
 
     /**
-     * Restores the write permission of a broker, as request 327 does. The response field {@code addTopicCount} contains
-     * the number of affected topics.
+     * Restores the permissions that a broker declared, and can be repeated. The response field {@code addTopicCount}
+     * contains the number of topics of the broker.
      */
     public CompletionStage<RemotingCommand> addWritePerm(String brokerName, String peer) {
-        return execute("add broker=" + brokerName, peer, () -> writePerm.add(brokerName, ConnectionId.NONE, peer));
+        return execute("add broker=" + brokerName, peer, () -> writePerm.restore(brokerName, ConnectionId.NONE, peer));
     }
 
     /** Changes one setting, as request 318 does. */

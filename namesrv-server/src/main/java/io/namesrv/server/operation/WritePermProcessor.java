@@ -1,6 +1,7 @@
 package io.namesrv.server.operation;
 
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.WritePermResult;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.Connection;
@@ -10,6 +11,7 @@ import io.namesrv.server.access.NamesrvAccessControl;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.route.RouteChangePublisher;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -67,19 +69,32 @@ public final class WritePermProcessor {
 
     public CompletionStage<RemotingCommand> addWritePermOfBroker(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        return add(
-                request.fields().required("brokerName"),
-                new ConnectionId(connection.id()),
-                access.describeCaller(connection, request));
+        String brokerName = request.fields().required("brokerName");
+        ConnectionId connectionId = new ConnectionId(connection.id());
+        String peer = access.describeCaller(connection, request);
+        Optional<String> restored = request.fields().optional("restoreBroker");
+        if (restored.isPresent()) {
+            return restore(restored.get(), connectionId, peer)
+                    .thenApply(response -> response.withExtField(
+                            "masterConfirmed", Boolean.toString(hasConfirmedMaster(restored.get()))));
+        }
+        return sticky.isWiped(brokerName)
+                ? sticky.add(brokerName, peer)
+                : respondApplied(
+                        ADD_COUNT_FIELD, brokerName, routes.addWritePermOfBroker(brokerName, connectionId), peer);
     }
 
-    CompletionStage<RemotingCommand> add(String brokerName, ConnectionId connection, String peer)
+    /** Reverses a removal of the write permission. Unlike the plain request 327, never opens a read-only topic. */
+    CompletionStage<RemotingCommand> restore(String brokerName, ConnectionId connection, String peer)
             throws RemotingCommandException {
-        if (!sticky.isWiped(brokerName)) {
-            WritePermResult result = routes.addWritePermOfBroker(brokerName, connection);
-            return respondApplied(ADD_COUNT_FIELD, brokerName, result, peer);
-        }
-        return sticky.add(brokerName, peer);
+        return sticky.isWiped(brokerName)
+                ? sticky.add(brokerName, peer)
+                : respondApplied(
+                        ADD_COUNT_FIELD, brokerName, routes.restoreWritePermOfBroker(brokerName, connection), peer);
+    }
+
+    private boolean hasConfirmedMaster(String brokerName) {
+        return routes.brokerMemberGroup("", brokerName).brokerAddrs().containsKey(MasterAddress.ID);
     }
 
     private CompletionStage<RemotingCommand> respondApplied(

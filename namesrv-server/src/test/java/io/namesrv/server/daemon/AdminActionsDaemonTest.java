@@ -83,6 +83,19 @@ class AdminActionsDaemonTest {
     }
 
     @Test
+    void repeated_restore_keeps_a_read_only_topic() throws Exception {
+        daemon.register(master().topics(new TestBroker.Topic("t1", 4, 4, 4, 0), new TestBroker.Topic("t2")));
+        sendJson("POST", "/api/v1/actions/brokers/b1/wipe-write-perm", "");
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(sendJson("POST", "/api/v1/actions/brokers/b1/add-write-perm", "")
+                            .statusCode())
+                    .isEqualTo(200);
+            assertThat(perm()).isEqualTo(4);
+        }
+    }
+
+    @Test
     void wrong_token_is_rejected_and_recorded_as_event() throws Exception {
         int status = http.send("PUT", "/api/v1/config/evictionMisses", "Authorization", "Bearer guess")
                 .statusCode();

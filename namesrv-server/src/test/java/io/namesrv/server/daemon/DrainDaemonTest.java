@@ -17,6 +17,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code mqnamesrv drain} with two servers. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -70,6 +72,29 @@ class DrainDaemonTest {
                         address(first) + ": write permission restored, 2 topics",
                         address(second) + ": broker is writable in the routes of 2 topics: t1, t2");
         assertThat(perms(first)).containsExactly(6);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void repeated_drains_and_undos_keep_read_only_topics(boolean sticky) throws Exception {
+        first.with("permWipeSticky", sticky).restart();
+        TestBroker broker = master().topics(new Topic("t1", 4, 4, 4, 0), new Topic("t2"));
+        first.register(broker);
+        second.register(broker);
+        // The drain does not reach the second server.
+        CommandResult.run("drain", "b1", "--on", address(first));
+        CommandResult.run("drain", "b1", "--on", address(first));
+
+        for (int i = 0; i < 2; i++) {
+            CommandResult undo = CommandResult.run("drain", "b1", "--undo", "--on", bothAddresses());
+
+            assertThat(undo.exitCode()).isZero();
+            assertThat(undo.lines())
+                    .contains(
+                            address(first) + ": broker is writable in the routes of 1 topic: t2",
+                            address(second) + ": broker is writable in the routes of 1 topic: t2")
+                    .hasSize(5);
+        }
     }
 
     @Test
