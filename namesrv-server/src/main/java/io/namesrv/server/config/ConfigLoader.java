@@ -1,6 +1,7 @@
 package io.namesrv.server.config;
 
 import io.namesrv.server.config.ConfigSource.Kind;
+import io.namesrv.server.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Loads all settings at startup.
@@ -117,6 +119,10 @@ public final class ConfigLoader {
         }
         NamesrvConfig config = new NamesrvConfig(settings, unknown);
         ConfigChecks.check(config, problems);
+        Stream.concat(file.stream(), Stream.of(savedFile, config.get(ConfigKeys.KV_CONFIG_PATH)))
+                .map(Path::toAbsolutePath)
+                .distinct()
+                .forEach(path -> new AtomicFile(path).draftWarning().ifPresent(problems::warning));
         return new LoadedConfig(config, file, problems.warnings());
     }
 

@@ -17,11 +17,14 @@ import org.slf4j.LoggerFactory;
 /**
  * A file that is replaced atomically: even after a crash, readers find either the previous or the new content.
  *
- * <p>A write creates {@code name.tmp} in the same directory, syncs it, keeps the previous file as {@code name.prev},
- * renames {@code name.tmp} to {@code name}, and syncs the directory. New files have mode 0600 and new directories 0700;
+ * <p>A write creates {@code name.namesrv-tmp} in the same directory, syncs it, keeps the previous file as {@code name.prev},
+ * renames the new file to {@code name}, and syncs the directory. New files have mode 0600 and new directories 0700;
  * existing files keep their mode. If the process runs as root, new files get the owner of the directory, and existing
  * files keep their owner. If {@code name} is a symbolic link, its target is replaced. If {@code name} cannot be
  * replaced, for example because it is mounted into a container, it is overwritten (see {@link InPlaceWriter}).
+ *
+ * <p>The names of unfinished files contain the name of this program, because operators use names such as {@code
+ * name.tmp} and {@code name.new} for their drafts.
  *
  * <p>Not safe for concurrent writes by several threads or processes.
  */
@@ -32,8 +35,11 @@ public final class AtomicFile {
     private static final String APACHE_BACKUP = ".bak";
 
     private static final String PREVIOUS = ".prev";
-    public static final String TEMPORARY = ".tmp";
-    private static final String PREVIOUS_TEMPORARY = ".prev.tmp";
+    public static final String TEMPORARY = ".namesrv-tmp";
+    private static final String PREVIOUS_TEMPORARY = PREVIOUS + TEMPORARY;
+
+    /** The suffix that earlier releases used for the content of an unfinished in-place write. */
+    private static final String DRAFT = ".new";
 
     /** Parses the content of a file. */
     @FunctionalInterface
@@ -192,12 +198,28 @@ public final class AtomicFile {
     }
 
     /**
-     * Returns the path to read the content from. After an interrupted in-place write, this path is {@code name.new}.
+     * Returns the path to read the content from. After an interrupted in-place write, this path is {@code name.namesrv-new}.
      */
     public Path current() throws IOException {
         Path file = target();
         Path current = InPlaceWriter.current(file);
         return current.equals(file) ? path : current;
+    }
+
+    /**
+     * Returns a warning if {@code name.new} exists. This class ignores the file, because it cannot distinguish an
+     * operator's draft from an unfinished write of an earlier release.
+     */
+    public Optional<String> draftWarning() {
+        try {
+            Path draft = sibling(target(), DRAFT);
+            return Files.exists(draft)
+                    ? Optional.of(draft + " is ignored; if an interrupted write of an earlier release left it, copy"
+                            + " it to " + path + " while the server is stopped, and then delete it")
+                    : Optional.empty();
+        } catch (IOException ignored) {
+            return Optional.empty(); // reported when the file is read
+        }
     }
 
     /**
@@ -219,7 +241,8 @@ public final class AtomicFile {
 
     /**
      * Reads and parses the file. If the file is damaged, restores it from the first valid backup: {@code name.prev},
-     * then {@code name.bak}. Damaged files are moved to {@link Quarantine} and logged as ERROR.
+     * then {@code name.bak}. Damaged files are logged as ERROR, and moved to {@link Quarantine} except for
+     * {@code name.bak}, which belongs to another program or to an operator.
      *
      * @return the parsed content; empty if the file does not exist, if neither the file nor a backup is valid, or if
      *     the path is a device
@@ -273,7 +296,7 @@ public final class AtomicFile {
                 }
                 return Optional.of(new Loaded<>(value, true));
             } catch (BadContentException e) {
-                quarantine(backup, e, FileOperations::moveOrEmpty, repairs);
+                quarantine(backup, e, FileOperations::moveOrEmpty, repairs && backup.equals(sibling(file, PREVIOUS)));
             }
         }
         quarantine(file, damage, FileOperations::moveOrEmpty, repairs);

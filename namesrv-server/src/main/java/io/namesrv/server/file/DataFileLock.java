@@ -112,19 +112,28 @@ public final class DataFileLock implements AutoCloseable {
         }
     }
 
-    /** Writes the process ID for the messages of other servers. The lock holds even if this fails. */
+    /**
+     * Writes the process ID for the messages of other servers, unless the file has other content. The lock holds even if
+     * this fails.
+     */
     private void writeProcessId(FileChannel channel) {
         try {
-            FileOperations.writeProcessId(channel);
+            if (readStart(channel).matches("[0-9]*")) {
+                FileOperations.writeProcessId(channel);
+            }
         } catch (IOException e) {
             log.warn("cannot write process ID to lock file file={} reason={}", file, FileOperations.reason(e));
         }
     }
 
-    private String describeConflict(FileChannel channel) throws IOException {
+    private static String readStart(FileChannel channel) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(32);
         channel.read(content, 0);
-        String pid = new String(content.array(), 0, content.position(), StandardCharsets.US_ASCII).strip();
+        return new String(content.array(), 0, content.position(), StandardCharsets.US_ASCII).strip();
+    }
+
+    private String describeConflict(FileChannel channel) throws IOException {
+        String pid = readStart(channel);
         String owner = pid.matches("[0-9]+") ? "process " + pid : "another name server";
         return owner + " also uses " + file + ": " + advice;
     }

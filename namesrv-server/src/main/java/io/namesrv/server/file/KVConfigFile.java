@@ -23,6 +23,8 @@ import org.slf4j.LoggerFactory;
 public final class KVConfigFile implements KVConfigManager.Store {
     private static final Logger log = LoggerFactory.getLogger(KVConfigFile.class);
 
+    private static final String CHECKSUM_PREFIX = "crc32c:";
+
     private record Parsed(Map<String, Map<String, String>> configTable, String checksum) {}
 
     private final Path path;
@@ -115,10 +117,13 @@ public final class KVConfigFile implements KVConfigManager.Store {
         currentChecksum = newChecksum;
     }
 
-    /** Writes the checksums. The settings can be saved without them. */
+    /** Writes the checksums, unless their file has other content. The settings can be saved without them. */
     private void writeChecksums(String text) {
         try {
-            checksums().write(text.getBytes(StandardCharsets.US_ASCII));
+            String previous = new String(checksums().readRaw().orElse(new byte[0]), StandardCharsets.US_ASCII);
+            if (previous.isEmpty() || previous.startsWith(CHECKSUM_PREFIX)) {
+                checksums().write(text.getBytes(StandardCharsets.US_ASCII));
+            }
         } catch (IOException e) {
             log.debug("cannot write checksums: {}", e.getMessage());
         }
@@ -136,6 +141,6 @@ public final class KVConfigFile implements KVConfigManager.Store {
     private static String checksum(byte[] content) {
         CRC32C crc = new CRC32C();
         crc.update(content);
-        return String.format("crc32c:%08x", crc.getValue());
+        return CHECKSUM_PREFIX + String.format("%08x", crc.getValue());
     }
 }

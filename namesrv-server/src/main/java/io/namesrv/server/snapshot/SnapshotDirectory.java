@@ -23,8 +23,8 @@ final class SnapshotDirectory {
     private static final Pattern FULL = Pattern.compile("full-(0|[1-9][0-9]{0,17})\\.json");
     private static final Pattern INC = Pattern.compile("inc-(0|[1-9][0-9]{0,17})\\.log");
 
-    /** The names of temporary files of full snapshots. Temporary files can remain after a crash. */
-    private static final Pattern TEMPORARY_FILE = Pattern.compile(FULL + Pattern.quote(AtomicFile.TEMPORARY));
+    /** The suffixes of full snapshots that a crash has interrupted. The second one is that of earlier releases. */
+    private static final List<String> TEMPORARY_SUFFIXES = List.of(AtomicFile.TEMPORARY, ".tmp");
 
     private final Path path;
     private final AtomicFile aliveFile;
@@ -97,8 +97,10 @@ final class SnapshotDirectory {
                 Files.deleteIfExists(inc(number));
             }
         }
-        for (long number : numbers(TEMPORARY_FILE)) {
-            Files.deleteIfExists(path.resolve(full(number).getFileName() + AtomicFile.TEMPORARY));
+        for (String suffix : TEMPORARY_SUFFIXES) {
+            for (long number : numbers(Pattern.compile(FULL + Pattern.quote(suffix)))) {
+                Files.deleteIfExists(path.resolve(full(number).getFileName() + suffix));
+            }
         }
     }
 

@@ -110,8 +110,8 @@ class AtomicFileTest {
 
     @Test
     void files_of_an_interrupted_write_are_replaced() throws Exception {
-        Files.writeString(directory.resolve("name.tmp"), "half");
-        Files.writeString(directory.resolve("name.prev.tmp"), "half");
+        Files.writeString(directory.resolve("name.namesrv-tmp"), "half");
+        Files.writeString(directory.resolve("name.prev.namesrv-tmp"), "half");
         Files.writeString(path, "one");
 
         file.write(bytes("two"));
@@ -199,6 +199,15 @@ class AtomicFileTest {
 
         assertThat(file.read(AtomicFileTest::parseValid)).isEmpty();
         assertThat(names()).containsExactly("name");
+    }
+
+    @Test
+    void invalid_backup_of_another_program_stays_where_it_is() throws Exception {
+        put("name", "bad");
+        put("name.bak", "notes of an operator");
+
+        assertThat(file.read(AtomicFileTest::parseValid)).isEmpty();
+        assertThat(names()).containsExactly("name.bad-20240506-070809", "name.bak");
     }
 
     @Test

@@ -56,7 +56,7 @@ class InPlaceWriterTest {
     @Test
     void write_that_was_interrupted_is_completed() throws Exception {
         Files.writeString(path, "goodne");
-        Files.writeString(directory.resolve("name.new"), "good new");
+        Files.writeString(directory.resolve("name.namesrv-new"), "good new");
 
         assertThat(mounted.readRaw()).contains(bytes("good new"));
         assertThat(read()).isEqualTo(new Loaded<>("good new", false));
@@ -68,13 +68,28 @@ class InPlaceWriterTest {
     @Test
     void next_write_replaces_a_write_that_was_interrupted() throws Exception {
         Files.writeString(path, "goodne");
-        Files.writeString(directory.resolve("name.new"), "good new");
+        Files.writeString(directory.resolve("name.namesrv-new"), "good new");
 
         mounted.write(bytes("good next"));
 
         assertThat(path).hasContent("good next");
         assertThat(directory.resolve("name.prev")).hasContent("good new");
         assertThat(names()).containsExactly("name", "name.prev");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"name.new", "name.tmp", "name.prev.tmp"})
+    void draft_of_an_operator_is_neither_read_nor_changed(String name) throws Exception {
+        Path draft = Files.writeString(directory.resolve(name), "good draft");
+
+        assertThat(mounted.readRaw()).contains(bytes("good one"));
+        assertThat(read()).isEqualTo(new Loaded<>("good one", false));
+        mounted.write(bytes("good two"));
+        new AtomicFile(path).write(bytes("good three"));
+
+        assertThat(draft).hasContent("good draft");
+        assertThat(path).hasContent("good three");
+        assertThat(directory.resolve("name.prev")).hasContent("good two");
     }
 
     @Test

@@ -122,13 +122,28 @@ class KVConfigFileTest {
     void failed_save_keeps_the_previous_settings() throws Exception {
         KVConfigFile file = new KVConfigFile(path);
         file.save(ORDERS);
-        Files.createDirectories(directory.resolve("namesrv/kvConfig.json.tmp/in/the/way"));
+        Files.createDirectories(directory.resolve("namesrv/kvConfig.json.namesrv-tmp/in/the/way"));
 
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> file.save(Map.of()))
                 .withMessageStartingWith("cannot write " + path);
 
         assertThat(new KVConfigFile(path).load()).isEqualTo(ORDERS);
+    }
+
+    @Test
+    void files_with_the_names_of_the_checksums_and_the_lock_keep_other_content() throws Exception {
+        Files.createDirectories(path.getParent());
+        Path checksums = Files.writeString(Path.of(path + ".crc"), "3015617425 6 kvConfig.json");
+        Path lockFile = Files.writeString(Path.of(path + ".lock"), "do not edit this week");
+
+        try (DataFileLock lock = DataFileLock.tryLock(path, "kvConfigPath", "nothing is written")) {
+            new KVConfigFile(path, lock).save(ORDERS);
+        }
+
+        assertThat(new KVConfigFile(path).load()).isEqualTo(ORDERS);
+        assertThat(checksums).hasContent("3015617425 6 kvConfig.json");
+        assertThat(lockFile).hasContent("do not edit this week");
     }
 
     @Test

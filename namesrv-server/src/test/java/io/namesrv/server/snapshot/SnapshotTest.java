@@ -407,7 +407,7 @@ final class SnapshotTest {
         runAfter(writer, 600_000);
         runAfter(writer, 1_000);
         register(2, 3);
-        disk.actionStep = "WRITE full-2.json.tmp";
+        disk.actionStep = "WRITE full-2.json.namesrv-tmp";
         disk.action = () -> {
             register(3, 60); // enough changes to be written immediately
             routes.unregisterBroker("c1", "b1", "10.0.0.1:10911", CONNECTION);
