@@ -89,7 +89,7 @@ final class PeerReader {
             Broker broker =
                     new Broker(group.cluster(), group.brokerName(), id, address, "", actingMaster, group.zoneName(), 0);
             long remainingMillis = confirmed.contains(address) ? Member.UNLIMITED : UNKNOWN_REMAINING_MILLIS;
-            members.add(new Member(broker, DataVersion.NONE, List.of(), remainingMillis));
+            members.add(new Member(broker, DataVersion.NONE, List.of(), remainingMillis, true));
         });
     }
 

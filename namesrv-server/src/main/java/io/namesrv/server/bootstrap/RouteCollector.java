@@ -127,7 +127,8 @@ final class RouteCollector {
                         ? drainedGroups.getOrDefault(broker.brokerName(), member.dataVersion())
                         : member.dataVersion(),
                 filterServers.getOrDefault(broker.brokerAddr(), List.of()),
-                member.remainingMillis());
+                member.remainingMillis(),
+                member.currentPerms());
     }
 
     private TopicQueueEntry withDrain(TopicQueueEntry queue) {

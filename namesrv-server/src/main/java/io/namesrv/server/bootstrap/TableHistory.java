@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Records what a starting peer needs to interpret the tables of this server. Shortly after the start, a missing broker
@@ -85,12 +86,13 @@ public final class TableHistory implements RouteChangePublisher.Listener {
     }
 
     /** Returns the state that this server reports to its peers. */
-    synchronized PeerState describe(List<BrokerLiveInfo> brokers, boolean sticky) {
+    synchronized PeerState describe(List<BrokerLiveInfo> brokers, Set<String> groupsWithRestoredPerms, boolean sticky) {
         long now = clock.millis();
         boolean isComplete = isComplete();
         List<Member> members = new ArrayList<>(isComplete ? List.of() : removed.values());
         for (BrokerLiveInfo row : brokers) {
-            Member member = Member.of(row, List.of());
+            Member member =
+                    Member.of(row, List.of()).withCurrentPerms(!groupsWithRestoredPerms.contains(row.brokerName()));
             members.add(
                     row.state() == BrokerState.ALIVE
                             ? member

@@ -42,7 +42,9 @@ public final class SnapshotPart {
 
     private static JSONObject toJson(Member member) {
         Broker broker = member.broker();
-        JSONObject row = SnapshotJson.member(member).fluentPut("remainingMillis", member.remainingMillis());
+        JSONObject row = SnapshotJson.member(member)
+                .fluentPut("remainingMillis", member.remainingMillis())
+                .fluentPut("currentPerms", member.currentPerms());
         row.putAll(SnapshotJson.group(
                 broker.clusterName(), broker.brokerName(), broker.enableActingMaster(), broker.zoneName()));
         return row;
@@ -73,7 +75,7 @@ public final class SnapshotPart {
 
     private Member readMember(JsonReader reader) {
         SnapshotRow row = SnapshotRow.of(reader, parseCache);
-        return row.memberOf(row).withRemainingMillis(row.remainingMillis);
+        return row.memberOf(row).withRemainingMillis(row.remainingMillis).withCurrentPerms(row.currentPerms);
     }
 
     private Topic readTopic(JsonReader reader) {

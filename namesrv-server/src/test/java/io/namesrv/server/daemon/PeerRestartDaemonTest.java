@@ -11,6 +11,8 @@ import io.namesrv.server.bootstrap.PeerBootstrap;
 import io.namesrv.server.client.FakeNamesrv;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -144,6 +146,42 @@ final class PeerRestartDaemonTest {
         daemon.request(UNDO);
 
         assertRoutesEqualThoseOfThePeer(drained, opened);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 4", "false, 6"})
+    void drain_of_a_provisional_broker_lasts_as_long_as_at_the_peer(boolean fromRunningServer, int perm)
+            throws Exception {
+        disableStickyDrains();
+        otherPeer.with("permWipeSticky", false).restart();
+        TestDaemon source = fromRunningServer ? otherPeer : peer;
+        source.register(master());
+        source.request(DRAIN);
+        peer.with("bootstrapPeers", address(otherPeer)).restart();
+
+        restartBeside(address(peer));
+
+        assertRoutesEqualThoseOfThePeer(master());
+        assertThat(perm()).isEqualTo(perm);
+    }
+
+    @ParameterizedTest
+    @NullSource
+    @EnumSource
+    void brokers_without_a_role_or_with_a_shared_address_are_loaded(OlderPeer version) throws Exception {
+        registerAtBoth(master(), slave().id(-1));
+        InetAddress otherHost = InetAddress.getByName("127.0.0.2");
+        try (DaemonConnection atPeer = new DaemonConnection(new Socket("127.0.0.1", peer.port(), otherHost, 0))) {
+            TestDaemon.register(atPeer, numbered(5).addr(TestBroker.ADDR));
+            try (FakeNamesrv older = version == null ? null : version.relaying(peer)) {
+                restartBeside(older == null ? address(peer) : older.address());
+            }
+
+            assertRoutesEqualThoseOfThePeer(master(), slave().id(-1));
+            assertThat(daemon.routes().brokers())
+                    .extracting(row -> row.brokerName() + "/" + row.brokerId())
+                    .containsExactlyInAnyOrder("b1/0", "b1/-1", "b5/0");
+        }
     }
 
     @Test

@@ -80,7 +80,13 @@ class AtomicFileFaultTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CREATE, name.namesrv-tmp", "WRITE, name.namesrv-tmp", "LINK, name.prev.namesrv-tmp", "MOVE, name.prev", "MOVE, name"})
+    @CsvSource({
+        "CREATE, name.namesrv-tmp",
+        "WRITE, name.namesrv-tmp",
+        "LINK, name.prev.namesrv-tmp",
+        "MOVE, name.prev",
+        "MOVE, name"
+    })
     void failed_write_keeps_old_content_and_removes_temporary_files(Operation failed, String name) throws Exception {
         Path path = directory.resolve("name");
         new AtomicFile(path).write(bytes("good older"));
