@@ -20,5 +20,7 @@ public enum CloseReason {
      * An internal error occurred, or a request was rejected by closing the connection because its caller would misread
      * an error response.
      */
-    ERROR
+    ERROR,
+    /** The peer closed the connection after the server had kept it waiting, as brokers do when a request times out. */
+    OVERLOAD
 }

@@ -19,4 +19,12 @@ public interface ConnectionListener {
      * @param limit the setting that defines the limit
      */
     default void rejected(String remote, String limit) {}
+
+    /**
+     * Called about once per second while the server delays or skips the requests of a peer that may be a broker. The
+     * peer is then not to blame for missing heartbeats. Runs on the I/O thread: must not block.
+     *
+     * @param cause the setting that defines the limit, or another short description
+     */
+    default void throttled(Connection connection, String cause) {}
 }

@@ -61,6 +61,10 @@ final class Exchange {
         return request;
     }
 
+    boolean isLarge() {
+        return frameBytes > Responder.LARGE_FRAME_BYTES;
+    }
+
     /** Returns the nanoseconds since the request arrived. */
     long ageNanos() {
         return Math.max(0, dispatcher.nanoTime.getAsLong() - arrivedNanos);
@@ -98,6 +102,9 @@ final class Exchange {
      * RejectionPolicy} of the request determines the response.
      */
     void reject(int code, String remark) {
+        if (code == ResponseCode.SYSTEM_BUSY) {
+            responder.onBusy();
+        }
         respond(RejectionPolicy.of(request).response(code, remark).orElse(null), code);
     }
 

@@ -12,14 +12,14 @@ import java.util.concurrent.atomic.AtomicLong;
  * An inbound quota that all connections share. The limit applies to each of two totals: the received bytes that are not
  * processed yet, and the additional memory for decoding requests.
  *
- * <p>If the received bytes exceed the limit, the connections that hold the most bytes are closed. A flood of data
- * therefore disconnects the peers that send it, not a broker that is registering. If decoding a request would exceed
- * the limit, no connection is closed. Instead, the request waits until other requests release their memory. Memory for
- * decoding is reserved only after the whole request has been received, so a peer cannot hold this memory by sending
- * slowly. Thread-safe.
+ * <p>The server stops reading large frames before the received bytes reach the limit. If a flood of small frames
+ * exceeds the limit nevertheless, the connections that hold the most bytes are closed. If decoding a request would
+ * exceed the limit, the request waits until other requests release their memory. Memory for decoding is reserved only
+ * after the whole request has been received, so a peer cannot hold this memory by sending slowly. Thread-safe.
  */
 public final class GlobalInboundQuota {
     private final long limit;
+    private final String limitSetting;
     private final BufferQuota received;
     private final AtomicLong reservedBytes = new AtomicLong();
 
@@ -43,7 +43,23 @@ public final class GlobalInboundQuota {
      */
     public GlobalInboundQuota(long limit, String limitSetting) {
         this.limit = limit == 0 ? Long.MAX_VALUE : limit;
+        this.limitSetting = limitSetting;
         this.received = new BufferQuota("inbound", this.limit, limitSetting, CloseReason.LIMIT);
+    }
+
+    /** Returns the limit in bytes; {@link Long#MAX_VALUE} if there is none. */
+    public long limit() {
+        return limit;
+    }
+
+    /** Returns the name of the setting that defines the limit. */
+    public String limitSetting() {
+        return limitSetting;
+    }
+
+    /** Returns the bytes of all unfinished frames and unanswered requests. */
+    public long receivedBytes() {
+        return received.heldBytes();
     }
 
     /** Returns the total number of reserved bytes, for received data and for decoding. */

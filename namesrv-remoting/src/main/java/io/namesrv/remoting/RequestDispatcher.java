@@ -188,11 +188,11 @@ public final class RequestDispatcher {
     /**
      * Runs a request that has left the queue, or postpones it while the client is not reading its previous responses.
      * This limits the memory that a client can fill with unread responses. No thread is blocked while the request is
-     * postponed.
+     * postponed. A large request is not postponed, because other connections may wait for its inbound quota.
      */
     private void runWhenWritable(Entry entry, Exchange exchange) {
         Connection connection = exchange.connection();
-        if (exchange.request().isOneway() || connection.isWritable()) {
+        if (exchange.request().isOneway() || exchange.isLarge() || connection.isWritable()) {
             run(entry, exchange);
         } else if (connection.isOpen()) {
             connection.onWritable(() -> entry.executor.execute(() -> runWhenWritable(entry, exchange)));

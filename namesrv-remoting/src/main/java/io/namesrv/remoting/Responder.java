@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The connection through which the {@link RequestDispatcher} sends responses. */
 public interface Responder {
+    /** The size in bytes above which a frame is large. Only large frames wait for the inbound quota. */
+    int LARGE_FRAME_BYTES = 4 << 10;
+
     Connection connection();
 
     /** Returns the executor for the ordered requests of the connection. */
@@ -24,6 +27,9 @@ public interface Responder {
      * @param response the response to send; null if there is none, or if it is deferred
      */
     void finish(@Nullable RemotingCommand response, int frameBytes);
+
+    /** Records that a request was rejected because the server is busy. Called on any thread. */
+    default void onBusy() {}
 
     /** Sends a deferred response. Does not change the number of pending requests. Called on any thread. */
     void sendDeferred(RemotingCommand response);

@@ -5,6 +5,7 @@ import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
+import io.namesrv.server.registration.BrokerKeepAlive;
 import io.namesrv.server.route.RouteChangePublisher;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,7 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes the brokers of a closed connection from the route tables. Connections that close during shutdown do not
- * remove their brokers, so that the route snapshot still contains them.
+ * remove their brokers, so that the route snapshot still contains them. Neither do connections that close because of a
+ * limit, an overload or an error of this server ({@link BrokerKeepAlive}).
  *
  * <p>One thread at a time removes brokers. The first connection is processed immediately. All connections that close in
  * the meantime share the next transaction, which changes each topic only once.
@@ -47,7 +49,7 @@ final class BrokerDisconnectListener implements ConnectionListener {
 
     @Override
     public void closed(Connection connection, CloseReason reason) {
-        if (stopping || reason == CloseReason.SHUTDOWN || !enqueue(connection)) {
+        if (stopping || BrokerKeepAlive.keepsBrokers(reason) || !enqueue(connection)) {
             return;
         }
         for (Map<ConnectionId, String> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {

@@ -23,6 +23,7 @@ import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.query.ClusterProcessor;
 import io.namesrv.server.query.RouteProcessor;
 import io.namesrv.server.query.StartupGate;
+import io.namesrv.server.registration.BrokerKeepAlive;
 import io.namesrv.server.registration.BrokerProcessor;
 import io.namesrv.server.registration.CompressedRegistrationDecoder;
 import io.namesrv.server.registration.QueuedRegistrationProcessor;
@@ -30,15 +31,9 @@ import io.namesrv.server.registration.RegistrationBodyParser;
 import io.namesrv.server.registration.RegistrationDecoder;
 import io.namesrv.server.registration.RegistrationProcessor;
 import java.time.Clock;
-import java.time.Duration;
 
 /** Creates the request processors and assigns them to the request codes. */
 final class NamesrvProcessors {
-    /**
-     * The maximum time that a registration waits for memory when the limit {@code registrationInFlightMax} is reached.
-     */
-    private static final Duration REGISTRATION_MAX_WAIT = Duration.ofSeconds(3);
-
     private final ProcessorTable table;
     private final ServerContext context;
     private final PersistentState state;
@@ -55,7 +50,8 @@ final class NamesrvProcessors {
             RouteModule routeModule,
             NamesrvAccessControl access,
             GlobalInboundQuota inboundQuota,
-            StartupGate startupGate) {
+            StartupGate startupGate,
+            BrokerKeepAlive keepAlive) {
         NamesrvConfig config = context.config();
         this.table = new ProcessorTable(context.executors().liveness());
         this.context = context;
@@ -66,7 +62,7 @@ final class NamesrvProcessors {
         this.bodies = new RegistrationBodyParser(
                 rules, config.get(LimitKeys.JSON_MAX_DEPTH), config.get(LimitKeys.JSON_MAX_NUMBER_LENGTH));
         this.changes = new RejectedChangeAuditor(access, context.eventLog());
-        addBrokerRequests(inboundQuota);
+        addBrokerRequests(inboundQuota, keepAlive);
         addRouteQueries(startupGate);
         addTopicRequests();
         addKeyValueRequests();
@@ -82,7 +78,7 @@ final class NamesrvProcessors {
         return operations;
     }
 
-    private void addBrokerRequests(GlobalInboundQuota inboundQuota) {
+    private void addBrokerRequests(GlobalInboundQuota inboundQuota, BrokerKeepAlive keepAlive) {
         NamesrvConfig config = context.config();
         RequestExecutors executors = context.executors();
         var rejectionListener = RequestMetrics.registerRejections(context.metrics());
@@ -101,11 +97,8 @@ final class NamesrvProcessors {
                 context.eventLog(),
                 rejectionListener);
         var registration = new QueuedRegistrationProcessor(
-                registrations,
-                inboundQuota,
-                context.requestStats().measuredHandOver(executors.registrations()),
-                REGISTRATION_MAX_WAIT);
-        var broker = new BrokerProcessor(state.routes(), bodies, routeModule.changePublisher());
+                registrations, inboundQuota, context.requestStats().measuredHandOver(executors.registrations()));
+        var broker = new BrokerProcessor(state.routes(), bodies, routeModule.changePublisher(), keepAlive);
         table.orderedAsync(RequestCode.REGISTER_BROKER, registration)
                 .bodyPool(
                         RequestCode.REGISTER_BROKER,

@@ -15,6 +15,7 @@ import io.namesrv.server.event.EventType;
 import io.namesrv.server.metrics.ConnectionMetrics;
 import io.namesrv.server.operation.AdminOperations;
 import io.namesrv.server.query.StartupGate;
+import io.namesrv.server.registration.BrokerKeepAlive;
 import io.namesrv.server.view.AddressViews;
 import io.namesrv.server.view.AddressViewsLoader;
 import java.io.IOException;
@@ -63,8 +64,9 @@ record RemotingModule(
                 tls.requiresTrustedClientCertificate(),
                 serverContext.eventLog());
         StartupGate startupGate = new StartupGate(serverContext.dynamicConfig(), serverContext.clock());
-        NamesrvProcessors processors =
-                new NamesrvProcessors(serverContext, persistentState, routeModule, access, inboundQuota, startupGate);
+        BrokerKeepAlive keepAlive = new BrokerKeepAlive(persistentState.routes(), routeModule.changePublisher());
+        NamesrvProcessors processors = new NamesrvProcessors(
+                serverContext, persistentState, routeModule, access, inboundQuota, startupGate, keepAlive);
         RequestDispatcher dispatcher = new RequestDispatcher(
                 processors.table(), access, serverContext.requestStats(), config.get(ConfigKeys.PROTOCOL_VERSION));
         BrokerDisconnectListener disconnectListener =
@@ -74,6 +76,7 @@ record RemotingModule(
                 dispatcher,
                 List.of(
                         disconnectListener,
+                        keepAlive,
                         routeModule.watchers(),
                         new ConnectionMetrics(serverContext.metrics()),
                         new ConnectionLimitEventListener(serverContext.eventLog())),

@@ -1,11 +1,14 @@
 package io.namesrv.server;
 
+import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.server.access.NamesrvAccessControl;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.snapshot.RouteSnapshotManager;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Gives the tests of other packages access to the components of a running server. */
 public record ServerInternals(NamesrvController controller) {
@@ -51,6 +54,27 @@ public record ServerInternals(NamesrvController controller) {
 
     public long pauses() {
         return controller.context.clock().read().pauses();
+    }
+
+    /** Occupies all threads that decode large registrations. */
+    public void blockRegistrationsUntil(CompletableFuture<?> end) {
+        for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+            controller.context.executors().registrations().execute(end::join);
+        }
+    }
+
+    /** Occupies all threads and queue slots of the executor for registrations and heartbeats. */
+    public void fillLivenessQueueUntil(CompletableFuture<?> end) {
+        RequestExecutor liveness = controller.context.executors().liveness();
+        int threads = controller.context.config().get(ConfigKeys.DEFAULT_THREAD_POOL_NUMS);
+        for (int i = 0; i < threads + liveness.queueCapacity(); i++) {
+            liveness.handOver(end::join);
+        }
+    }
+
+    /** Returns the number of open connections. */
+    public int connections() {
+        return controller.remoting.server().connections().size();
     }
 
     /** Makes the server behave as it does while memory is low. */

@@ -4,6 +4,7 @@ import io.namesrv.remoting.BufferQuota;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionSerialExecutor;
+import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.Responder;
 import io.namesrv.remoting.protocol.BodyPool;
@@ -11,7 +12,9 @@ import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.PreparedResponseEncoder;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.RequestHeader;
+import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -26,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves one connection: passes its requests to the dispatcher, pauses reading while too many requests or responses are
- * pending, and closes the connection on errors. The last handler of the pipeline.
+ * pending or a frame waits for the inbound quota, and closes the connection on errors. The last handler of the pipeline.
  */
 final class ConnectionHandler extends ChannelInboundHandlerAdapter implements FrameListener, Responder {
     private static final Logger log = LoggerFactory.getLogger(RemotingServer.class);
@@ -37,6 +40,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     private final RequestDispatcher dispatcher;
     private final FastPathResponseBatch batch;
     private final BufferQuota.Account received;
+    private final InboundScheduler scheduler;
+    private final FrameThrottle throttle;
     private final int pendingMax;
     private boolean tooManyPending;
     private boolean stopping;
@@ -54,13 +59,15 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
             RequestDispatcher dispatcher,
             FastHeaderParser parser,
             PreparedResponseEncoder encoder,
-            BufferQuota.Account received,
+            InboundScheduler scheduler,
             ServerOptions options) {
         this.connection = connection;
         this.openConnections = openConnections;
         this.dispatcher = dispatcher;
         this.batch = new FastPathResponseBatch(connection, dispatcher, encoder);
-        this.received = received;
+        this.received = scheduler.quota().open(connection);
+        this.scheduler = scheduler;
+        this.throttle = new FrameThrottle(connection, scheduler, this::updateReading);
         this.pendingMax = options.pendingMax();
         this.decoder = new FrameDecoder(
                 options.frameMaxLength(), options.frameDeadline(), options.headerLimits(), parser, this);
@@ -76,6 +83,31 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     }
 
     @Override
+    public long inboundLimit() {
+        return scheduler.quota().limit();
+    }
+
+    /** A broker whose topic table has become too large keeps its connection, and therefore its routes. */
+    @Override
+    public boolean skipsOversizedFrames() {
+        return connection.peerType() == PeerType.BROKER;
+    }
+
+    @Override
+    public void onFrameSkipped(RemotingCommand header, long frameBytes, String limitSetting) {
+        String remark = "the request of " + frameBytes + " bytes is too large (" + limitSetting + ")";
+        connection.recordSkippedRequest(remark);
+        onFrame(header.withDefect(new RemotingCommandException(ResponseCode.SYSTEM_ERROR, remark)), 0);
+    }
+
+    @Override
+    public void onFrameIncomplete(int receivedBytes, int frameBytes) {
+        if (frameBytes > LARGE_FRAME_BYTES) {
+            throttle.onProgress(receivedBytes, frameBytes);
+        }
+    }
+
+    @Override
     public @Nullable BodyPool bodyPool(RequestHeader header) {
         return dispatcher.bodyPool(header);
     }
@@ -85,15 +117,27 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
         if (!header.isResponse()) {
             connection.recordRequest(header, readNanos);
         }
-        if (dispatcher.dispatch(this, header, frameBytes, readNanos)) {
+        if (frameBytes > LARGE_FRAME_BYTES) {
+            dispatchLarge(header, frameBytes);
+        } else if (dispatcher.dispatch(this, header, frameBytes, readNanos)) {
             completedBytes += frameBytes;
         }
+    }
+
+    private void dispatchLarge(RequestHeader header, int frameBytes) {
+        scheduler.onLargeRequestReceived();
+        if (dispatcher.dispatch(this, header, frameBytes, readNanos)) {
+            releaseFrame(frameBytes);
+            batch.flush();
+        }
+        throttle.onFrameEnd();
     }
 
     @Override
     public void onReadComplete() {
         if (completedBytes > 0) {
             received.release(completedBytes);
+            scheduler.onBytesReleased();
             completedBytes = 0;
             batch.flush();
         }
@@ -102,6 +146,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     @Override
     public void onBytesDiscarded(int bytes) {
         received.release(bytes);
+        throttle.onFrameEnd();
+        scheduler.onBytesReleased();
     }
 
     // ---- responses
@@ -123,6 +169,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
 
     @Override
     public void begin() {
+        connection.delay.beginWait(readNanos);
         if (connection.addPending(1) >= pendingMax) {
             tooManyPending = true;
             updateReading();
@@ -139,11 +186,26 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     }
 
     private void release(int frameBytes) {
-        received.release(frameBytes);
+        releaseFrame(frameBytes);
+        connection.delay.endWait();
         if (connection.addPending(-1) <= pendingMax / 2 && tooManyPending) {
             tooManyPending = false;
             updateReading();
         }
+    }
+
+    private void releaseFrame(int frameBytes) {
+        received.release(frameBytes);
+        if (frameBytes > LARGE_FRAME_BYTES) {
+            scheduler.onLargeRequestReleased();
+        } else {
+            scheduler.onBytesReleased();
+        }
+    }
+
+    @Override
+    public void onBusy() {
+        connection.recordSkippedRequest("system busy");
     }
 
     @Override
@@ -152,7 +214,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     }
 
     private void updateReading() {
-        decoder.setPaused(connection.channel, stopping || tooManyPending || !connection.channel.isWritable());
+        boolean pause = stopping || tooManyPending || throttle.isWaiting() || !connection.channel.isWritable();
+        decoder.setPaused(connection.channel, pause);
     }
 
     /** Reads no further requests. Thread-safe. */

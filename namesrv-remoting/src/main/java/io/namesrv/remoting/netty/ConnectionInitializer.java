@@ -5,7 +5,6 @@ import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponseEncoder;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.RecvByteBufAllocator;
@@ -25,14 +24,14 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
 
     private final ServerOptions options;
     private final RequestDispatcher dispatcher;
-    private final GlobalInboundQuota inboundQuota;
+    private final InboundScheduler scheduler;
     private final OpenConnections openConnections;
     private final ConnectionLimiter connectionLimiter;
     private final BufferQuota outboundQuota;
     private final ConcurrentMap<EventLoop, PreparedResponseEncoder> encoders = new ConcurrentHashMap<>();
     private final ConcurrentMap<EventLoop, FastHeaderParser> parsers = new ConcurrentHashMap<>();
     private final AtomicLong lastId = new AtomicLong();
-    private final RecvByteBufAllocator recvAllocator = new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(MAX_READS);
+    private final RecvByteBufAllocator recvAllocator;
 
     ConnectionInitializer(
             ServerOptions options,
@@ -43,7 +42,8 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
             BufferQuota outboundQuota) {
         this.options = options;
         this.dispatcher = dispatcher;
-        this.inboundQuota = inboundQuota;
+        this.scheduler = new InboundScheduler(inboundQuota);
+        this.recvAllocator = new CongestionAwareAllocator(scheduler).maxMessagesPerRead(MAX_READS);
         this.openConnections = openConnections;
         this.connectionLimiter = connectionLimiter;
         this.outboundQuota = outboundQuota;
@@ -66,12 +66,15 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
         options.tls()
                 .ifPresent(tls -> channel.pipeline()
                         .addLast(new TlsDetector(tls.mode(), tls::serverAsync, options.handshakeDeadline())));
+        if (channel.hasAttr(BrokerGate.ATTRIBUTE)) {
+            channel.pipeline().addLast(channel.attr(BrokerGate.ATTRIBUTE).getAndSet(null));
+        }
         FastHeaderParser parser =
                 parsers.computeIfAbsent(channel.eventLoop(), loop -> new FastHeaderParser(options.headerLimits()));
         PreparedResponseEncoder encoder = encoders.computeIfAbsent(
                 channel.eventLoop(), loop -> new PreparedResponseEncoder(dispatcher.protocolVersion()));
-        ConnectionHandler handler = new ConnectionHandler(
-                connection, openConnections, dispatcher, parser, encoder, inboundQuota.open(connection), options);
+        ConnectionHandler handler =
+                new ConnectionHandler(connection, openConnections, dispatcher, parser, encoder, scheduler, options);
         channel.pipeline().addLast(handler.decoder, handler);
     }
 }

@@ -2,6 +2,7 @@ package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.netty.ConnectionLimiter.Admission;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -15,12 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * If a connection limit is reached, closes new connections before resources are allocated for them. A connection from a
- * proxy is counted later, when the PROXY header with the client's address has arrived.
+ * If a connection limit and its reserve for brokers are used up, closes new connections before resources are allocated
+ * for them. A connection from a proxy is counted later, when the PROXY header with the client's address has arrived.
  */
 @ChannelHandler.Sharable
 final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger(RemotingServer.class);
+
+    private static final String TOTAL_LIMIT = "connectionsMax, or the system's limit of open files";
+    private static final String PER_IP_LIMIT = "connectionsPerIpMax";
 
     private final ConnectionLimiter connectionLimiter;
     private final CidrSet proxies;
@@ -39,15 +43,21 @@ final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
             ctx.fireChannelRead(msg);
             return;
         }
-        if (!connectionLimiter.tryAcquire()) {
-            reject(channel, "connectionsMax, or the system's limit of open files");
+        Admission total = connectionLimiter.acquire();
+        if (total == Admission.REJECTED) {
+            reject(channel, TOTAL_LIMIT);
             return;
         }
         InetAddress ip = ipToCount(channel);
-        if (ip != null && !connectionLimiter.tryAcquire(ip)) {
+        Admission perIp = ip == null ? Admission.ACCEPTED : connectionLimiter.acquire(ip);
+        if (perIp == Admission.REJECTED) {
             connectionLimiter.release();
-            reject(channel, "connectionsPerIpMax");
+            reject(channel, PER_IP_LIMIT);
             return;
+        }
+        if (total == Admission.BROKERS_ONLY || perIp == Admission.BROKERS_ONLY) {
+            String limit = total == Admission.BROKERS_ONLY ? TOTAL_LIMIT : PER_IP_LIMIT;
+            channel.attr(BrokerGate.ATTRIBUTE).set(new BrokerGate(() -> reportRejection(channel, limit)));
         }
         channel.closeFuture()
                 .addListener(
@@ -67,10 +77,15 @@ final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void reject(Channel channel, String limitSetting) {
+        reportRejection(channel, limitSetting);
+        channel.unsafe().closeForcibly();
+    }
+
+    private void reportRejection(Channel channel, String limitSetting) {
         String peer = channel.remoteAddress() instanceof InetSocketAddress address
                 ? NetUtil.toSocketAddressString(address)
                 : "unknown";
-        channel.unsafe().closeForcibly();
+        connectionLimiter.recordRejection();
         openConnections.notifyListeners(listener -> listener.rejected(peer, limitSetting));
         logLimiter.warn(
                 log,

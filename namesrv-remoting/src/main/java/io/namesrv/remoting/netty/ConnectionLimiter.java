@@ -5,8 +5,21 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Limits the number of open connections, in total and per IP address. Thread-safe. */
+/**
+ * Limits the number of open connections, in total and per IP address. Above each limit, there is a reserve of 5 % for
+ * brokers, so that a broker can reconnect after clients have used up the limit. Thread-safe.
+ */
 final class ConnectionLimiter {
+    private static final int MIN_RESERVE = 4;
+
+    enum Admission {
+        ACCEPTED,
+        /** The connection is counted, and must pass a {@link BrokerGate}. */
+        BROKERS_ONLY,
+        /** The connection is not counted. */
+        REJECTED
+    }
+
     private final int max;
     private final int perIpMax;
     private final Map<InetAddress, Integer> countByIp = new HashMap<>();
@@ -24,32 +37,37 @@ final class ConnectionLimiter {
         this.perIpMax = perIpMax;
     }
 
-    /** Counts a connection. If the limit is reached, returns false and does not count the connection. */
-    synchronized boolean tryAcquire() {
-        if (open >= max) {
-            rejected.increment();
-            return false;
+    private static Admission admission(int count, int limit) {
+        if (count < limit) {
+            return Admission.ACCEPTED;
         }
-        open++;
-        return true;
+        return count - limit < Math.max(MIN_RESERVE, limit / 20) ? Admission.BROKERS_ONLY : Admission.REJECTED;
+    }
+
+    /** Counts a connection, unless it is rejected. */
+    synchronized Admission acquire() {
+        Admission admission = admission(open, max);
+        if (admission != Admission.REJECTED) {
+            open++;
+        }
+        return admission;
     }
 
     synchronized void release() {
         open--;
     }
 
-    /**
-     * Counts a connection from an IP address. If the limit per address is reached, returns false and does not count the
-     * connection.
-     */
-    synchronized boolean tryAcquire(InetAddress ip) {
-        int count = countByIp.getOrDefault(ip, 0);
-        if (count >= perIpMax) {
-            rejected.increment();
-            return false;
+    /** Counts a connection from an IP address, unless it is rejected. */
+    synchronized Admission acquire(InetAddress ip) {
+        Admission admission = admission(countByIp.getOrDefault(ip, 0), perIpMax);
+        if (admission != Admission.REJECTED) {
+            countByIp.merge(ip, 1, Integer::sum);
         }
-        countByIp.put(ip, count + 1);
-        return true;
+        return admission;
+    }
+
+    void recordRejection() {
+        rejected.increment();
     }
 
     synchronized void release(InetAddress ip) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The maximum frame size includes the length field, as in Apache's programs: with a limit of 16 MiB, a {@code
  * length} of 16 777 212 is accepted and 16 777 213 is not. Lengths are checked as soon as they arrive, and no memory is
  * allocated for bytes that have not arrived yet. After an invalid frame, a {@link CloseConnectionEvent} is fired and
- * all further bytes are discarded.
+ * all further bytes are discarded. The listener can choose to skip a frame that is only too large.
  *
  * <p>While reading is {@linkplain #setPaused paused}, buffered data is not decoded.
  */
@@ -47,6 +47,13 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private final FrameListener listener;
     private @Nullable FrameReadTimeout readTimeout;
     private int unfinishedBytes;
+
+    /** The size of the frame that is being stored; 0 if there is none, or if its size is not known yet. */
+    private int currentFrameBytes;
+
+    /** The bytes of an oversized frame that have not been skipped yet. */
+    private int bytesToSkip;
+
     private boolean paused;
     private boolean failed;
 
@@ -84,6 +91,9 @@ final class FrameDecoder extends ByteToMessageDecoder {
             channel.eventLoop().execute(() -> resumeReading(channel));
         }
         paused = pause;
+        if (readTimeout != null) {
+            readTimeout.setPaused(pause);
+        }
     }
 
     /** Decodes buffered data before reading resumes. Processing this data may pause reading again. */
@@ -125,11 +135,15 @@ final class FrameDecoder extends ByteToMessageDecoder {
         } finally {
             listener.onReadComplete();
         }
-        if (unfinishedBytes > 0) {
+        if (unfinishedBytes > 0 || bytesToSkip > 0) {
             if (readTimeout == null) {
                 readTimeout = new FrameReadTimeout(ctx, frameDeadline, () -> onReadTimeout(ctx));
+                readTimeout.setPaused(paused);
             }
             readTimeout.onFrameIncomplete();
+            if (currentFrameBytes > 0) {
+                listener.onFrameIncomplete(Math.min(unfinishedBytes, currentFrameBytes), currentFrameBytes);
+            }
         }
     }
 
@@ -154,13 +168,23 @@ final class FrameDecoder extends ByteToMessageDecoder {
             in.skipBytes(in.readableBytes());
             return;
         }
+        if (bytesToSkip > 0) {
+            skip(in);
+            return;
+        }
         if (paused || largeFrame != null || in.readableBytes() < LENGTH_BYTES) {
             return;
         }
         int start = in.readerIndex();
         int length = in.getInt(start);
-        if (length < HEADER_WORD_BYTES || length > frameMaxLength - LENGTH_BYTES) {
+        boolean aboveFrameMax = length > frameMaxLength - LENGTH_BYTES;
+        boolean oversized = aboveFrameMax || length > listener.inboundLimit() - LENGTH_BYTES;
+        if (length < HEADER_WORD_BYTES || (aboveFrameMax && !listener.skipsOversizedFrames())) {
             failConnection(ctx, in, "invalid frame length " + length + " (frameMaxLength)");
+            return;
+        }
+        if (oversized && !listener.skipsOversizedFrames()) {
+            failConnection(ctx, CloseReason.LIMIT, "frame length " + length + " (registrationInFlightMax)");
             return;
         }
         if (in.readableBytes() < LENGTH_BYTES + HEADER_WORD_BYTES) {
@@ -177,7 +201,50 @@ final class FrameDecoder extends ByteToMessageDecoder {
         } else {
             SerializeType serializeType =
                     type == SerializeType.JSON.code() ? SerializeType.JSON : SerializeType.ROCKETMQ;
-            decode(ctx, in, serializeType, headerLength, length - HEADER_WORD_BYTES - headerLength);
+            int bodyLength = length - HEADER_WORD_BYTES - headerLength;
+            if (oversized) {
+                String setting = aboveFrameMax ? "frameMaxLength" : "registrationInFlightMax";
+                decodeOversized(ctx, in, serializeType, headerLength, bodyLength, setting);
+            } else {
+                currentFrameBytes = LENGTH_BYTES + length;
+                decode(ctx, in, serializeType, headerLength, bodyLength);
+            }
+        }
+    }
+
+    /** Passes on the header of a frame that is too large, and starts to skip its body. */
+    private void decodeOversized(
+            ChannelHandlerContext ctx,
+            ByteBuf in,
+            SerializeType type,
+            int headerLength,
+            int bodyLength,
+            String setting) {
+        int bodyOffset = LENGTH_BYTES + HEADER_WORD_BYTES + headerLength;
+        if (in.readableBytes() < bodyOffset) {
+            return;
+        }
+        in.skipBytes(LENGTH_BYTES + HEADER_WORD_BYTES);
+        try {
+            RemotingCommand header = HeaderCodec.of(type, headerLimits).decode(bytes(in, headerLength), new byte[0]);
+            unfinishedBytes -= bodyOffset;
+            listener.onBytesDiscarded(bodyOffset);
+            bytesToSkip = bodyLength;
+            listener.onFrameSkipped(header, (long) bodyOffset + bodyLength, setting);
+            skip(in);
+        } catch (MalformedHeaderException e) {
+            failConnection(ctx, CloseReason.BAD_FRAME, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void skip(ByteBuf in) {
+        int byteCount = Math.min(bytesToSkip, in.readableBytes());
+        in.skipBytes(byteCount);
+        bytesToSkip -= byteCount;
+        unfinishedBytes -= byteCount;
+        listener.onBytesDiscarded(byteCount);
+        if (bytesToSkip == 0 && readTimeout != null) {
+            readTimeout.onFrameComplete();
         }
     }
 
@@ -246,6 +313,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
             readTimeout.onFrameComplete();
         }
         unfinishedBytes -= frameBytes;
+        currentFrameBytes = 0;
         listener.onFrame(header, frameBytes);
     }
 
@@ -281,5 +349,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
         listener.onBytesDiscarded(unfinishedBytes);
         unfinishedBytes = 0;
+        currentFrameBytes = 0;
+        bytesToSkip = 0;
     }
 }

@@ -1,6 +1,7 @@
 package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.protocol.BodyPool;
+import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestHeader;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,22 @@ interface FrameListener {
         return true;
     }
 
+    /** Returns the size of the largest frame that the inbound quota can hold. */
+    default long inboundLimit() {
+        return Long.MAX_VALUE;
+    }
+
+    /** Returns whether the body of a frame that is too large is skipped. Otherwise, the connection is closed. */
+    default boolean skipsOversizedFrames() {
+        return false;
+    }
+
+    /** Called instead of {@link #onFrame} with the header of a frame that exceeds the limit of this setting. */
+    default void onFrameSkipped(RemotingCommand header, long frameBytes, String limitSetting) {}
+
+    /** Called after each read that leaves a frame of known size incomplete. */
+    default void onFrameIncomplete(int receivedBytes, int frameBytes) {}
+
     /** Returns the pool for the body of a large frame, or null to allocate an array. The listener releases the body. */
     default @Nullable BodyPool bodyPool(RequestHeader header) {
         return null;
@@ -28,6 +45,6 @@ interface FrameListener {
     /** Called after the frames of one read. */
     default void onReadComplete() {}
 
-    /** Called when the bytes of unfinished frames are dropped, because the connection is closing. */
+    /** Called when the bytes of unfinished frames are dropped, because they are skipped or the connection closes. */
     default void onBytesDiscarded(int bytes) {}
 }

@@ -6,19 +6,21 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Limits the time for receiving a frame. Confined to the connection's I/O thread. */
+/** Limits the time for receiving a frame, without the time in which reading is paused. Confined to the I/O thread. */
 final class FrameReadTimeout {
     /**
      * The maximum delay of the timer in normal operation. A longer delay means that the I/O thread or the process was
      * stalled.
      */
-    private static final long MAX_TIMER_DELAY_NANOS = Duration.ofMillis(500).toNanos();
+    static final long MAX_TIMER_DELAY_NANOS = Duration.ofMillis(500).toNanos();
 
     private final ChannelHandlerContext ctx;
     private final long limitNanos;
     private final Runnable onTimeout;
     private boolean inProgress;
     private long startNanos;
+    private boolean paused;
+    private long pausedNanos;
     private @Nullable ScheduledFuture<?> timeoutTask;
 
     FrameReadTimeout(ChannelHandlerContext ctx, Duration limit, Runnable onTimeout) {
@@ -37,10 +39,20 @@ final class FrameReadTimeout {
         if (!inProgress) {
             inProgress = true;
             startNanos = now();
+            pausedNanos = startNanos;
             if (timeoutTask == null && limitNanos > 0) {
                 schedule(limitNanos);
             }
         }
+    }
+
+    void setPaused(boolean pause) {
+        if (pause && !paused) {
+            pausedNanos = now();
+        } else if (paused && !pause) {
+            startNanos += now() - pausedNanos;
+        }
+        paused = pause;
     }
 
     void cancel() {
@@ -64,13 +76,13 @@ final class FrameReadTimeout {
         if (!inProgress) {
             return;
         }
-        long remainingNanos = limitNanos - (now() - startNanos);
-        if (remainingNanos > 0) {
-            schedule(remainingNanos);
-        } else if (ctx.channel().config().isAutoRead() && now() - dueNanos < MAX_TIMER_DELAY_NANOS) {
+        long remainingNanos = limitNanos - ((paused ? pausedNanos : now()) - startNanos);
+        if (paused || remainingNanos > 0) {
+            schedule(Math.max(remainingNanos, paused ? MAX_TIMER_DELAY_NANOS : 0));
+        } else if (now() - dueNanos < MAX_TIMER_DELAY_NANOS) {
             onTimeout.run();
         } else {
-            // Reading was paused or the process was stalled. The peer is not at fault, so the time limit starts again.
+            // The process was stalled. The peer is not at fault, so the time limit starts again.
             startNanos = now();
             schedule(limitNanos);
         }

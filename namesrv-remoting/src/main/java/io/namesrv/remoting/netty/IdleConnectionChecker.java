@@ -7,13 +7,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Fires an {@link IdleStateEvent} if a connection is idle, or if its peer does not read the pending responses. Compares
  * the byte counters of all connections of one event loop periodically. Unlike Netty's {@code IdleStateHandler}, this
  * needs no timer per connection and no work per request, and tolerates pauses of the process. Confined to the event
- * loop.
+ * loop. A connection that waits for the server is not idle.
  *
  * <p>The interval between checks is an eighth of the idle timeout or of the drain deadline, whichever is shorter, but
  * at most one second. The event is fired only if a second check has the same result, because after a pause the I/O
@@ -30,6 +31,7 @@ final class IdleConnectionChecker {
     private static final long NEVER = Long.MIN_VALUE;
 
     private final EventLoop loop;
+    private final Consumer<NettyConnection> onCheck;
     private final long idleNanos;
     private final long drainNanos;
     private final Map<NettyConnection, Activity> connections = new HashMap<>();
@@ -58,9 +60,14 @@ final class IdleConnectionChecker {
         }
     }
 
-    /** Creates a checker. A duration of zero means no limit. */
-    IdleConnectionChecker(EventLoop loop, Duration idle, Duration drainDeadline) {
+    /**
+     * Creates a checker. A duration of zero means no limit.
+     *
+     * @param onCheck called for each connection in each check
+     */
+    IdleConnectionChecker(EventLoop loop, Duration idle, Duration drainDeadline, Consumer<NettyConnection> onCheck) {
         this.loop = loop;
+        this.onCheck = onCheck;
         this.idleNanos = idle.isZero() ? Long.MAX_VALUE : idle.toNanos();
         this.drainNanos = drainDeadline.isZero() ? Long.MAX_VALUE : drainDeadline.toNanos();
     }
@@ -87,6 +94,7 @@ final class IdleConnectionChecker {
         schedule();
         long now = loop.ticker().nanoTime();
         connections.forEach((connection, activity) -> {
+            onCheck.accept(connection);
             IdleStateEvent event = update(connection, activity, now);
             if (event == null) {
                 activity.idleSinceNanos = NEVER;
@@ -111,7 +119,8 @@ final class IdleConnectionChecker {
         if (sent || pendingBytes == 0) {
             activity.lastProgressNanos = now;
         }
-        if (sent || connection.bytesIn() != activity.receivedBytes) {
+        boolean waitsForServer = pendingBytes == 0 && connection.delay.isWaiting();
+        if (sent || waitsForServer || connection.bytesIn() != activity.receivedBytes) {
             activity.lastTrafficNanos = now;
         }
         activity.receivedBytes = connection.bytesIn();

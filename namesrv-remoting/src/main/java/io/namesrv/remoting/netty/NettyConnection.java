@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
@@ -45,12 +46,16 @@ final class NettyConnection implements Connection {
     final Channel channel;
     final ConnectionSerialExecutor serialExecutor;
     final ResponseWriter writer;
+    final ConnectionDelay delay = new ConnectionDelay();
     private final long id;
     private final int localPort;
     private final long openedAtMillis;
     private volatile InetSocketAddress remoteAddress;
     private volatile Object[] attachments = NO_ATTACHMENTS;
     private volatile @Nullable CloseReason closeReason;
+
+    /** The cause for which a request was skipped since the last {@link #pollThrottleCause}. */
+    private volatile @Nullable String skipCause;
 
     private volatile long lastRequestNanos = System.nanoTime();
     private volatile long requests;
@@ -168,10 +173,38 @@ final class NettyConnection implements Connection {
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
-    /** Returns the first reason that was passed to {@link #close}, or {@link CloseReason#PEER} if there is none. */
+    /**
+     * Returns the first reason that was passed to {@link #close}, or why the peer has closed the connection. Called on
+     * the I/O thread.
+     */
     CloseReason closeReason() {
-        CloseReason reason = closeReason;
-        return reason == null ? CloseReason.PEER : reason;
+        CloseReason reason = Objects.requireNonNullElse(closeReason, CloseReason.PEER);
+        return reason == CloseReason.PEER && delay.isLong() ? CloseReason.OVERLOAD : reason;
+    }
+
+    void recordSkippedRequest(String cause) {
+        skipCause = cause;
+    }
+
+    /**
+     * Returns why the server has skipped a request since the last call, or why it keeps the peer waiting. Returns null
+     * if neither is the case, or if the peer is not a broker. A new connection whose first frame waits may belong to a
+     * broker. Called on the I/O thread.
+     */
+    @Nullable
+    String pollThrottleCause() {
+        if (delay.isFrameWaiting() && delay.isLong()) {
+            return "registrationInFlightMax";
+        }
+        if (peerType != PeerType.BROKER) {
+            return null;
+        }
+        String cause = skipCause;
+        if (cause != null) {
+            skipCause = null;
+            return cause;
+        }
+        return delay.isLong() ? "slow response" : null;
     }
 
     private synchronized void setCloseReason(CloseReason reason) {

@@ -21,6 +21,7 @@ final class OpenConnections {
     private final ConcurrentMap<Long, NettyConnection> connections = new ConcurrentHashMap<>();
     private final ConcurrentMap<EventLoop, IdleConnectionChecker> idleCheckers = new ConcurrentHashMap<>();
     private final LogRateLimiter closeLog = new LogRateLimiter(10, Duration.ofSeconds(10));
+    private final LogRateLimiter throttleLog = new LogRateLimiter(10, Duration.ofSeconds(10));
     private final LogRateLimiter failureLog = new LogRateLimiter(10, Duration.ofSeconds(10));
     private final ServerOptions options;
     private final List<ConnectionListener> listeners;
@@ -54,7 +55,16 @@ final class OpenConnections {
     private IdleConnectionChecker idleChecker(NettyConnection connection) {
         return idleCheckers.computeIfAbsent(
                 connection.channel.eventLoop(),
-                loop -> new IdleConnectionChecker(loop, options.idle(), options.drainDeadline()));
+                loop -> new IdleConnectionChecker(
+                        loop, options.idle(), options.drainDeadline(), this::reportThrottling));
+    }
+
+    private void reportThrottling(NettyConnection connection) {
+        String cause = connection.pollThrottleCause();
+        if (cause != null) {
+            throttleLog.warn(log, "requests delayed or skipped from={} cause=\"{}\"", connection, cause);
+            notifyListeners(listener -> listener.throttled(connection, cause));
+        }
     }
 
     /** Closes a connection because of a fault of its peer, and logs a warning. */

@@ -1,6 +1,7 @@
 package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.CloseReason;
+import io.namesrv.remoting.netty.ConnectionLimiter.Admission;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -109,12 +110,25 @@ final class ProxyProtocolDetector extends ByteToMessageDecoder {
         }
 
         private void countClient(ChannelHandlerContext ctx, InetAddress client) {
-            if (connectionLimiter.tryAcquire(client)) {
-                ctx.channel().closeFuture().addListener(ignored -> connectionLimiter.release(client));
-            } else {
-                ctx.fireUserEventTriggered(new CloseConnectionEvent(
-                        CloseReason.LIMIT, "too many connections from one address (connectionsPerIpMax)"));
+            Admission admission = connectionLimiter.acquire(client);
+            if (admission == Admission.REJECTED) {
+                reject();
+                return;
             }
+            ctx.channel().closeFuture().addListener(ignored -> connectionLimiter.release(client));
+            if (admission == Admission.BROKERS_ONLY) {
+                String decoder = ctx.pipeline().context(FrameDecoder.class).name();
+                ctx.pipeline().addBefore(decoder, "broker-gate", new BrokerGate(this::reject));
+            }
+        }
+
+        private void reject() {
+            connectionLimiter.recordRejection();
+            connection
+                    .channel
+                    .pipeline()
+                    .fireUserEventTriggered(new CloseConnectionEvent(
+                            CloseReason.LIMIT, "too many connections from one address (connectionsPerIpMax)"));
         }
 
         @Override

@@ -179,7 +179,8 @@ final class ResponseWriter {
         }
     }
 
-    private void runLater(Runnable task) {
+    /** Like {@link #runOnIoThread}, but the I/O thread never runs the task within this call. */
+    void runLater(Runnable task) {
         try {
             channel.eventLoop().execute(task);
         } catch (RejectedExecutionException ignored) {

@@ -76,7 +76,7 @@ public interface ServerOptions {
     /** Returns the maximum size of the unsent responses of all connections together, in bytes. */
     long outboundTotalMax();
 
-    /** Returns the maximum number of connections. Further connections are closed as soon as they are accepted. */
+    /** Returns the maximum number of connections. Further connections are closed, except for a few of brokers. */
     int connectionsMax();
 
     int connectionsPerIpMax();

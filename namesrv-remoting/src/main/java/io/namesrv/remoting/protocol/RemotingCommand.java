@@ -186,9 +186,15 @@ public final class RemotingCommand implements RequestHeader {
         return (flag & FLAG_ONEWAY) != 0;
     }
 
-    /** Returns the reason to reject this request if its ext fields exceed a limit; empty for a valid request. */
+    /** Returns the reason to reject this request if it exceeds a limit; empty for a valid request. */
     public Optional<RemotingCommandException> defect() {
         return Optional.ofNullable(defect);
+    }
+
+    /** Returns a copy that the server must reject for this reason. */
+    public RemotingCommand withDefect(RemotingCommandException reason) {
+        return new RemotingCommand(
+                serializeType, code, language, version, opaque, flag, remark, extFields, body, pooledBody, reason);
     }
 
     /** Returns a copy with an added or replaced ext field. */

@@ -32,7 +32,7 @@ class ConnectionHandlerTest {
                         479),
                 new FastHeaderParser(limits.headerLimits()),
                 new PreparedResponseEncoder(479),
-                new GlobalInboundQuota(0, "registrationInFlightMax").open(connection),
+                new InboundScheduler(new GlobalInboundQuota(0, "registrationInFlightMax")),
                 limits);
         channel.pipeline().addLast(handler.decoder, handler);
 

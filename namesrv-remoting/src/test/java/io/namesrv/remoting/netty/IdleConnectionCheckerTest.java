@@ -38,7 +38,7 @@ class IdleConnectionCheckerTest {
     IdleConnectionCheckerTest() {
         channel.freezeTime();
         connection = ProxyHeaderFuzzTest.connection(channel);
-        checker = new IdleConnectionChecker(channel.eventLoop(), IDLE, DRAIN);
+        checker = new IdleConnectionChecker(channel.eventLoop(), IDLE, DRAIN, checked -> {});
         checker.add(connection);
     }
 

@@ -1,5 +1,8 @@
 package io.namesrv.remoting.netty;
 
+import static io.namesrv.remoting.netty.ConnectionLimiter.Admission.ACCEPTED;
+import static io.namesrv.remoting.netty.ConnectionLimiter.Admission.BROKERS_ONLY;
+import static io.namesrv.remoting.netty.ConnectionLimiter.Admission.REJECTED;
 import static io.namesrv.remoting.netty.TestServer.ECHO;
 import static io.namesrv.remoting.netty.TestServer.LARGE;
 import static io.namesrv.remoting.netty.TestServer.ORDERED_LARGE;
@@ -16,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
@@ -100,13 +105,12 @@ class SharedLimitsTest {
         ConnectionLimiter limiter = new ConnectionLimiter(2, 1);
         InetAddress ip = InetAddress.getLoopbackAddress();
 
-        assertThat(List.of(limiter.tryAcquire(), limiter.tryAcquire(), limiter.tryAcquire()))
-                .containsExactly(true, true, false);
-        assertThat(List.of(limiter.tryAcquire(ip), limiter.tryAcquire(ip))).containsExactly(true, false);
-        assertThat(limiter.rejected()).isEqualTo(2);
-        limiter.release();
-        limiter.release();
-        limiter.release(ip);
+        assertThat(Stream.generate(limiter::acquire).limit(7))
+                .containsExactly(ACCEPTED, ACCEPTED, BROKERS_ONLY, BROKERS_ONLY, BROKERS_ONLY, BROKERS_ONLY, REJECTED);
+        assertThat(Stream.generate(() -> limiter.acquire(ip)).limit(6))
+                .containsExactly(ACCEPTED, BROKERS_ONLY, BROKERS_ONLY, BROKERS_ONLY, BROKERS_ONLY, REJECTED);
+        IntStream.range(0, 6).forEach(i -> limiter.release());
+        IntStream.range(0, 5).forEach(i -> limiter.release(ip));
         assertThat(limiter.open()).isZero();
         assertThat(limiter).extracting("countByIp").isEqualTo(Map.of());
     }

@@ -27,6 +27,7 @@ final class TestOptions implements ServerOptions {
     Duration drainDeadline = Duration.ofSeconds(30);
     int outboundMax = 8 << 20;
     long outboundTotalMax = 128 << 20;
+    long inboundMax = 0;
     int connectionsMax = 20_000;
     int connectionsPerIpMax = 10_000;
 

@@ -60,7 +60,7 @@ final class TestServer implements AutoCloseable {
     final List<byte[]> bodyArrays = new CopyOnWriteArrayList<>();
     final List<String> events = new CopyOnWriteArrayList<>();
     final List<CompletableFuture<RemotingCommand>> pendingResponses = new CopyOnWriteArrayList<>();
-    final GlobalInboundQuota quota = new GlobalInboundQuota(0, "registrationInFlightMax");
+    final GlobalInboundQuota quota;
     final RequestExecutor requestExecutor = RequestExecutor.pooled("liveness", THREADS, 10_000, Duration.ZERO);
     final RemotingServer server;
     final InetSocketAddress address;
@@ -75,6 +75,7 @@ final class TestServer implements AutoCloseable {
 
     /** Starts a server. The listener is called before the listener that records the events. */
     TestServer(TestOptions options, ConnectionListener listener, RequestObserver observer) throws IOException {
+        quota = new GlobalInboundQuota(options.inboundMax, "registrationInFlightMax");
         RequestDispatcher dispatcher = new RequestDispatcher(table(), RemotingFakes.OPEN_ACCESS, observer, 479);
         server = new RemotingServer(options, dispatcher, List.of(listener, new Events()), quota);
         address = server.start();

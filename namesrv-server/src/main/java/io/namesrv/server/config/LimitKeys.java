@@ -20,7 +20,8 @@ public final class LimitKeys {
     // Single requests
     public static final ConfigKey<Integer> FRAME_MAX_LENGTH = key("frameMaxLength", LIMIT, 16_777_216)
             .defaultFrom("com.rocketmq.remoting.frameMaxLength")
-            .doc("Maximum size of a request in bytes. If a request is larger, its connection is closed.");
+            .doc("Maximum size of a request in bytes. If a request is larger, its connection is closed. A "
+                    + "connected broker gets an error instead.");
     public static final ConfigKey<Integer> HEADER_MAX_LENGTH = key("headerMaxLength", LIMIT, 1_048_576)
             .doc("Maximum size of a request header in bytes. If a header is larger, its connection is closed.");
     public static final ConfigKey<Integer> EXT_FIELDS_MAX = key("extFieldsMax", LIMIT, 256)
@@ -51,12 +52,13 @@ public final class LimitKeys {
 
     // Connections
     public static final ConfigKey<Integer> CONNECTIONS_MAX = key("connectionsMax", LIMIT, 20_000)
-            .doc("Maximum number of open connections. Further connections are closed immediately. If the "
-                    + "system limits the number of open files, connections use at most 85 % of that limit, and "
-                    + "64 files remain available for other purposes.");
+            .doc("Maximum number of open connections. Further connections are closed, but brokers "
+                    + "can exceed the limit by 5 %. If the system limits the number of open files, the limit is "
+                    + "at most 85 % of that number, and at least 64 below the number of free files.");
     public static final ConfigKey<Integer> CONNECTIONS_PER_IP_MAX = key("connectionsPerIpMax", LIMIT, 10_000)
-            .doc("Maximum number of open connections from one IP address. Further connections are closed. "
-                    + "The default is high because a whole cluster can share the address of a load balancer.");
+            .doc("Maximum number of open connections from one IP address. Further connections are closed, "
+                    + "but brokers can exceed the limit by 5 %. The default is high because a whole cluster can "
+                    + "share the address of a load balancer.");
     public static final ConfigKey<Integer> CHANNEL_PENDING_MAX = key("channelPendingMax", LIMIT, 1024)
             .doc("Maximum number of unanswered requests per connection. When a connection reaches this "
                     + "number, the server stops reading from it until responses are sent.");
@@ -75,11 +77,9 @@ public final class LimitKeys {
                     + "responses exceed the limit, the connections with the most unsent bytes are closed.");
     public static final ConfigKey<Long> REGISTRATION_IN_FLIGHT_MAX = key(
                     "registrationInFlightMax", LONG_LIMIT, 268_435_456)
-            .doc("Maximum total size in bytes of the unanswered requests of all connections. If the limit "
-                    + "is exceeded, the connection with the largest total size of unanswered requests is "
-                    + "closed. A second limit of the same size applies to the memory for decoding "
-                    + "registrations. If this memory limit is reached, a registration waits up to 3 seconds and "
-                    + "then gets the response \"busy\" (code 2).");
+            .doc("Maximum total size in bytes of the unanswered requests of all connections. Above half of "
+                    + "the limit, large requests wait until the server has memory for them. A second limit of "
+                    + "the same size applies to the memory for decoding registrations.");
 
     // Route tables
     public static final ConfigKey<Integer> TOPICS_MAX = key("topicsMax", LIMIT, 500_000)

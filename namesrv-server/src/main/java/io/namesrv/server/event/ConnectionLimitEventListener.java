@@ -6,9 +6,7 @@ import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.LogRateLimiter;
 import java.time.Duration;
 
-/**
- * Records an event for each connection that is rejected or closed because of a limit, at most 20 events in 10 seconds.
- */
+/** Records an event for each connection that is rejected, throttled or closed because of a limit, at most 20 events in 10 seconds. */
 public final class ConnectionLimitEventListener implements ConnectionListener {
     private final EventLog eventLog;
     private final LogRateLimiter limiter = new LogRateLimiter(20, Duration.ofSeconds(10));
@@ -30,6 +28,11 @@ public final class ConnectionLimitEventListener implements ConnectionListener {
     @Override
     public void rejected(String remote, String limit) {
         record("connection rejected, limit: " + limit, remote);
+    }
+
+    @Override
+    public void throttled(Connection connection, String cause) {
+        record("requests delayed or skipped: " + cause, connection.remote());
     }
 
     private void record(String description, String remote) {

@@ -3,17 +3,13 @@ package io.namesrv.server.registration;
 import io.namesrv.remoting.AsyncRequestProcessor;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
-import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
-import io.namesrv.remoting.protocol.ResponseCode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides when and where registrations (103) are decoded. An unchanged registration is not decoded at all. A small one
@@ -21,36 +17,33 @@ import org.slf4j.LoggerFactory;
  * large registrations does not delay the heartbeats of other brokers.
  *
  * <p>If a registration exceeds the memory quota for decoded bodies, it waits until other registrations have released
- * enough quota. Then it is decoded again from the start. A waiting registration occupies no thread and no quota. If the
- * quota is not available within the maximum wait, the response has code 2 (system busy).
+ * enough quota, or until its connection closes. Then it is decoded again from the start. A waiting registration
+ * occupies no thread and no quota. Only a registration that needs more than the whole quota is rejected.
  */
 public final class QueuedRegistrationProcessor implements AsyncRequestProcessor {
-    private static final Logger log = LoggerFactory.getLogger(QueuedRegistrationProcessor.class);
-
     /**
      * The safety margin, in bytes, for a retry. A retry starts when this number of bytes is free in addition to 125 %
-     * of the bytes that the failed attempt had reserved.
+     * of the bytes that the failed attempt needed.
      */
     private static final long EXTRA_BYTES = 1 << 20;
+
+    /** The time after which a waiting registration is tried again, which also detects a closed connection. */
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final RegistrationProcessor processor;
     private final GlobalInboundQuota inboundQuota;
     private final Executor executor;
-    private final Duration maxWait;
-    private final LogRateLimiter warnings = new LogRateLimiter(10, Duration.ofSeconds(10));
 
     /**
      * Creates a processor.
      *
      * @param executor decodes large registrations, and registrations that have waited for quota
-     * @param maxWait the maximum time that a registration waits for quota
      */
     public QueuedRegistrationProcessor(
-            RegistrationProcessor processor, GlobalInboundQuota inboundQuota, Executor executor, Duration maxWait) {
+            RegistrationProcessor processor, GlobalInboundQuota inboundQuota, Executor executor) {
         this.processor = processor;
         this.inboundQuota = inboundQuota;
         this.executor = executor;
-        this.maxWait = maxWait;
     }
 
     @Override
@@ -63,49 +56,33 @@ public final class QueuedRegistrationProcessor implements AsyncRequestProcessor 
         }
         return request.isLarge()
                 ? CompletableFuture.completedFuture(request)
-                        .thenComposeAsync(large -> tryDecode(connection, large, System.nanoTime()), executor)
-                : decode(connection, request, System.nanoTime());
+                        .thenComposeAsync(large -> tryDecode(connection, large), executor)
+                : decode(connection, request);
     }
 
-    private CompletableFuture<RemotingCommand> tryDecode(
-            Connection connection, UndecodedRegistration request, long startNanos) {
+    private CompletableFuture<RemotingCommand> tryDecode(Connection connection, UndecodedRegistration request) {
         try {
-            return decode(connection, request, startNanos);
+            return decode(connection, request);
         } catch (RemotingCommandException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private CompletableFuture<RemotingCommand> decode(
-            Connection connection, UndecodedRegistration request, long startNanos) throws RemotingCommandException {
-        long reservedBytes;
+    private CompletableFuture<RemotingCommand> decode(Connection connection, UndecodedRegistration request)
+            throws RemotingCommandException {
+        long neededBytes;
         try (GlobalInboundQuota.DecodeReservation reservation = inboundQuota.newReservation()) {
             return CompletableFuture.completedFuture(processor.register(connection, request, reservation));
         } catch (QuotaExceededException e) {
-            reservedBytes = e.reservedBytes();
+            neededBytes = e.neededBytes();
         }
-        Duration remaining = maxWait.minusNanos(System.nanoTime() - startNanos);
-        if (remaining.toMillis() <= 0) {
-            throw busyException(connection);
+        if (neededBytes > inboundQuota.limit()) {
+            String cause =
+                    "decoding needs more than " + inboundQuota.limit() + " bytes (" + inboundQuota.limitSetting() + ")";
+            throw processor.rejectForLimit(cause, request.broker(), connection);
         }
         return inboundQuota
-                .awaitCapacity(reservedBytes + reservedBytes / 4 + EXTRA_BYTES, remaining)
-                .thenComposeAsync(
-                        acquired -> acquired
-                                ? tryDecode(connection, request, startNanos)
-                                : CompletableFuture.failedFuture(busyException(connection)),
-                        executor);
-    }
-
-    private RemotingCommandException busyException(Connection connection) {
-        warnings.warn(
-                log,
-                "register broker rejected reason=\"inbound quota exceeded\" from={} inFlightBytes={}"
-                        + " setting=registrationInFlightMax",
-                connection,
-                inboundQuota.total());
-        return new RemotingCommandException(
-                ResponseCode.SYSTEM_BUSY,
-                "[OVERLOAD]system busy, no quota left for the registration (registrationInFlightMax)");
+                .awaitCapacity(neededBytes + neededBytes / 4 + EXTRA_BYTES, RETRY_INTERVAL)
+                .thenComposeAsync(ignored -> tryDecode(connection, request), executor);
     }
 }

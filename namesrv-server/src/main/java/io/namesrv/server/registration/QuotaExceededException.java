@@ -3,16 +3,16 @@ package io.namesrv.server.registration;
 import io.namesrv.remoting.GlobalInboundQuota;
 
 /**
- * Thrown when the quota for decoded requests is used up. The condition is temporary, so the request can be retried. The
+ * Thrown when the quota for decoded requests is used up. The request can be retried unless it needs more than the whole quota. The
  * exception has no stack trace, because stack traces are expensive and remote peers can cause many exceptions.
  */
 final class QuotaExceededException extends RuntimeException {
-    private final long reservedBytes;
+    private final long neededBytes;
 
-    /** Creates an exception for a request that had reserved {@code reservedBytes} bytes before it failed. */
-    QuotaExceededException(long reservedBytes) {
-        super("no quota left after " + reservedBytes + " bytes", null, false, false);
-        this.reservedBytes = reservedBytes;
+    /** Creates an exception for a request that needs at least {@code neededBytes} bytes. */
+    QuotaExceededException(long neededBytes) {
+        super("no quota left for " + neededBytes + " bytes", null, false, false);
+        this.neededBytes = neededBytes;
     }
 
     /**
@@ -22,12 +22,12 @@ final class QuotaExceededException extends RuntimeException {
      */
     static void reserveOrThrow(GlobalInboundQuota.DecodeReservation reservation, int bytes) {
         if (!reservation.tryReserve(bytes)) {
-            throw new QuotaExceededException(reservation.bytes());
+            throw new QuotaExceededException(reservation.bytes() + bytes);
         }
     }
 
-    /** Returns the number of bytes that the request had reserved before it failed. */
-    long reservedBytes() {
-        return reservedBytes;
+    /** Returns the number of bytes that the request needs at least. */
+    long neededBytes() {
+        return neededBytes;
     }
 }

@@ -152,7 +152,7 @@ public final class RegistrationProcessor {
      * Counts a registration that cannot be applied as a heartbeat. Most brokers send no other heartbeats, and they
      * repeat the same registration after a rejection.
      */
-    void keepAlive(BrokerIdentity broker, Connection connection) {
+    private void keepAlive(BrokerIdentity broker, Connection connection) {
         boolean registered = routes.membersOfGroup(broker.brokerName()).stream()
                 .anyMatch(row ->
                         row.brokerId() == broker.brokerId() && row.brokerAddr().equals(broker.brokerAddr()));
@@ -238,14 +238,18 @@ public final class RegistrationProcessor {
                             + UntrustedText.sanitizeForRemark(holder) + " (brokerIdentity)");
         }
         if (result instanceof LimitReached limitReached) {
-            recordRejection(RegistrationRejection.INVALID, limitReached.limit().toString(), broker, connection);
-            keepAlive(broker, connection);
-            throw new RemotingCommandException(
-                    ResponseCode.SYSTEM_ERROR, "register broker failed, " + limitReached.limit());
+            throw rejectForLimit(limitReached.limit().toString(), broker, connection);
         }
         recordRejection(
                 RegistrationRejection.SINGLE_TOPIC, "single topic of an unregistered broker", broker, connection);
         throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "register broker failed");
+    }
+
+    /** Reports a registration that exceeds a limit, counts it as a heartbeat, and returns the error for the broker. */
+    RemotingCommandException rejectForLimit(String cause, BrokerIdentity broker, Connection connection) {
+        recordRejection(RegistrationRejection.INVALID, cause, broker, connection);
+        keepAlive(broker, connection);
+        return new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "register broker failed, " + cause);
     }
 
     private void recordRejection(

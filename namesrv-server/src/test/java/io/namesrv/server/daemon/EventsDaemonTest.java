@@ -214,9 +214,11 @@ class EventsDaemonTest {
                 peers.add(daemon.connect());
             }
 
-            await().untilAsserted(
-                            () -> assertThat(events("&kind=limit_hit").get(0).getString("text"))
-                                    .contains("connectionsMax"));
+            await().untilAsserted(() -> assertThat(events("&kind=limit_hit"))
+                    .first()
+                    .extracting(event -> event.getString("text"))
+                    .asString()
+                    .contains("connectionsMax"));
             assertThat(http.get("/metrics").body())
                     .doesNotContain("rocketmq_namesrv_connections_closed_total{reason=\"limit\"} 0.0");
             JSONObject health = http.json("/healthz");

@@ -28,7 +28,6 @@ import org.slf4j.LoggerFactory;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 final class LimitsDaemonTest {
     private static final int ERROR = 1;
-    private static final int BUSY = 2;
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon()
@@ -227,7 +226,7 @@ final class LimitsDaemonTest {
     // Requests in progress and connections.
 
     @Test
-    void registrations_above_the_memory_limit_wait_without_a_thread_and_get_system_busy() throws Exception {
+    void registrations_that_need_more_than_the_memory_limit_are_rejected() throws Exception {
         byte[] large = DeflatedBodies.of("t".repeat(450_000));
         List<DaemonConnection> waiting = new ArrayList<>();
         try {
@@ -240,9 +239,11 @@ final class LimitsDaemonTest {
             daemon.register(master().counter(2));
 
             for (DaemonConnection peer : waiting) {
-                Reply reply = peer.nextReply();
-                assertThat(reply.code()).isEqualTo(BUSY);
-                assertThat(reply.remark()).contains("registrationInFlightMax");
+                assertThat(peer.nextReply())
+                        .isEqualTo(
+                                Reply.error(
+                                        ERROR,
+                                        "register broker failed, decoding needs more than 400000 bytes (registrationInFlightMax)"));
             }
             assertThat(daemon.brokerGroups()).containsExactly("b1");
         } finally {
@@ -250,26 +251,6 @@ final class LimitsDaemonTest {
                 peer.close();
             }
         }
-    }
-
-    @Test
-    void connection_with_the_most_incomplete_bytes_is_closed() throws Exception {
-        try (DaemonConnection first = daemon.connect();
-                DaemonConnection second = daemon.connect()) {
-            first.writeBytes(partial(300_000));
-            second.writeBytes(partial(150_000));
-            assertThat(first.isClosedByServer()).isTrue();
-            daemon.register(master());
-        }
-    }
-
-    /** Returns the first bytes of a frame of 1 MiB. */
-    private static byte[] partial(int bytes) {
-        return Request.bytes(out -> {
-            out.writeInt(1 << 20);
-            out.writeInt(100);
-            out.write(new byte[bytes - 8]);
-        });
     }
 
     @Test

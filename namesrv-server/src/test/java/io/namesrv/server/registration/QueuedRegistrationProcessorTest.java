@@ -1,23 +1,19 @@
 package io.namesrv.server.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
-import io.namesrv.remoting.protocol.ResponseCode;
-import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -29,11 +25,10 @@ import org.mockito.Mockito;
 class QueuedRegistrationProcessorTest {
     private static final RemotingCommand REQUEST = RemotingCommand.request(
             103, Map.of("clusterName", "c1", "brokerName", "b1", "brokerId", "0", "brokerAddr", "10.0.0.1:10911"));
-    private static final Duration LONG = Duration.ofMinutes(1);
 
     private final GlobalInboundQuota inboundQuota = new GlobalInboundQuota(4 << 20, "registrationInFlightMax");
     private final GlobalInboundQuota.DecodeReservation otherReservation = inboundQuota.newReservation();
-    private final Deque<Runnable> executorTasks = new ArrayDeque<>();
+    private final Deque<Runnable> executorTasks = new ConcurrentLinkedDeque<>();
     private final AtomicInteger attempts = new AtomicInteger();
     private final Connection connection = Mockito.mock(Connection.class);
     private final RegistrationProcessor registrations = Mockito.mock(RegistrationProcessor.class);
@@ -48,21 +43,16 @@ class QueuedRegistrationProcessorTest {
             attempts.incrementAndGet();
             GlobalInboundQuota.DecodeReservation reservation = call.getArgument(2);
             if (!reservation.tryReserve(1 << 20)) {
-                throw new QuotaExceededException(reservation.bytes());
+                throw new QuotaExceededException(1 << 20);
             }
             return RemotingCommand.success();
         });
     }
 
-    private CompletableFuture<RemotingCommand> register(RemotingCommand request, Executor executor, Duration maxWait)
-            throws RemotingCommandException {
-        return new QueuedRegistrationProcessor(registrations, inboundQuota, executor, maxWait)
+    private CompletableFuture<RemotingCommand> register(RemotingCommand request) throws RemotingCommandException {
+        return new QueuedRegistrationProcessor(registrations, inboundQuota, executorTasks::add)
                 .process(connection, request)
                 .toCompletableFuture();
-    }
-
-    private CompletableFuture<RemotingCommand> register(RemotingCommand request) throws RemotingCommandException {
-        return register(request, executorTasks::add, LONG);
     }
 
     private static byte[] compressedBody(int length) {
@@ -115,18 +105,14 @@ class QueuedRegistrationProcessorTest {
     }
 
     @Test
-    void registration_is_rejected_as_busy_after_the_maximum_wait() throws RemotingCommandException {
+    void registration_keeps_waiting_while_the_quota_is_in_use() throws RemotingCommandException {
         otherReservation.tryReserve(4 << 20);
-        // A large registration always fails through its future, even if the first attempt uses up the maximum wait.
-        RemotingCommand large = REQUEST.withBody(new byte[32 << 10]);
-        CompletableFuture<RemotingCommand> response = register(large, Runnable::run, Duration.ofMillis(20));
+        CompletableFuture<RemotingCommand> response = register(REQUEST);
 
-        assertThatThrownBy(response::join)
-                .isInstanceOf(CompletionException.class)
-                .cause()
-                .isInstanceOfSatisfying(
-                        RemotingCommandException.class,
-                        e -> assertThat(e.code()).isEqualTo(ResponseCode.SYSTEM_BUSY))
-                .hasMessage("[OVERLOAD]system busy, no quota left for the registration (registrationInFlightMax)");
+        await().until(() -> !executorTasks.isEmpty());
+        executorTasks.remove().run();
+
+        assertThat(attempts).hasValue(2);
+        assertThat(response).isNotDone();
     }
 }

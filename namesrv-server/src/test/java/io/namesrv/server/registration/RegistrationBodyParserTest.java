@@ -329,7 +329,7 @@ class RegistrationBodyParserTest {
         assertThat(sufficient.bytes()).isGreaterThan(100_000).isLessThan(101_000);
         assertThatExceptionOfType(QuotaExceededException.class)
                 .isThrownBy(() -> compressedDecoder.decode(ByteBuffer.wrap(body), V4_9_7, insufficient))
-                .satisfies(e -> assertThat(e.reservedBytes()).isEqualTo(insufficient.bytes()))
+                .satisfies(e -> assertThat(e.neededBytes()).isGreaterThan(insufficient.bytes()))
                 .satisfies(e -> assertThat(e.getStackTrace()).isEmpty());
         sufficient.close();
         insufficient.close();

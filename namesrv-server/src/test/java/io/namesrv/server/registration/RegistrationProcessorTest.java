@@ -27,7 +27,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,7 +122,7 @@ class RegistrationProcessorTest {
         Mockito.when(peer.isOpen()).thenReturn(true);
         Mockito.when(peer.remoteAddress()).thenReturn(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
         Mockito.when(peer.remote()).thenReturn("test");
-        return new QueuedRegistrationProcessor(processor, quota, Runnable::run, Duration.ZERO)
+        return new QueuedRegistrationProcessor(processor, quota, Runnable::run)
                 .process(peer, request)
                 .toCompletableFuture()
                 .join();

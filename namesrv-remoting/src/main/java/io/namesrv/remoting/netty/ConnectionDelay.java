@@ -1,0 +1,61 @@
+package io.namesrv.remoting.netty;
+
+import java.time.Duration;
+
+/**
+ * Measures for how long the server keeps a peer waiting without interruption: for a response, or until the server reads
+ * its frame. Times are values of {@link System#nanoTime()}. Confined to the I/O thread.
+ */
+final class ConnectionDelay {
+    /** The wait after which a peer may give up. The shortest timeout of a broker is 3 seconds. */
+    private static final long LONG_WAIT_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /** The time after a long wait in which the server may still learn that the peer has given up. */
+    private static final long AFTER_WAIT_NANOS = Duration.ofMillis(500).toNanos();
+
+    private int waits;
+    private boolean frameWaits;
+    private long startNanos;
+    private long longWaitEndNanos = System.nanoTime() - AFTER_WAIT_NANOS;
+
+    void beginWait(long nowNanos) {
+        if (waits++ == 0) {
+            startNanos = nowNanos;
+        }
+    }
+
+    void endWait() {
+        if (--waits == 0) {
+            long nowNanos = System.nanoTime();
+            if (nowNanos - startNanos >= LONG_WAIT_NANOS) {
+                longWaitEndNanos = nowNanos;
+            }
+        }
+    }
+
+    void beginFrameWait() {
+        frameWaits = true;
+        beginWait(System.nanoTime());
+    }
+
+    void endFrameWait() {
+        frameWaits = false;
+        endWait();
+    }
+
+    boolean isWaiting() {
+        return waits > 0;
+    }
+
+    /** Returns whether the current frame has had to wait for the inbound quota. */
+    boolean isFrameWaiting() {
+        return frameWaits;
+    }
+
+    /** Returns whether the peer has been waiting for so long that it may give up, or has just stopped doing so. */
+    boolean isLong() {
+        long nowNanos = System.nanoTime();
+        return (waits > 0 && nowNanos - startNanos >= LONG_WAIT_NANOS)
+                || nowNanos - longWaitEndNanos < AFTER_WAIT_NANOS;
+    }
+}
