@@ -3,6 +3,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.acl.common.AclClientRPCHook;
@@ -24,6 +25,9 @@ import org.apache.rocketmq.common.message.Message;
  *
  * <p>{@code WatchClient pull NAMESRV ACCESS_KEY SECRET_KEY} exits after the watches of both kinds of pull consumers have
  * become active, and have ended with their consumers.
+ *
+ * <p>{@code WatchClient create NAMESRV PREFIX} sends 50 messages to each of three new topics, prints how many messages
+ * each broker got, and exits.
  */
 public final class WatchClient {
     /** The first request also loads classes, which takes seconds on a busy machine. */
@@ -35,6 +39,12 @@ public final class WatchClient {
         System.setProperty("rocketmq.namesrv.addr", args[1]);
         if (args[0].equals("pull")) {
             watchPullConsumers(new AclClientRPCHook(new SessionCredentials(args[2], args[3])));
+            Runtime.getRuntime().halt(0);
+        }
+        if (args[0].equals("create")) {
+            for (String mode : List.of("polling", "watching", "shared")) {
+                sendToNewTopic(mode, args[2] + "_" + mode);
+            }
             Runtime.getRuntime().halt(0);
         }
         for (String mode : List.of("polling", "watching")) {
@@ -64,6 +74,34 @@ public final class WatchClient {
             Thread.sleep(10);
         }
         System.out.println("watches have ended");
+    }
+
+    /** In the mode "shared", the watch belongs to a consumer that shares its routes with the producer. */
+    private static void sendToNewTopic(String mode, String topic) throws Exception {
+        DefaultMQProducer producer = new DefaultMQProducer(topic);
+        producer.setInstanceName(mode);
+        producer.setSendMsgTimeout(TIMEOUT_MILLIS);
+        producer.start();
+        if (mode.equals("watching")) {
+            RouteWatch.start(producer);
+        } else if (mode.equals("shared")) {
+            DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(topic);
+            consumer.setInstanceName(mode);
+            consumer.subscribe(topic, "*");
+            consumer.registerMessageListener(
+                    (MessageListenerConcurrently) (messages, context) -> ConsumeConcurrentlyStatus.CONSUME_SUCCESS);
+            consumer.start();
+            RouteWatch.start(consumer);
+        }
+        Thread.sleep(1000); // the first poll follows the start
+        Map<String, Integer> counts = new TreeMap<>();
+        for (int i = 0; i < 50; i++) {
+            String broker = producer.send(new Message(topic, new byte[1])).getMessageQueue().getBrokerName();
+            counts.merge(broker, 1, Integer::sum);
+            // The watch sees the topic on the first broker before the second broker gets a message.
+            Thread.sleep(i == 0 ? 1500 : 10);
+        }
+        System.out.println("sent " + mode + " " + counts);
     }
 
     private static void startTraffic(String mode, String topic, String group, int pollMillis) throws Exception {

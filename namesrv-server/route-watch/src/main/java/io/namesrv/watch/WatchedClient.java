@@ -21,8 +21,8 @@ interface WatchedClient {
     CompletableFuture<Map<String, String>> awaitChanges(Map<String, String> versions, Duration maxWait);
 
     /**
-     * Makes the client query and use the route of a topic. Returns false if the route is unchanged or the query is
-     * rejected.
+     * Makes the client query and use the route of a topic. Returns false if the route is unchanged or
+     * {@linkplain ClientRoutes borrowed}, or if the query is rejected.
      */
     boolean refresh(String topic);
 }

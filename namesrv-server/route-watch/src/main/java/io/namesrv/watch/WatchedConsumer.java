@@ -1,7 +1,8 @@
 package io.namesrv.watch;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
+import static io.namesrv.watch.Reflection.call;
+import static io.namesrv.watch.Reflection.read;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -91,7 +92,7 @@ final class WatchedConsumer implements WatchedClient {
         Map<String, ?> table = client.getTopicRouteTable(); // the class of the routes depends on the release
         // A poll, or the watch of a client with the same instance, may have stored the new route already.
         Object previous = routes.getOrDefault(topic, table.get(topic));
-        boolean updated = client.updateTopicRouteInfoFromNameServer(topic);
+        boolean updated = ClientRoutes.refresh(client, topic);
         Object route = table.get(topic);
         if (route == null) {
             return updated;
@@ -125,25 +126,5 @@ final class WatchedConsumer implements WatchedClient {
             log.log(Level.FINE, "heartbeat after a route change failed", e);
         }
         instance.get().rebalanceImmediately();
-    }
-
-    private static Object call(Object target, String method) {
-        try {
-            return target.getClass().getMethod(method).invoke(target);
-        } catch (InvocationTargetException e) {
-            throw new IllegalStateException(method + " failed", e);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("cannot call " + method, e);
-        }
-    }
-
-    private static Object read(Class<?> type, Object target, String name) {
-        try {
-            Field field = type.getDeclaredField(name);
-            field.setAccessible(true);
-            return field.get(target);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("cannot read " + name, e);
-        }
     }
 }

@@ -35,6 +35,6 @@ final class WatchedProducer implements WatchedClient {
 
     @Override
     public boolean refresh(String topic) {
-        return producer.getmQClientFactory().updateTopicRouteInfoFromNameServer(topic);
+        return ClientRoutes.refresh(producer.getmQClientFactory(), topic);
     }
 }

@@ -123,6 +123,26 @@ final class RouteWatchFieldTest {
     }
 
     @Test
+    void automatically_created_topic_spreads_over_all_brokers() throws Exception {
+        NamesrvProcess namesrv = processes.add(NamesrvProcess.start(directory.resolve("created")));
+        ApachePeers peers = ApachePeers.of(Clusters.NEWEST, directory, namesrv.address());
+        BrokerSetup x = Clusters.master("x").with("autoCreateTopicEnable", "true");
+        BrokerSetup y = Clusters.master("y").with("autoCreateTopicEnable", "true");
+        processes.add(peers.startBroker(x));
+        processes.add(peers.startBroker(y));
+        Clusters.awaitRegistered(namesrv, x, y);
+        for (Map.Entry<String, ApachePeers> release : RELEASES.entrySet()) {
+            String prefix = "New_" + release.getKey().replace('.', '_');
+
+            String output = release.getValue().run(prefix, "WatchClient", "create", namesrv.address(), prefix);
+
+            for (String mode : List.of(POLLING, WATCHING, "shared")) {
+                assertThat(output).containsPattern("sent " + mode + " \\{x=2[4-6], y=2[4-6]}");
+            }
+        }
+    }
+
+    @Test
     void watches_of_pull_consumers_use_their_account_and_tls() throws Exception {
         Path accounts = Files.writeString(
                 directory.resolve("accounts.yml"), "accounts: [{accessKey: clients, secretKey: secret-of-clients}]");
