@@ -18,9 +18,10 @@ final class ConnectionDelay {
     private long startNanos;
     private long longWaitEndNanos = System.nanoTime() - AFTER_WAIT_NANOS;
 
-    void beginWait(long nowNanos) {
+    /** Begins a wait at the arrival of the first bytes of a request, where the timeout of the peer begins too. */
+    void beginWait(long firstByteNanos) {
         if (waits++ == 0) {
-            startNanos = nowNanos;
+            startNanos = firstByteNanos;
         }
     }
 
@@ -33,9 +34,9 @@ final class ConnectionDelay {
         }
     }
 
-    void beginFrameWait() {
+    void beginFrameWait(long firstByteNanos) {
         frameWaits = true;
-        beginWait(System.nanoTime());
+        beginWait(firstByteNanos);
     }
 
     void endFrameWait() {

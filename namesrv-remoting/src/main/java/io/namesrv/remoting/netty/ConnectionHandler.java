@@ -103,7 +103,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     @Override
     public void onFrameIncomplete(int receivedBytes, int frameBytes) {
         if (frameBytes > LARGE_FRAME_BYTES) {
-            throttle.onProgress(receivedBytes, frameBytes);
+            throttle.onProgress(receivedBytes, frameBytes, readNanos);
         }
     }
 
@@ -169,7 +169,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
 
     @Override
     public void begin() {
-        connection.delay.beginWait(readNanos);
+        connection.delay.beginWait(throttle.firstByteNanos(readNanos));
         if (connection.addPending(1) >= pendingMax) {
             tooManyPending = true;
             updateReading();

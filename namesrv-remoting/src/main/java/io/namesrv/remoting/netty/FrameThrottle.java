@@ -31,6 +31,7 @@ final class FrameThrottle {
     private int frameBytes;
 
     private int receivedBytes;
+    private long firstByteNanos;
 
     /** Creates a throttle that calls {@code onChange} when {@link #isWaiting} changes. */
     FrameThrottle(NettyConnection connection, InboundScheduler scheduler, Runnable onChange) {
@@ -44,8 +45,14 @@ final class FrameThrottle {
         return waiting;
     }
 
+    /** Returns when the current frame began to arrive, given the time of the current read. */
+    long firstByteNanos(long readNanos) {
+        return frameBytes == 0 ? readNanos : firstByteNanos;
+    }
+
     /** Called after each read that leaves a large frame incomplete. */
-    void onProgress(int received, int size) {
+    void onProgress(int received, int size, long readNanos) {
+        firstByteNanos = firstByteNanos(readNanos);
         frameBytes = size;
         receivedBytes = received;
         if (ticket != null) {
@@ -70,7 +77,7 @@ final class FrameThrottle {
             cancelCheck();
             if (!delayed) {
                 delayed = true;
-                connection.delay.beginFrameWait();
+                connection.delay.beginFrameWait(firstByteNanos);
             }
             setWaiting(true);
         }

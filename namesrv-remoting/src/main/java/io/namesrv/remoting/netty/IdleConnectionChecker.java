@@ -27,6 +27,8 @@ final class IdleConnectionChecker {
 
     private static final long MAX_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long MIN_INTERVAL_NANOS = Duration.ofMillis(10).toNanos();
+    private static final long STALL_MIN_NANOS = Duration.ofMillis(1500).toNanos();
+    private static final long STALL_MAX_NANOS = Duration.ofSeconds(5).toNanos();
     private static final int CHECKS_PER_LIMIT = 8;
     private static final long NEVER = Long.MIN_VALUE;
 
@@ -36,6 +38,8 @@ final class IdleConnectionChecker {
     private final long drainNanos;
     private final Map<NettyConnection, Activity> connections = new HashMap<>();
     private boolean scheduled;
+    private long dueNanos;
+    private long stallEndNanos = NEVER;
 
     /** The counters of a connection at the last check, and the times at which they changed. */
     private static final class Activity {
@@ -85,14 +89,32 @@ final class IdleConnectionChecker {
         if (!scheduled && !connections.isEmpty()) {
             scheduled = true;
             long interval = Math.min(Math.min(idleNanos, drainNanos) / CHECKS_PER_LIMIT, MAX_INTERVAL_NANOS);
-            var ignored = loop.schedule(this::checkAll, Math.max(interval, MIN_INTERVAL_NANOS), TimeUnit.NANOSECONDS);
+            long delay = Math.max(interval, MIN_INTERVAL_NANOS);
+            dueNanos = loop.ticker().nanoTime() + delay;
+            var ignored = loop.schedule(this::checkAll, delay, TimeUnit.NANOSECONDS);
         }
     }
 
+    /**
+     * Returns whether the I/O thread has just stood still for so long that peers may have given up on requests that it
+     * had not even read. Stalls above five seconds are excluded, because the application handles them as pauses.
+     */
+    boolean hasJustStalled() {
+        long now = loop.ticker().nanoTime();
+        return isCheckStalled(now) || (stallEndNanos != NEVER && now - stallEndNanos < RECHECK_DELAY.toNanos());
+    }
+
+    private boolean isCheckStalled(long now) {
+        return scheduled && now - dueNanos >= STALL_MIN_NANOS && now - dueNanos <= STALL_MAX_NANOS;
+    }
+
     private void checkAll() {
+        long now = loop.ticker().nanoTime();
+        if (isCheckStalled(now)) {
+            stallEndNanos = now;
+        }
         scheduled = false;
         schedule();
-        long now = loop.ticker().nanoTime();
         connections.forEach((connection, activity) -> {
             onCheck.accept(connection);
             IdleStateEvent event = update(connection, activity, now);

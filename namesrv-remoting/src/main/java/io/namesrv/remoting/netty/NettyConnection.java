@@ -18,7 +18,6 @@ import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.Arrays;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
@@ -173,13 +172,10 @@ final class NettyConnection implements Connection {
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
-    /**
-     * Returns the first reason that was passed to {@link #close}, or why the peer has closed the connection. Called on
-     * the I/O thread.
-     */
+    /** Returns the first reason that was passed to {@link #close}, or {@link CloseReason#PEER} if there is none. */
     CloseReason closeReason() {
-        CloseReason reason = Objects.requireNonNullElse(closeReason, CloseReason.PEER);
-        return reason == CloseReason.PEER && delay.isLong() ? CloseReason.OVERLOAD : reason;
+        CloseReason reason = closeReason;
+        return reason == null ? CloseReason.PEER : reason;
     }
 
     void recordSkippedRequest(String cause) {

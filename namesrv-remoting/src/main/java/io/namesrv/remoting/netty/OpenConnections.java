@@ -46,10 +46,17 @@ final class OpenConnections {
     void remove(NettyConnection connection) {
         if (connections.remove(connection.id(), connection)) {
             idleChecker(connection).remove(connection);
-            CloseReason reason = connection.closeReason();
+            CloseReason reason = closeReason(connection);
             log.debug("connection closed from={} reason={}", connection, reason);
             connection.serialExecutor.close(() -> notifyListeners(listener -> listener.closed(connection, reason)));
         }
+    }
+
+    private CloseReason closeReason(NettyConnection connection) {
+        CloseReason reason = connection.closeReason();
+        boolean keptWaiting =
+                connection.delay.isLong() || idleChecker(connection).hasJustStalled();
+        return reason == CloseReason.PEER && keptWaiting ? CloseReason.OVERLOAD : reason;
     }
 
     private IdleConnectionChecker idleChecker(NettyConnection connection) {

@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.LeakDetectionExtension;
+import io.namesrv.remoting.protocol.RequestCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -91,6 +92,25 @@ class SharedLimitsTest {
             await().until(() -> server.server.connections().size() == 1);
             try (SocketClient again = proxied(server, "10.0.0.1")) {
                 assertThat(again.sendAndReceive(ECHO, 3).opaque()).isEqualTo(3);
+            }
+        }
+    }
+
+    @Test
+    void proxied_broker_uses_the_reserve_of_its_address_and_a_client_does_not() throws IOException {
+        TestOptions options =
+                TestOptions.handshake(Optional.empty(), CidrSet.parse("127.0.0.1"), Duration.ofSeconds(10));
+        options.connectionsPerIpMax = 1;
+        try (TestServer server = new TestServer(options);
+                SocketClient first = proxied(server, "10.0.0.1")) {
+            first.sendAndReceive(ECHO, 1);
+            try (SocketClient broker = proxied(server, "10.0.0.1");
+                    SocketClient client = proxied(server, "10.0.0.1")) {
+                assertThat(broker.sendAndReceive(RequestCode.BROKER_HEARTBEAT, 2)
+                                .opaque())
+                        .isEqualTo(2);
+                assertThat(client.send(SocketClient.request(ECHO, 3)).isClosedByServer())
+                        .isTrue();
             }
         }
     }

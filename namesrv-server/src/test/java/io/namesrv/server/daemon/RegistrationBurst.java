@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 
 /**
  * Brokers with the same topics that register at the same time. Like a real broker, each of them closes its connection
@@ -61,11 +62,18 @@ final class RegistrationBurst implements AutoCloseable {
      */
     int register(int queues, Duration timeout) throws IOException, InterruptedException {
         String body = body(queues);
+        List<byte[]> frames = IntStream.range(0, connections.length)
+                .mapToObj(i -> registration(i, body).frame())
+                .toList();
         List<Future<Integer>> codes = new ArrayList<>();
         for (int i = 0; i < connections.length; i++) {
             DaemonConnection connection = connections[i];
-            Request request = registration(i, body);
-            codes.add(threads.submit(() -> connection.requestCode(request)));
+            byte[] frame = frames.get(i);
+            connection.expectResponse(Request.of(103));
+            codes.add(threads.submit(() -> {
+                connection.writeBytes(frame);
+                return connection.nextReply().code();
+            }));
         }
         long deadline = System.nanoTime() + timeout.toNanos();
         while (System.nanoTime() - deadline < 0 && !codes.stream().allMatch(Future::isDone)) {
