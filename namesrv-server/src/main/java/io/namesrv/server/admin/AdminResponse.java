@@ -33,8 +33,13 @@ record AdminResponse(
         return of(HttpResponseStatus.OK, contentType, body);
     }
 
+    /** Returns a text with a final line feed. */
     static AdminResponse text(HttpResponseStatus status, String text) {
-        return of(status, "text/plain; charset=utf-8", (text + "\n").getBytes(StandardCharsets.UTF_8));
+        return exactText(status, text + "\n");
+    }
+
+    static AdminResponse exactText(HttpResponseStatus status, String text) {
+        return of(status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns a response with status 304, for callers that already have the current version. */

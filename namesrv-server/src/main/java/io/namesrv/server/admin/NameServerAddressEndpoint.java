@@ -1,7 +1,7 @@
 package io.namesrv.server.admin;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
-import java.nio.charset.StandardCharsets;
+import io.netty.handler.codec.http.HttpResponseStatus;
 
 /**
  * The endpoint that returns the addresses of the name servers to brokers and clients that have no {@code namesrvAddr}.
@@ -17,19 +17,21 @@ public final class NameServerAddressEndpoint {
     }
 
     public void addTo(Router router) {
-        router.addUnauthenticated("/rocketmq/*", request -> {
-            String list = String.join(";", servers.current());
-            if (list.isEmpty()) {
-                throw AdminException.notFound(
-                        "no_list",
-                        "this server does not provide a list of name servers",
-                        "set nsaddrList, nsaddrFile or nsaddrDns");
-            }
-            // RocketMQ's Go client would take the final line feed as a part of the last address.
-            boolean goClient =
-                    request.headers().get(HttpHeaderNames.USER_AGENT, "").startsWith("Go-http-client");
-            byte[] body = (goClient ? list : list + "\n").getBytes(StandardCharsets.UTF_8);
-            return AdminResponse.of("text/plain; charset=utf-8", body).with("Vary", "User-Agent");
-        });
+        router.addUnauthenticated("/rocketmq/*", this::list);
+    }
+
+    private AdminResponse list(AdminRequest request) throws AdminException {
+        String list = String.join(";", servers.current());
+        if (request.headers().get(HttpHeaderNames.USER_AGENT, "").startsWith("Go-http-client")) {
+            // RocketMQ's Go client dials the body without trimming it, and some releases also ignore the status.
+            return AdminResponse.exactText(list.isEmpty() ? HttpResponseStatus.NOT_FOUND : HttpResponseStatus.OK, list);
+        }
+        if (list.isEmpty()) {
+            throw AdminException.notFound(
+                    "no_list",
+                    "this server does not provide a list of name servers",
+                    "set nsaddrList, nsaddrFile or nsaddrDns");
+        }
+        return AdminResponse.text(HttpResponseStatus.OK, list).with("Vary", "User-Agent");
     }
 }

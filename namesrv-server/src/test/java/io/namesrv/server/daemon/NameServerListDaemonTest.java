@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +34,17 @@ final class NameServerListDaemonTest {
         daemon.request(Request.of(318).body("nsaddrList="));
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> http.get("/rocketmq/nsaddr").body().strip(), "10.0.0.2:9876;10.0.0.3:9876"::equals);
+    }
+
+    @Test
+    void go_clients_get_no_error_text_that_they_could_take_for_an_address() throws Exception {
+        int port = FreePorts.forServer();
+        daemon.with("metricsPort", port).restart();
+
+        HttpResponse<String> response = new Http(port).get("/rocketmq/nsaddr", "User-Agent", "Go-http-client/1.1");
+
+        assertThat(response.statusCode()).isEqualTo(404);
+        assertThat(response.body()).isEmpty();
     }
 
     @Test
