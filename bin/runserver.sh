@@ -250,7 +250,8 @@ set -- -Dfile.encoding=UTF-8 -Dfastjson2.parser.safeMode=true "$@"
 # Without a valid class data archive only the startup takes longer, so its warnings are hidden.
 [ -n "${NAMESRV_DEBUG-}" ] || set -- -Xlog:cds*=off:stderr "$@"
 set -- -Xlog:disable -Xlog:all=warning:stderr:uptime,level,tags "$@"
-! archive_is_complete || set -- -Xshare:auto -XX:SharedArchiveFile="$lib/namesrv.jsa" "$@"
+# The JVM cannot create an archive while it uses one.
+[ -n "${NAMESRV_WITHOUT_ARCHIVE-}" ] || ! archive_is_complete || set -- -Xshare:auto -XX:SharedArchiveFile="$lib/namesrv.jsa" "$@"
 # With the default thresholds, the JIT compilers spend about a quarter of the startup CPU time on code that is not used later.
 set -- -XX:Tier3InvocationThreshold=600 -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=1000000 "$@"
 set -- -XX:+IgnoreUnrecognizedVMOptions -XX:MaxDirectMemorySize=512m "$@"

@@ -2,7 +2,11 @@ package io.namesrv.server.process;
 
 import io.namesrv.remoting.netty.ClientOptions;
 import io.namesrv.remoting.netty.RemotingClient;
+import io.namesrv.server.file.AtomicFile;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +14,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,10 +30,11 @@ import java.util.stream.Stream;
  *
  * <p>The builder starts the server of the distribution on a free loopback port, sends it common requests ({@link
  * TrainingRequests}), and stops it. The JVM writes the archive when it exits. A second server acts as its bootstrap
- * peer.
+ * peer. Both run in a temporary directory with default settings, so they use no file and no port of an installed server.
  */
 public final class CdsArchiveBuilder {
     private static final Pattern STARTED = Pattern.compile("boot success\\..*, address (\\S+:\\d+)\\R");
+    private static final String BUILT_IN_LOGBACK_FILE = "/io/namesrv/server/logging/logback.xml";
     private static final long LIMIT_SECONDS = 120;
     private static final int AOT_SINCE_JDK = 25;
 
@@ -76,24 +83,37 @@ public final class CdsArchiveBuilder {
     /**
      * Creates or replaces the archive. This takes several seconds.
      *
-     * @throws IOException if the distribution is read-only or the server does not start
+     * @throws IOException if the distribution is read-only or the server fails; the previous archive then stays in use
      */
     public void build() throws IOException, InterruptedException {
         Path lib = distribution.resolve("lib");
         if (!Files.isWritable(lib)) {
             throw new IOException("cannot write to " + lib);
         }
-        Files.deleteIfExists(lengthFile());
         Path home = Files.createTempDirectory("namesrv-archive");
         try {
             Path archive = home.resolve("namesrv.jsa");
             run(home, archive);
-            // Do not overwrite the previous file, because a running server may have mapped it into memory.
-            Path temporary = Files.copy(archive, Path.of(archiveFile() + ".new"), StandardCopyOption.REPLACE_EXISTING);
-            Files.move(temporary, archiveFile(), StandardCopyOption.ATOMIC_MOVE);
-            Files.writeString(lengthFile(), Files.size(archiveFile()) + "\n");
+            install(archive);
+        } catch (CompletionException e) {
+            throw new IOException("the server did not respond: " + e.getMessage(), e);
         } finally {
             deleteAll(home);
+        }
+    }
+
+    /** Replaces the files by renames, because a running server may have mapped the previous archive into memory. */
+    private void install(Path archive) throws IOException {
+        Path newArchive = Path.of(archiveFile() + AtomicFile.TEMPORARY);
+        Path newLength = Path.of(lengthFile() + AtomicFile.TEMPORARY);
+        try {
+            Files.copy(archive, newArchive, StandardCopyOption.REPLACE_EXISTING);
+            Files.writeString(newLength, Files.size(newArchive) + "\n");
+            Files.move(newArchive, archiveFile(), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(newLength, lengthFile(), StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(newArchive);
+            Files.deleteIfExists(newLength);
         }
     }
 
@@ -114,19 +134,42 @@ public final class CdsArchiveBuilder {
         String option = Runtime.version().feature() >= AOT_SINCE_JDK
                 ? "-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:AOTCacheOutput="
                 : "-XX:ArchiveClassesAtExit=";
-        Process daemon =
-                start(home, option + home.relativize(archive), Map.of("NAMESRV_CONF_BOOTSTRAP_PEERS", peerAddress));
+        Process daemon = start(
+                home,
+                option + home.relativize(archive),
+                Map.of(
+                        "NAMESRV_CONF_BOOTSTRAP_PEERS",
+                        peerAddress,
+                        "NAMESRV_CONF_ADMIN_PORT",
+                        Integer.toString(freePort())));
         try {
             TrainingRequests.sendAll(awaitStarted(daemon, home));
             daemon.destroy();
             if (!daemon.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
                 throw new IOException("the server did not stop within " + LIMIT_SECONDS + " seconds");
             }
-            if (!Files.exists(archive)) {
+            if (daemon.exitValue() != 0 || !Files.exists(archive)) {
                 throw new IOException("the JVM did not write the archive" + errorOutput(home));
             }
         } finally {
             daemon.destroyForcibly().waitFor();
+        }
+    }
+
+    /** Returns a port for the admin server, whose classes belong in the archive. The port 0 would disable it. */
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    /** Creates the files for which the server would otherwise use those of the distribution or of the machine. */
+    private static void createConfigFiles(Path home) throws IOException {
+        Path conf = Files.createDirectory(home.resolve("conf"));
+        Files.createFile(conf.resolve("namesrv.properties"));
+        Files.createFile(conf.resolve("tls.properties"));
+        try (InputStream builtIn = CdsArchiveBuilder.class.getResourceAsStream(BUILT_IN_LOGBACK_FILE)) {
+            Files.copy(Objects.requireNonNull(builtIn, BUILT_IN_LOGBACK_FILE), conf.resolve("logback.xml"));
         }
     }
 
@@ -135,17 +178,20 @@ public final class CdsArchiveBuilder {
      * needs to find Java.
      */
     private Process start(Path home, String jvmOptions, Map<String, String> settings) throws IOException {
+        createConfigFiles(home);
         ProcessBuilder builder = new ProcessBuilder(
                         "sh", distribution.resolve("bin/mqnamesrv").toString())
                 .directory(home.toFile())
                 .redirectOutput(home.resolve("out").toFile())
                 .redirectError(home.resolve("err").toFile());
         builder.environment().keySet().retainAll(List.of("PATH", "JAVA_HOME"));
+        builder.environment().put("ROCKETMQ_HOME", home.toString());
+        builder.environment().put("NAMESRV_WITHOUT_ARCHIVE", "yes");
         builder.environment().put("NAMESRV_LOG_DIR", home.resolve("logs").toString());
         builder.environment().put("NAMESRV_CONF_BIND_ADDRESS", "127.0.0.1");
         builder.environment().put("NAMESRV_CONF_LISTEN_PORT", "0");
         // Use relative paths: the script splits this value at blanks, and an absolute path can contain them.
-        builder.environment().put("JAVA_OPT", jvmOptions + " -Duser.home=.");
+        builder.environment().put("JAVA_OPT", jvmOptions + " -Duser.home=. -Dtls.config.file=conf/tls.properties");
         builder.environment().putAll(settings);
         Process server = builder.start();
         Runtime.getRuntime().addShutdownHook(new Thread(server::destroyForcibly));

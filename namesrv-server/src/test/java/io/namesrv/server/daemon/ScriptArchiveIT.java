@@ -3,7 +3,10 @@ package io.namesrv.server.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.namesrv.server.daemon.DaemonProcess.ExitResult;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -58,6 +61,53 @@ final class ScriptArchiveIT {
         }
 
         assertThat(countArchivedClasses()).isZero();
+    }
+
+    @Test
+    void command_uses_no_settings_files_or_ports_of_the_installed_server() throws Exception {
+        Path conf = scripts.useCopyAt(home.resolve("copy")).root().resolve("conf");
+        Path data = Files.createDirectory(home.resolve("data"));
+        try (ServerSocket usedPort = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Files.writeString(conf.resolve("namesrv.properties"), """
+                    routeSnapshotDir=%1$s/routes
+                    kvConfigPath=%1$s/kvConfig.json
+                    metricsPort=%2$d
+                    """.formatted(data, usedPort.getLocalPort()));
+            Files.writeString(conf.resolve("logback.xml"), """
+                    <configuration>
+                      <appender name="file" class="ch.qos.logback.core.FileAppender">
+                        <file>%s/namesrv.log</file>
+                        <encoder><pattern>%%m%%n</pattern></encoder>
+                      </appender>
+                      <root><appender-ref ref="file"/></root>
+                    </configuration>
+                    """.formatted(data));
+            scripts.with("NAMESRV_CONF_PID_FILE", data + "/pid")
+                    .with("NAMESRV_LOG_DIR", data + "/logs")
+                    .with("JAVA_OPT", "-Duser.home=" + data)
+                    .with("JAVA_OPT_EXT", "-Xlog:gc:file=" + data + "/gc.log");
+
+            assertThat(scripts.run("sh", "mqnamesrv", "class-archive").exitCode())
+                    .isZero();
+        }
+
+        assertThat(data).isEmptyDirectory();
+    }
+
+    @Test
+    void failure_leaves_the_previous_archive_in_use() throws Exception {
+        Path root = scripts.useCopyAt(home.resolve("copy")).root();
+        assertThat(scripts.run("sh", "mqnamesrv", "class-archive").exitCode()).isZero();
+        Path script = root.resolve("bin/mqnamesrv");
+        String original = Files.readString(script);
+        Files.writeString(script, "[ $# -gt 0 ] || { echo no server >&2; exit 3; }\n" + original);
+
+        assertThat(scripts.run("sh", "mqnamesrv", "class-archive"))
+                .isEqualTo(new ExitResult(
+                        1, "", "cannot create the class data archive: the server exited with code 3: no server\n"));
+
+        Files.writeString(script, original);
+        assertThat(countArchivedClasses()).isPositive();
     }
 
     /** A truncated archive would crash JDK 17 with a SIGBUS. */

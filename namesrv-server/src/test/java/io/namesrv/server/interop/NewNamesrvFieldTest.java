@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests name servers that join a running cluster: the start from a peer, and the replacement of all servers. */
 @Tag("field")
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 final class NewNamesrvFieldTest {
     private static final int TOPICS = 10_000;
+    private static final String ORDER_NAMESPACE = "ORDER_TOPIC_CONFIG";
 
     /** Clients read the list of name servers ten seconds after their start, and then every two minutes. */
     private static final Duration LIST_LIMIT = Duration.ofSeconds(150);
@@ -52,25 +55,25 @@ final class NewNamesrvFieldTest {
         return servers.stream().map(NamesrvProcess::address).collect(Collectors.joining(";"));
     }
 
-    @Test
-    void empty_daemon_serves_all_routes_of_our_or_apaches_peer() throws Exception {
-        NamesrvProcess ours = start("peer", Map.of());
-        NamesrvProcess apache =
-                processes.add(NamesrvProcess.startApache("5.3.3", directory, FreePorts.forServer(), Map.of()));
-        ApachePeers peers = ApachePeers.of("4.9.7", directory, addresses(List.of(ours, apache)));
+    @ParameterizedTest
+    @ValueSource(strings = {"ours", "4.9.7", "5.3.3"})
+    void empty_daemon_serves_all_routes_of_our_or_apaches_peer(String version) throws Exception {
+        NamesrvProcess peer = version.equals("ours")
+                ? start("peer", Map.of())
+                : processes.add(NamesrvProcess.startApache(version, directory, FreePorts.forServer(), Map.of()));
+        ApachePeers peers = ApachePeers.of("4.9.7", directory, peer.address());
         BrokerSetup broker = Clusters.master("field-a");
         processes.add(peers.startBroker(broker));
-        Clusters.awaitRegistered(ours, broker);
-        Clusters.awaitRegistered(apache, broker);
+        Clusters.awaitRegistered(peer, broker);
         Clusters.updateTopic(broker, TOPIC, 4, 6);
 
-        checkBootstrap("ours", ours, peers);
-        checkBootstrap("apache", apache, peers);
+        checkBootstrap(version.replace('.', '-'), peer, peers);
     }
 
     private void checkBootstrap(String name, NamesrvProcess peer, ApachePeers clients) throws Exception {
         try (Socket peerSocket = FakeBroker.withTopics("many", TOPICS).register(peer.endpoint(), 1)) {
             peer.send(RawQuery.of(100, Map.of("namespace", "custom", "key", "k", "value", "v")));
+            peer.send(RawQuery.of(100, Map.of("namespace", ORDER_NAMESPACE, "key", "ordered", "value", "field-a:4")));
             List<Route> expected = routes(peerSocket);
             long start = System.nanoTime();
 
@@ -90,6 +93,9 @@ final class NewNamesrvFieldTest {
                 assertThat(routes(socket)).isEqualTo(expected).allMatch(Route::isWritable);
             }
             assertThat(daemon.send(RawQuery.keyValue("custom", "k")).header()).contains("\"value\":\"v\"");
+            assertThat(daemon.send(RawQuery.keyValue(ORDER_NAMESPACE, "ordered"))
+                            .header())
+                    .contains("\"value\":\"field-a:4\"");
             // The broker does not know the new daemon, so the clients depend on the loaded routes.
             try (Traffic traffic = Traffic.start(clients, name, daemon.address())) {
                 assertThat(traffic.finish().lost()).isZero();
