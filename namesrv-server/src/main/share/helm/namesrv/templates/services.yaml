@@ -5,7 +5,7 @@ metadata:
   {{- include "namesrv.metadata" (list $ "" dict) | nindent 2 }}
 spec:
   clusterIP: None
-  # With needWaitForService, brokers must find a name server before it is ready.
+  # Brokers must find a pod that is not ready, because the pod may be waiting for their registrations.
   publishNotReadyAddresses: true
   selector:
     {{- include "namesrv.selector" . | nindent 4 }}

@@ -32,7 +32,7 @@ public final class PeerBootstrap {
     private static final Logger log = LoggerFactory.getLogger(PeerBootstrap.class);
 
     /** The time in which peers must list their brokers if the snapshot has brokers. The start is delayed by less than 1 s. */
-    private static final Duration TIMEOUT_WITH_SNAPSHOT = Duration.ofMillis(900);
+    private static final Duration TIMEOUT_WITH_SNAPSHOT = Duration.ofMillis(800);
 
     /**
      * After the first peer has listed confirmed brokers, the other peers must respond within the bootstrap timeout

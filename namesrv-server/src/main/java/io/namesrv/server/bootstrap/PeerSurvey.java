@@ -164,6 +164,6 @@ final class PeerSurvey implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
-        client.close();
+        client.close(Duration.ZERO);
     }
 }

@@ -185,12 +185,13 @@ public final class ConfigKeys {
             .doc("Maximum downtime of the server in minutes after which the saved routes are still loaded "
                     + "at startup.");
     public static final ConfigKey<List<String>> BOOTSTRAP_PEERS = key(SNAPSHOT, "bootstrapPeers", serversUpTo(15), "")
-            .doc("Name servers (host:port;host:port) from which the server loads routes and key/value settings if "
-                    + "it starts without saved routes. Empty: the servers in comparePeers.");
+            .doc("Name servers (host:port;host:port) from which the server loads routes and key/value settings at "
+                    + "every start. The server is not ready while only they have brokers. Empty: the servers in "
+                    + "comparePeers.");
     public static final ConfigKey<Duration> BOOTSTRAP_TIMEOUT_SECONDS = key(
                     SNAPSHOT, "bootstrapTimeoutSeconds", seconds(intIn(0, 600)), 20)
-            .doc("Maximum time in seconds for loading from bootstrapPeers. Peers that do not respond are skipped "
-                    + "after 3 seconds. 0: nothing is loaded from other name servers.");
+            .doc("Maximum time in seconds for loading from bootstrapPeers. 0: nothing is loaded from other name "
+                    + "servers, and readiness does not depend on them.");
     public static final ConfigKey<Set<String>> BOOTSTRAP_NAMESPACES = key(
                     SNAPSHOT, "bootstrapNamespaces", names(","), "")
             .doc("Namespaces of key/value settings to load from Apache's name servers in addition to "

@@ -247,7 +247,9 @@ final class ConfigDocs {
               their owner. Files that root creates belong to the owner of the directory.
             - **Mounted files.** A single file that is mounted into a container cannot be replaced, so the server overwrites it.
               The server must be able to write to the directory too, because it first stores the previous content as `NAME.prev`
-              and the new content as `NAME.new`.
+              and the new content as `NAME.namesrv-new`. The next start completes an interrupted write from this file.
+            - **Files beside NAME.** The server owns `NAME.prev`, `NAME.bad-TIME` and names that end in `.namesrv-new` or
+              `.namesrv-tmp`. It ignores a file `NAME.new`, and warns about it because an earlier release may have left it.
             - **Damaged files.** If `kvConfigPath` or `configStorePath` is damaged, the server moves its content to
               `NAME.bad-TIME` and restores the file from `NAME.prev` or Apache's `NAME.bak`. The startup output and
               `/healthz` report this until the next start. The newest five damaged versions are retained. A damaged `-c` file
