@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -162,6 +163,25 @@ final class BootstrapDaemonTest {
         assertThat(daemon.routes().brokers())
                 .extracting(row -> row.brokerName() + "=" + row.timeoutMillis())
                 .containsExactlyInAnyOrder("b1=120000", "b5=20000");
+    }
+
+    @Test
+    void fast_rollout_without_disks_keeps_the_routes_only_for_one_timeout() throws Exception {
+        FakeMonotonicClock clock = new FakeMonotonicClock();
+        peer.register(master());
+        List<Long> timeouts = new ArrayList<>();
+        TestDaemon source = peer;
+        for (TestDaemon next : List.of(daemon, otherPeer, peer, daemon)) {
+            next.with("routeSnapshotEnable", false)
+                    .with("bootstrapPeers", address(source))
+                    .with(clock)
+                    .restart();
+            next.routes().brokers().forEach(row -> timeouts.add(row.timeoutMillis()));
+            clock.advance(40_000);
+            source = next;
+        }
+
+        assertThat(timeouts).containsExactly(120_000L, 80_000L, 40_000L);
     }
 
     @Test
