@@ -80,14 +80,15 @@ final class BrokerExpiryDaemonTest {
     }
 
     @Test
-    void rejected_registration_does_not_count_as_heartbeat() throws Exception {
-        daemon.register(master());
+    void rejected_registration_counts_as_heartbeat_only_of_the_same_broker() throws Exception {
+        daemon.register(master(), TestBroker.numbered(2));
         clock.advance(119_000);
         daemon.request(master().register().with("bodyCrc32", 1));
+        daemon.request(TestBroker.numbered(2).id(1).register().with("bodyCrc32", 1));
 
         scanAfter(2_000);
 
-        assertThat(daemon.brokerGroups()).isEmpty();
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
     }
 
     @Test

@@ -19,13 +19,14 @@ import java.util.Map;
  *
  * <p>Each received frame must be the response to a request sent before. Reads fail after 10 seconds. Not thread-safe.
  */
-final class DaemonConnection implements AutoCloseable {
+public final class DaemonConnection implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int RESPONSE_FLAG = 1;
 
     private final Socket socket;
     private final DataInputStream input;
     private final Map<Integer, Request> unanswered = new HashMap<>();
+    private final BrokerHistory brokers;
     private int lastOpaque = 1000;
 
     DaemonConnection(int port) throws IOException {
@@ -34,6 +35,12 @@ final class DaemonConnection implements AutoCloseable {
 
     /** Uses a connected socket, which this object closes. */
     DaemonConnection(Socket connected) throws IOException {
+        this(connected, new BrokerHistory());
+    }
+
+    /** Creates a connection that shares the history of its brokers with other connections. */
+    DaemonConnection(Socket connected, BrokerHistory brokers) throws IOException {
+        this.brokers = brokers;
         socket = connected;
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -46,7 +53,7 @@ final class DaemonConnection implements AutoCloseable {
     }
 
     /** Sends a request and returns its response, which must be the next frame received. */
-    Reply request(Request request) throws IOException {
+    public Reply request(Request request) throws IOException {
         int opaque = send(request);
         return receive(Map.of(opaque, 0)).get(0);
     }
@@ -91,6 +98,7 @@ final class DaemonConnection implements AutoCloseable {
     }
 
     private void write(List<Request> requests) throws IOException {
+        requests.forEach(request -> request.broker().ifPresent(brokers::recordRegistration));
         requests.forEach(request -> unanswered.put(request.opaque(), request));
         writeBytes(Request.bytes(out -> {
             for (Request request : requests) {

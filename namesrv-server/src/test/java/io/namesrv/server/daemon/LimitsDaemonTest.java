@@ -145,7 +145,7 @@ final class LimitsDaemonTest {
         assertThat(daemon.routes().allTopicList()).containsExactly("t".repeat(20));
         assertThat(daemon.request(master().name("b".repeat(11)).register()))
                 .isEqualTo(Reply.error(ERROR, "the custom field <brokerName> has more than 10 bytes (brokerNameMax)"));
-        assertThat(daemon.request(master().cluster("c".repeat(13)).register()))
+        assertThat(daemon.request(master().counter(2).cluster("c".repeat(13)).register()))
                 .isEqualTo(
                         Reply.error(ERROR, "the custom field <clusterName> has more than 12 bytes (clusterNameMax)"));
         assertThat(daemon.request(master().addr("h".repeat(30) + ":1").register()))
@@ -154,13 +154,13 @@ final class LimitsDaemonTest {
 
     @Test
     void too_long_number_in_a_body_is_rejected() throws Exception {
-        Reply reply = daemon.request(
-                master().dataVersion("{\"counter\":" + "1".repeat(21) + "}").register());
+        Reply reply = daemon.request(master().register()
+                .body("{\"topicConfigSerializeWrapper\":{\"dataVersion\":{\"counter\":" + "1".repeat(21) + "}}}"));
 
         assertThat(reply)
                 .isEqualTo(Reply.error(
                         ERROR,
-                        "the body cannot be read: malformed JSON at byte 100: number has more than 20 digits"
+                        "the body cannot be read: malformed JSON at byte 78: number has more than 20 digits"
                                 + " (jsonMaxNumberLength)"));
         daemon.register(master());
     }

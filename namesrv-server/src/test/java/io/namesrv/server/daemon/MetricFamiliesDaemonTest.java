@@ -175,7 +175,7 @@ class MetricFamiliesDaemonTest {
         daemon.request(master().addr(TestBroker.SLAVE_ADDR).stateVersion(4).register());
         daemon.request(numbered(2).topics(new Topic("t1")).register());
         daemon.request(numbered(3).register().with("bodyCrc32", 1));
-        daemon.request(numbered(4).register().with("brokerId", "-1"));
+        daemon.request(numbered(4).register().with("brokerAddr", ""));
         daemon.request(numbered(5).register().with("brokerId", "none"));
 
         await().untilAsserted(() -> assertThat(samples())

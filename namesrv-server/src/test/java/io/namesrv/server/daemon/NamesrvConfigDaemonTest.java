@@ -183,11 +183,11 @@ final class NamesrvConfigDaemonTest {
     void delete_topic_with_broker_registration_removes_topics_missing_from_a_registration() throws Exception {
         TestBroker other = TestBroker.numbered(2).topics(new Topic("t1"), new Topic("t3"));
         daemon.register(master(), other);
-        daemon.register(master().topics(new Topic[0]));
+        daemon.register(master().counter(2).topics(new Topic[0]));
         List<String> before = daemon.routes().allTopicList();
 
         change("deleteTopicWithBrokerRegistration=true");
-        daemon.register(master().topics(new Topic("t2")));
+        daemon.register(master().counter(3).topics(new Topic("t2")));
 
         assertThat(before).containsExactlyInAnyOrder("t1", "t2", "t3");
         assertThat(daemon.routes().topicsByCluster("c1")).containsExactlyInAnyOrder("t1", "t2", "t3");

@@ -158,15 +158,16 @@ final class OriginalRacesDaemonTest {
 
     @Test
     void fault_08_one_way_requests_of_a_connection_keep_their_order() throws Exception {
-        List<Request> requests = new ArrayList<>();
-        for (int i = 0; i < 50; i++) {
-            requests.add(master().unregister().oneway());
-            requests.add(master().counter(i).register().oneway());
-        }
         try (DaemonConnection peer = daemon.connect()) {
+            int counter = 0;
             for (int round = 0; round < 6; round++) {
+                List<Request> requests = new ArrayList<>();
+                for (int i = 0; i < 50; i++) {
+                    requests.add(master().unregister().oneway());
+                    requests.add(master().counter(++counter).register().oneway());
+                }
                 peer.sendAll(requests);
-                Reply last = peer.request(master().counter(49).queryDataVersion());
+                Reply last = peer.request(master().counter(counter).queryDataVersion());
 
                 assertThat(last.fields()).isEqualTo(Map.of("changed", "false"));
             }

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -19,6 +20,7 @@ import javax.crypto.spec.SecretKeySpec;
  * An immutable request that is encoded without the product's codec.
  *
  * @param body the body, one character (0 to 255) per byte
+ * @param broker the broker whose unmodified registration this is
  * @param version the caller's RocketMQ release as a number: 479 is 5.3.3, 407 is 4.9.7
  */
 public record Request(
@@ -28,26 +30,42 @@ public record Request(
         int opaque,
         int flag,
         Map<String, String> fields,
-        String body) {
-    static final int V4_9_7 = 407;
+        String body,
+        Optional<TestBroker> broker) {
+    public static final int V4_9_7 = 407;
     static final int V5_3_3 = 479;
     private static final int ONEWAY = 2;
+
+    public Request(
+            SerializeType serializeType,
+            int code,
+            int version,
+            int opaque,
+            int flag,
+            Map<String, String> fields,
+            String body) {
+        this(serializeType, code, version, opaque, flag, fields, body, Optional.empty());
+    }
 
     /** Returns a request of release 5.3.3 with a JSON header and without fields or body. */
     public static Request of(int code) {
         return new Request(SerializeType.JSON, code, V5_3_3, 0, 0, Map.of(), "");
     }
 
-    Request encodedAs(SerializeType other) {
-        return new Request(other, code, version, opaque, flag, fields, body);
+    Request registrationOf(TestBroker sender) {
+        return new Request(serializeType, code, version, opaque, flag, fields, body, Optional.of(sender));
     }
 
-    Request version(int other) {
-        return new Request(serializeType, code, other, opaque, flag, fields, body);
+    Request encodedAs(SerializeType other) {
+        return new Request(other, code, version, opaque, flag, fields, body, broker);
+    }
+
+    public Request version(int other) {
+        return new Request(serializeType, code, other, opaque, flag, fields, body, broker);
     }
 
     Request opaque(int other) {
-        return new Request(serializeType, code, version, other, flag, fields, body);
+        return new Request(serializeType, code, version, other, flag, fields, body, broker);
     }
 
     Request oneway() {
@@ -55,7 +73,7 @@ public record Request(
     }
 
     Request flag(int other) {
-        return new Request(serializeType, code, version, opaque, other, fields, body);
+        return new Request(serializeType, code, version, opaque, other, fields, body, broker);
     }
 
     public Request with(String field, Object value) {
@@ -96,7 +114,7 @@ public record Request(
     }
 
     /** Returns the complete frame, including the length field. */
-    byte[] frame() {
+    public byte[] frame() {
         byte[] header = serializeType == SerializeType.JSON ? jsonHeader() : binaryHeader();
         return bytes(out -> {
             out.writeInt(4 + header.length + body.length());

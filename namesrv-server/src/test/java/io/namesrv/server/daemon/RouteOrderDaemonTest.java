@@ -96,7 +96,7 @@ final class RouteOrderDaemonTest {
         }
         assertOrder(daemon, ROUTE.with("routeVersion", version), "broker-a", "broker-b");
         daemon.restart();
-        daemon.register(A, B);
+        daemon.register(A.topics(topics), B.topics(topics));
         assertOrder(daemon, ROUTE, "broker-a", "broker-b");
     }
 

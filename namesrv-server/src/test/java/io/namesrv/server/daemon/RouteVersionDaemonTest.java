@@ -108,14 +108,17 @@ final class RouteVersionDaemonTest {
                 () -> daemon.register(master().counter(3).topics(new Topic("t1").queues(8), new Topic("t2"))));
         assertVersionChanges("a slave joins", () -> daemon.register(member));
         assertVersionChanges("the master leaves", () -> daemon.request(master().unregister()));
-        assertVersionChanges("the master returns", () -> daemon.register(master()));
+        assertVersionChanges("the master returns", () -> daemon.register(master().counter(4)));
         assertVersionChanges("the slave leaves", () -> daemon.request(member.unregister()));
         assertVersionChanges(
                 "another group joins",
                 () -> daemon.register(TestBroker.numbered(2).topics(new Topic("t1"), new Topic("t4"))));
-        assertVersionChanges("a zone", () -> daemon.register(master().with("__ZONE_NAME", "z1")));
-        assertVersionChanges("filter servers come", () -> daemon.register(master().filterServers("10.0.0.9:1")));
-        assertVersionChanges("filter servers change", () -> daemon.register(master().filterServers("10.0.0.9:2")));
+        assertVersionChanges("a zone", () -> daemon.register(master().counter(4).with("__ZONE_NAME", "z1")));
+        assertVersionChanges(
+                "filter servers come", () -> daemon.register(master().counter(4).filterServers("10.0.0.9:1")));
+        assertVersionChanges(
+                "filter servers change",
+                () -> daemon.register(master().counter(4).filterServers("10.0.0.9:2")));
         assertVersionChanges("a wipe", () -> daemon.request(WIPE));
         assertVersionChanges("an add", () -> daemon.request(ADD));
         assertVersionChanges(

@@ -88,8 +88,9 @@ final class RouteWaitDaemonTest {
         assertNotifiedAfter("the topic appears", () -> daemon.register(master().counter(2)));
         assertNotifiedAfter("a wipe", () -> daemon.request(Request.of(205).with("brokerName", "b1")));
         assertNotifiedAfter("an add", () -> daemon.request(Request.of(327).with("brokerName", "b1")));
-        assertNotifiedAfter("filter servers", () -> daemon.register(master().filterServers("10.0.0.9:1")));
-        assertNotifiedAfter("a zone", () -> daemon.register(master().with("__ZONE_NAME", "z")));
+        assertNotifiedAfter(
+                "filter servers", () -> daemon.register(master().counter(2).filterServers("10.0.0.9:1")));
+        assertNotifiedAfter("a zone", () -> daemon.register(master().counter(2).with("__ZONE_NAME", "z")));
         assertNotifiedAfter(
                 "one topic",
                 () -> daemon.request(Request.of(217).with("topic", "t1").body("""

@@ -90,20 +90,6 @@ final class ScannerDaemonTest {
     }
 
     @Test
-    void registration_that_cannot_be_decoded_counts_as_a_heartbeat_of_the_same_broker() throws Exception {
-        daemon.register(numbered(1), numbered(2));
-        ticker.advance(100_000);
-
-        assertThat(daemon.request(numbered(1).register().body("{")).code()).isEqualTo(1);
-        assertThat(daemon.request(numbered(2).id(1).register().body("{")).code())
-                .isEqualTo(1);
-        ticker.advance(100_000);
-        daemon.internals().scanNow();
-
-        assertThat(daemon.brokerGroups()).containsExactly("b1");
-    }
-
-    @Test
     void eviction_brake_delays_the_removal_of_most_brokers_by_thirty_seconds() throws Exception {
         assertThat(daemon.request(Request.of(318).body("evictionBrake=true")).code())
                 .isZero();

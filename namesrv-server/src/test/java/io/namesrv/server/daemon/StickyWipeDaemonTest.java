@@ -92,7 +92,7 @@ final class StickyWipeDaemonTest {
         assertThat(perms("b1")).isEqualTo(Map.of("none", 0, "read", 4, "both", 6, "inherit", 7));
         assertThat(daemon.request(MARKS)).isEqualTo(NO_MARKS);
         daemon.restart();
-        daemon.register(master());
+        daemon.register(master().counter(3));
         assertThat(perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
     }
 

@@ -1,15 +1,17 @@
 package io.namesrv.server.daemon;
 
+import io.namesrv.core.data.DataVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The data that a broker registers, from which its requests are built.
+ * The data that a broker registers, from which its requests are built. {@link BrokerHistory} ensures that the
+ * registrations of a test are those of a real broker.
  *
  * @param fields the header fields of the registration, without those that identify the broker
- * @param dataVersion the data version as JSON
+ *
  * @param extraWrapperMembers more members of topicConfigSerializeWrapper, each with a comma before it
  */
 public record TestBroker(
@@ -18,7 +20,7 @@ public record TestBroker(
         long id,
         String addr,
         Map<String, String> fields,
-        String dataVersion,
+        DataVersion dataVersion,
         List<Topic> topics,
         List<String> filterServers,
         String extraWrapperMembers) {
@@ -58,7 +60,7 @@ public record TestBroker(
                 0,
                 ADDR,
                 Map.of("haServerAddr", HA),
-                dataVersion(0, 1_700_000_000_000L, 1),
+                new DataVersion(0, 1_700_000_000_000L, 1),
                 List.of(new Topic("t1"), new Topic("t2")),
                 List.of(),
                 "");
@@ -99,7 +101,7 @@ public record TestBroker(
                 cluster, name, id, other, fields, dataVersion, topics, filterServers, extraWrapperMembers);
     }
 
-    TestBroker with(String field, Object value) {
+    public TestBroker with(String field, Object value) {
         Map<String, String> changed = new TreeMap<>(fields);
         changed.put(field, value.toString());
         return new TestBroker(
@@ -107,14 +109,14 @@ public record TestBroker(
     }
 
     public TestBroker counter(long counter) {
-        return dataVersion(dataVersion(0, 1_700_000_000_000L, counter));
+        return dataVersion(new DataVersion(0, 1_700_000_000_000L, counter));
     }
 
     TestBroker stateVersion(long stateVersion) {
-        return dataVersion(dataVersion(stateVersion, 1_700_000_000_000L, 1));
+        return dataVersion(new DataVersion(stateVersion, 1_700_000_000_000L, 1));
     }
 
-    TestBroker dataVersion(String other) {
+    public TestBroker dataVersion(DataVersion other) {
         return new TestBroker(cluster, name, id, addr, fields, other, topics, filterServers, extraWrapperMembers);
     }
 
@@ -134,19 +136,23 @@ public record TestBroker(
         return new TestBroker(cluster, name, id, addr, fields, dataVersion, topics, filterServers, members);
     }
 
-    Request register() {
+    public Request register() {
         Request request = requestWithIdentity(103).body(body());
         for (Map.Entry<String, String> field : fields.entrySet()) {
             request = request.with(field.getKey(), field.getValue());
         }
-        return request;
+        return request.registrationOf(this);
+    }
+
+    String dataVersionJson() {
+        return dataVersion(dataVersion.stateVersion(), dataVersion.timestamp(), dataVersion.counter());
     }
 
     private String body() {
         String servers = filterServers.stream().map(s -> '"' + s + '"').collect(Collectors.joining(","));
         String table = topics.stream().map(Topic::json).collect(Collectors.joining(","));
         return """
-                {"filterServerList":[%s],"topicConfigSerializeWrapper":{"dataVersion":%s,"topicConfigTable":{%s}%s}}""".formatted(servers, dataVersion, table, extraWrapperMembers);
+                {"filterServerList":[%s],"topicConfigSerializeWrapper":{"dataVersion":%s,"topicConfigTable":{%s}%s}}""".formatted(servers, dataVersionJson(), table, extraWrapperMembers);
     }
 
     public Request unregister() {
@@ -154,7 +160,7 @@ public record TestBroker(
     }
 
     Request queryDataVersion() {
-        return requestWithIdentity(322).body(dataVersion);
+        return requestWithIdentity(322).body(dataVersionJson());
     }
 
     public Request heartbeat() {

@@ -18,6 +18,8 @@ import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.LoadedConfig;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +51,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     private TlsOptions tls = TlsOptions.DEFAULT;
     private MonotonicClock monotonicClock = MonotonicClock.system();
     private final List<String> fatalErrors = new CopyOnWriteArrayList<>();
+    private final BrokerHistory brokers = new BrokerHistory();
     private Path home = Path.of("");
     private NamesrvController controller;
     private DaemonConnection connection;
@@ -76,7 +79,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     }
 
     @Override
-    public void afterEach(ExtensionContext context) throws Exception {
+    public void afterEach(ExtensionContext context) throws IOException {
         try {
             assertThat(RouteInvariants.violations(routes())).isEmpty();
         } finally {
@@ -132,6 +135,13 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
         start();
     }
 
+    /** Shuts the server down and starts a new one with an empty home directory. */
+    public void restartWithoutFiles() throws Exception {
+        stop();
+        deleteHome();
+        start();
+    }
+
     /**
      * Simulates a restart after a kill: starts a new server with the same home directory while the previous one is
      * still running, so that it finds the files as they are. Then stops the previous server.
@@ -153,7 +163,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
         return controller;
     }
 
-    RouteInfoManager routes() {
+    public RouteInfoManager routes() {
         return controller.routes();
     }
 
@@ -199,8 +209,8 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
         return controller.port();
     }
 
-    DaemonConnection connect() throws IOException {
-        return new DaemonConnection(port());
+    public DaemonConnection connect() throws IOException {
+        return new DaemonConnection(new Socket(InetAddress.getLoopbackAddress(), port()), brokers);
     }
 
     /** Sends a request over the connection that is open for the whole test, and returns the response. */

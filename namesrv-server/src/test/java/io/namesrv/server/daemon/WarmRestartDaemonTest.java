@@ -94,9 +94,9 @@ final class WarmRestartDaemonTest {
     void restored_topic_is_removed_after_two_minutes_unless_its_broker_registers_it() throws Exception {
         daemon.register(master().topics(new Topic("t1"), new Topic("t2"), new Topic("t3")));
         daemon.restart();
-        daemon.register(master().topics(new Topic("t1"), new Topic("t2")));
+        daemon.register(master().counter(2).topics(new Topic("t1"), new Topic("t2")));
         ticker.advance(60_000);
-        daemon.register(master().topics(new Topic("t1"), new Topic("t2")));
+        daemon.register(master().counter(2).topics(new Topic("t1"), new Topic("t2")));
         assertThat(daemon.request(Request.of(105).with("topic", "t3")).code()).isZero();
 
         ticker.advance(60_001);

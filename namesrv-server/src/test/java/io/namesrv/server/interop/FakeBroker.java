@@ -2,16 +2,15 @@ package io.namesrv.server.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.alibaba.fastjson2.JSON;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import io.namesrv.server.daemon.BrokerHistory;
+import io.namesrv.server.daemon.TestBroker;
+import io.namesrv.server.daemon.TestBroker.Topic;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -24,7 +23,7 @@ import java.util.stream.IntStream;
  * @param topics topic name → number of queues
  */
 record FakeBroker(String name, String addr, Map<String, Integer> topics) {
-    private static final int PERM = 6;
+    private static final Map<Socket, BrokerHistory> HISTORIES = Collections.synchronizedMap(new WeakHashMap<>());
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /** Creates a broker with the topics {@code topic(0)} to {@code topic(count - 1)}. */
@@ -49,70 +48,20 @@ record FakeBroker(String name, String addr, Map<String, Integer> topics) {
 
     /** Registers over this connection. Can be called repeatedly. */
     void register(Socket socket, long counter) throws IOException {
-        byte[] header = JSON.toJSONBytes(Map.of(
-                "code",
-                103,
-                "extFields",
-                Map.of(
-                        "brokerName", name,
-                        "brokerAddr", addr,
-                        "clusterName", "AnnouncedCluster",
-                        "haServerAddr", addr,
-                        "brokerId", "0",
-                        "enableActingMaster", "false",
-                        "heartbeatTimeoutMillis", Long.toString(TIMEOUT.toMillis()),
-                        "compressed", "false",
-                        "bodyCrc32", "0"),
-                "flag",
-                0,
-                "language",
-                "JAVA",
-                "opaque",
-                1,
-                "version",
-                479));
-        byte[] body = body(counter);
-        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-        out.writeInt(4 + header.length + body.length);
-        out.writeInt(header.length);
-        out.write(header);
-        out.write(body);
-        out.flush();
-        DataInputStream in = new DataInputStream(socket.getInputStream());
-        int length = in.readInt();
-        int headerLength = in.readInt() & 0xFFFFFF;
-        String responseHeader = new String(in.readNBytes(headerLength), StandardCharsets.UTF_8);
-        in.readNBytes(length - 4 - headerLength);
-        assertThat(responseHeader).contains("\"code\":0");
-    }
-
-    private byte[] body(long counter) {
-        Map<String, Object> table = new LinkedHashMap<>();
-        topics.forEach((topic, queues) -> table.put(
-                topic,
-                Map.of(
-                        "order",
-                        false,
-                        "perm",
-                        PERM,
-                        "readQueueNums",
-                        queues,
-                        "topicFilterType",
-                        "SINGLE_TAG",
-                        "topicName",
-                        topic,
-                        "topicSysFlag",
-                        0,
-                        "writeQueueNums",
-                        queues)));
-        return JSON.toJSONBytes(Map.of(
-                "filterServerList",
-                new String[0],
-                "topicConfigSerializeWrapper",
-                Map.of(
-                        "dataVersion",
-                        Map.of("counter", counter, "stateVersion", 0, "timestamp", 1_700_000_000_000L),
-                        "topicConfigTable",
-                        table)));
+        TestBroker broker = TestBroker.master()
+                .cluster("AnnouncedCluster")
+                .name(name)
+                .addr(addr)
+                .with("haServerAddr", addr)
+                .with("enableActingMaster", false)
+                .with("compressed", false)
+                .with("heartbeatTimeoutMillis", TIMEOUT.toMillis())
+                .counter(counter)
+                .topics(topics.entrySet().stream()
+                        .map(topic -> new Topic(topic.getKey(), topic.getValue(), topic.getValue(), 6, 0))
+                        .toArray(Topic[]::new));
+        HISTORIES.computeIfAbsent(socket, key -> new BrokerHistory()).recordRegistration(broker);
+        socket.getOutputStream().write(broker.register().frame());
+        assertThat(RawQuery.readResponse(socket).code()).isZero();
     }
 }

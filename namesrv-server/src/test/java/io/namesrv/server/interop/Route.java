@@ -21,7 +21,7 @@ record Route(
     static final Route NO_RESPONSE = new Route(-1, Map.of(), Map.of(), Set.of());
 
     /** All releases write broker ids as unquoted keys. */
-    private static final Pattern BARE_KEY = Pattern.compile("([{,])(\\d+):");
+    private static final Pattern BARE_KEY = Pattern.compile("([{,])(-?\\d+):");
 
     private static final int WRITE = 2;
 

@@ -1,0 +1,75 @@
+package io.namesrv.server.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs random sequences of events in a cluster, and compares the routes of all servers with a model of the brokers.
+ * {@code -Dcluster.seed} selects the first seed, and {@code -Dcluster.seeds} the number of seeds.
+ */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class SeededClusterTest {
+    private static final long FIRST_SEED = Long.getLong("cluster.seed", 1);
+    private static final int SEEDS = Integer.getInteger("cluster.seeds", 20);
+
+    static LongStream seeds() {
+        return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void all_servers_have_the_routes_of_the_live_brokers(long seed) {
+        // The first values of Random are similar for consecutive seeds.
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        ClusterSettings settings = ClusterSettings.random(random);
+        List<Step> steps = Step.sequence(random);
+
+        run(settings, steps).map(failure -> shorten(settings, failure)).ifPresent(failure -> {
+            throw new AssertionError(
+                    "seed %d fails with %s after these steps:%n  %s%n%s"
+                            .formatted(
+                                    seed,
+                                    settings,
+                                    failure.steps().stream().map(Step::toString).collect(Collectors.joining("\n  ")),
+                                    failure.cause()),
+                    failure.cause());
+        });
+    }
+
+    private record Failure(List<Step> steps, Throwable cause) {}
+
+    private static Optional<Failure> run(ClusterSettings settings, List<Step> steps) {
+        try (SimulatedCluster cluster = new SimulatedCluster(settings)) {
+            cluster.run(steps);
+            return Optional.empty();
+        } catch (Exception | AssertionError e) {
+            return Optional.of(new Failure(steps, e));
+        }
+    }
+
+    /** Omits ever smaller parts of the sequence, until each remaining step is necessary for a failure. */
+    private static Failure shorten(ClusterSettings settings, Failure failure) {
+        Failure shortest = failure;
+        for (int length = failure.steps().size() / 2; length > 0; ) {
+            int previousSize = shortest.steps().size();
+            for (int start = previousSize - length; start >= 0; start -= length) {
+                List<Step> steps = new ArrayList<>(shortest.steps());
+                steps.subList(start, start + length).clear();
+                shortest = run(settings, steps).orElse(shortest);
+            }
+            if (length > 1 || shortest.steps().size() == previousSize) {
+                length /= 2;
+            }
+        }
+        return shortest;
+    }
+}
