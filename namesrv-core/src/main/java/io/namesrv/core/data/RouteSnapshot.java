@@ -21,28 +21,17 @@ public record RouteSnapshot(
      *
      * @param remainingMillis the maximum time in which the broker must register after it was restored. Limited for a
      *     broker that was already provisional at the server that provided it.
-     * @param currentPerms whether the permission changes of its group are those of a running server, which would have
-     *     noticed a restart of the broker. Otherwise, they end with the first registration.
      */
-    public record Member(
-            Broker broker,
-            DataVersion dataVersion,
-            List<String> filterServers,
-            long remainingMillis,
-            boolean currentPerms) {
+    public record Member(Broker broker, DataVersion dataVersion, List<String> filterServers, long remainingMillis) {
         /** The remaining time of a broker that gets the whole timeout. */
         public static final long UNLIMITED = Long.MAX_VALUE;
 
         public Member(Broker broker, DataVersion dataVersion, List<String> filterServers) {
-            this(broker, dataVersion, filterServers, UNLIMITED, false);
+            this(broker, dataVersion, filterServers, UNLIMITED);
         }
 
         public Member withRemainingMillis(long millis) {
-            return new Member(broker, dataVersion, filterServers, millis, currentPerms);
-        }
-
-        public Member withCurrentPerms(boolean current) {
-            return new Member(broker, dataVersion, filterServers, remainingMillis, current);
+            return new Member(broker, dataVersion, filterServers, millis);
         }
 
         public static Member of(BrokerLiveInfo row, List<String> filterServers) {

@@ -403,11 +403,6 @@ public final class RouteInfoManager {
         return write(t -> TopicOperations.withholdWrite(t, names));
     }
 
-    /** Returns the groups whose restored permission changes end with their first registration. */
-    public Set<String> groupsWithRestoredPerms() {
-        return tables.read(t -> Set.copyOf(t.restoredPermOverrides));
-    }
-
     /** Returns the number of topics of a broker group. */
     public int topicCount(String brokerName) {
         return tables.read(t -> t.topicQueueTable.topicCount(brokerName));

@@ -56,10 +56,6 @@ final class RouteRestore {
         restore.groups.forEach(
                 (name, addrs) -> restore.transaction.regroup(restore.clusters.getOrDefault(name, ""), name, addrs));
         snapshot.topics().forEach(restore::restoreTopic);
-        snapshot.members().stream()
-                .filter(Member::currentPerms)
-                .forEach(member ->
-                        tables.restoredPermOverrides.remove(member.broker().brokerName()));
         snapshot.mappings().forEach(restore::restoreMapping);
         restore.transaction.commit(Cause.RESTORED, Optional.empty());
         return new RestoreResult(tables.brokerLiveTable.size(), tables.topicQueueTable.size(), restore.skipped);

@@ -2,17 +2,12 @@ package io.namesrv.server.bootstrap;
 
 import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.data.BrokerData;
-import io.namesrv.core.data.DataVersion;
-import io.namesrv.core.data.Registration.Broker;
-import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.netty.ManagedConnection;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.client.ResponseBodyParser;
 import io.namesrv.server.protocol.RequestHeaders;
-import io.namesrv.server.protocol.ResponseBodyEncoder;
-import io.namesrv.server.protocol.TopicJson;
 import io.namesrv.server.view.AddressView;
 import io.namesrv.server.view.AddressViews;
 import java.io.IOException;
@@ -61,21 +56,6 @@ final class Peer {
                 response -> ResponseBodyParser.memberGroup(body(response))
                         .map(members -> members.brokerAddrs().values())
                         .orElse(List.of()));
-    }
-
-    /** Returns the data version of a broker; empty if the peer does not provide it. Can count as a heartbeat there. */
-    CompletableFuture<Optional<DataVersion>> dataVersion(Broker broker) {
-        return query(
-                RequestCode.QUERY_DATA_VERSION,
-                Map.of(
-                        "clusterName", broker.clusterName(),
-                        "brokerName", broker.brokerName(),
-                        "brokerId", Long.toString(broker.brokerId()),
-                        "brokerAddr", broker.brokerAddr()),
-                ResponseBodyEncoder.dataVersion(DataVersion.NONE), // 4.x requires a body
-                response -> response.code() == ResponseCode.SUCCESS && response.bodyBytes().length > 0
-                        ? Optional.of(TopicJson.readDataVersion(new JsonReader(response.bodyBytes(), 2)))
-                        : Optional.empty());
     }
 
     /** Returns the response of {@link TableProcessor}, which contains at least the first of these topics. */

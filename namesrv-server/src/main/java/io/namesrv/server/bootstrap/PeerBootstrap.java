@@ -151,10 +151,7 @@ public final class PeerBootstrap {
 
     private void loadRoutes(Candidate candidate, PeerReader reader) throws IOException {
         long start = System.nanoTime();
-        Set<String> stickyDrains = kvConfig.getKVListByNamespace(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED)
-                .orElse(Map.of())
-                .keySet();
-        PeerTables tables = reader.tables(candidate.peer(), candidate.state().coverage(), stickyDrains);
+        PeerTables tables = reader.tables(candidate.peer(), candidate.state().coverage());
         if (!snapshot.members().isEmpty() && !tables.state().hasConfirmedBrokers()) {
             throw new IOException("the peer has lost its brokers");
         }

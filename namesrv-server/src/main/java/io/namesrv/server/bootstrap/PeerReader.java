@@ -89,21 +89,17 @@ final class PeerReader {
             Broker broker =
                     new Broker(group.cluster(), group.brokerName(), id, address, "", actingMaster, group.zoneName(), 0);
             long remainingMillis = confirmed.contains(address) ? Member.UNLIMITED : UNKNOWN_REMAINING_MILLIS;
-            members.add(new Member(broker, DataVersion.NONE, List.of(), remainingMillis, true));
+            members.add(new Member(broker, DataVersion.NONE, List.of(), remainingMillis));
         });
     }
 
-    /**
-     * Reads the route tables. The brokers are read last, so that a broker that dies in the meantime is not loaded.
-     *
-     * @param stickyDrains the groups that the key/value settings drain
-     */
-    PeerTables tables(Peer peer, PeerState.Coverage coverage, Set<String> stickyDrains) throws IOException {
+    /** Reads the route tables. The brokers are read last, so that a broker that dies in the meantime is not loaded. */
+    PeerTables tables(Peer peer, PeerState.Coverage coverage) throws IOException {
         RouteCollector collector = new RouteCollector(config.routeTableLimits());
         List<String> topics = await(peer.topics());
         try {
             return coverage == PeerState.Coverage.UNKNOWN
-                    ? readRoutes(peer, topics, stickyDrains, collector)
+                    ? readRoutes(peer, topics, collector)
                     : readRows(peer, topics, collector);
         } catch (RuntimeException e) { // no response may prevent the start
             throw new IOException(e.getMessage(), e);
@@ -126,12 +122,8 @@ final class PeerReader {
         return collector.build(state(peer));
     }
 
-    /**
-     * Reconstructs the tables from the routes that clients get. A master without any writable topic counts as drained.
-     * A drain lasts until the broker registers another data version, so the version of such a master is read too.
-     */
-    private PeerTables readRoutes(Peer peer, List<String> topics, Set<String> stickyDrains, RouteCollector collector)
-            throws IOException {
+    /** Reconstructs the tables from the routes that clients get. */
+    private PeerTables readRoutes(Peer peer, List<String> topics, RouteCollector collector) throws IOException {
         queryEach(topics, peer::route, (topic, route) -> {
             if (route.isPresent()) {
                 collector.addRoute(topic, route.get());
@@ -139,17 +131,7 @@ final class PeerReader {
         });
         List<Member> members =
                 state(peer).members().stream().filter(collector::isRouted).toList();
-        PeerState state = PeerState.withUnknownCoverage(members);
-        List<Broker> drained = state.confirmed().stream()
-                .map(Member::broker)
-                .filter(broker -> broker.isMaster() && !collector.isWritable(broker.brokerName()))
-                .filter(broker -> !stickyDrains.contains(broker.brokerName()))
-                .toList();
-        queryEach(
-                drained,
-                peer::dataVersion,
-                (master, version) -> version.ifPresent(value -> collector.markDrained(master.brokerName(), value)));
-        return collector.build(state);
+        return collector.build(PeerState.withUnknownCoverage(members));
     }
 
     /** Returns the key/value settings by namespace. */

@@ -1,7 +1,5 @@
 package io.namesrv.server.bootstrap;
 
-import io.namesrv.core.data.DataVersion;
-import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteSnapshot;
@@ -35,8 +33,6 @@ final class RouteCollector {
     private final Map<String, List<String>> filterServers = new HashMap<>();
     private final Set<String> routedAddresses = new HashSet<>();
     private final Map<QueueData, TopicQueueEntry> sharedEntries = new HashMap<>();
-    private final Set<String> writableGroups = new HashSet<>();
-    private final Map<String, DataVersion> drainedGroups = new HashMap<>();
     private long parsedBytes;
     private long remainingBytes;
 
@@ -86,9 +82,6 @@ final class RouteCollector {
     }
 
     private TopicQueueEntry toEntry(QueueData queues) {
-        if ((queues.perm() & PermName.WRITE) != 0) {
-            writableGroups.add(queues.brokerName());
-        }
         return sharedEntries.computeIfAbsent(
                 queues, data -> new TopicQueueEntry(data, TopicQueueEntry.PermOverride.NONE).asRestored());
     }
@@ -98,23 +91,9 @@ final class RouteCollector {
         return routedAddresses.contains(member.broker().brokerAddr());
     }
 
-    /** Returns whether a route has writable queues on the group. */
-    boolean isWritable(String brokerName) {
-        return writableGroups.contains(brokerName);
-    }
-
-    /** Records that an operator has removed the write permission of a group whose master has this data version. */
-    void markDrained(String brokerName, DataVersion version) {
-        drainedGroups.put(brokerName, version);
-    }
-
     PeerTables build(PeerState peer) {
         List<Member> members =
                 peer.members().stream().map(this::withCollectedData).toList();
-        if (!drainedGroups.isEmpty()) {
-            topics.replaceAll(topic -> new RouteSnapshot.Topic(
-                    topic.topic(), topic.queues().stream().map(this::withDrain).toList()));
-        }
         return new PeerTables(
                 new PeerState(members, peer.coverage(), peer.sticky(), peer.historyMillis()), topics, mappings);
     }
@@ -123,15 +102,8 @@ final class RouteCollector {
         Broker broker = member.broker();
         return new Member(
                 broker,
-                broker.isMaster()
-                        ? drainedGroups.getOrDefault(broker.brokerName(), member.dataVersion())
-                        : member.dataVersion(),
+                member.dataVersion(),
                 filterServers.getOrDefault(broker.brokerAddr(), List.of()),
-                member.remainingMillis(),
-                member.currentPerms());
-    }
-
-    private TopicQueueEntry withDrain(TopicQueueEntry queue) {
-        return drainedGroups.containsKey(queue.brokerName()) ? queue.withWritePermWiped() : queue;
+                member.remainingMillis());
     }
 }

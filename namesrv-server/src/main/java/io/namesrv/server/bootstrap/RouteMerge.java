@@ -53,12 +53,6 @@ final class RouteMerge {
                 .map(Member::broker)
                 .filter(this::hasSmallestId)
                 .forEach(broker -> currentGroups.add(broker.brokerName()));
-        Set<String> withSavedRows = saved.stream()
-                .map(member -> member.broker().brokerName())
-                .filter(this::usesSavedRows)
-                .collect(Collectors.toSet());
-        members.replaceAll(member ->
-                withSavedRows.contains(member.broker().brokerName()) ? member.withCurrentPerms(false) : member);
     }
 
     private void add(Member member) {
@@ -77,10 +71,11 @@ final class RouteMerge {
                         || other.brokerAddr().equals(broker.brokerAddr()));
     }
 
+    /** A negative ID, which a DLedger node has until it gets a role, is never the smallest. */
     private boolean hasSmallestId(Broker broker) {
-        return broker.hasRole()
+        return broker.brokerId() >= 0
                 && groups.getOrDefault(broker.brokerName(), List.of()).stream()
-                        .noneMatch(other -> other.hasRole() && other.brokerId() < broker.brokerId());
+                        .noneMatch(other -> other.brokerId() >= 0 && other.brokerId() < broker.brokerId());
     }
 
     private boolean usesSavedRows(String brokerName) {

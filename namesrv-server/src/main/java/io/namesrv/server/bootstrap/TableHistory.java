@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Records what a starting peer needs to interpret the tables of this server. Shortly after the start, a missing broker
@@ -86,13 +85,12 @@ public final class TableHistory implements RouteChangePublisher.Listener {
     }
 
     /** Returns the state that this server reports to its peers. */
-    synchronized PeerState describe(List<BrokerLiveInfo> brokers, Set<String> groupsWithRestoredPerms, boolean sticky) {
+    synchronized PeerState describe(List<BrokerLiveInfo> brokers, boolean sticky) {
         long now = clock.millis();
         boolean isComplete = isComplete();
         List<Member> members = new ArrayList<>(isComplete ? List.of() : removed.values());
         for (BrokerLiveInfo row : brokers) {
-            Member member =
-                    Member.of(row, List.of()).withCurrentPerms(!groupsWithRestoredPerms.contains(row.brokerName()));
+            Member member = Member.of(row, List.of());
             members.add(
                     row.state() == BrokerState.ALIVE
                             ? member

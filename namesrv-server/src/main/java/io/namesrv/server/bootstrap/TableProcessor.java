@@ -59,10 +59,7 @@ public final class TableProcessor {
                 .optional(TABLE_FIELD)
                 .orElse("")) {
             case BROKERS ->
-                history.describe(
-                                routes.brokers(),
-                                routes.groupsWithRestoredPerms(),
-                                config.get(ConfigKeys.PERM_WIPE_STICKY))
+                history.describe(routes.brokers(), config.get(ConfigKeys.PERM_WIPE_STICKY))
                         .toResponse();
             case TOPICS -> topics(names(request.bodyBytes()));
             default -> clusterQueries.process(connection, request);

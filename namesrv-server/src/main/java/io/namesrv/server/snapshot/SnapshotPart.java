@@ -42,9 +42,7 @@ public final class SnapshotPart {
 
     private static JSONObject toJson(Member member) {
         Broker broker = member.broker();
-        JSONObject row = SnapshotJson.member(member)
-                .fluentPut("remainingMillis", member.remainingMillis())
-                .fluentPut("currentPerms", member.currentPerms());
+        JSONObject row = SnapshotJson.member(member).fluentPut("remainingMillis", member.remainingMillis());
         row.putAll(SnapshotJson.group(
                 broker.clusterName(), broker.brokerName(), broker.enableActingMaster(), broker.zoneName()));
         return row;
@@ -75,7 +73,7 @@ public final class SnapshotPart {
 
     private Member readMember(JsonReader reader) {
         SnapshotRow row = SnapshotRow.of(reader, parseCache);
-        return row.memberOf(row).withRemainingMillis(row.remainingMillis).withCurrentPerms(row.currentPerms);
+        return row.memberOf(row).withRemainingMillis(row.remainingMillis);
     }
 
     private Topic readTopic(JsonReader reader) {

@@ -37,7 +37,6 @@ final class SnapshotRow {
     String addr = "";
     List<String> filterServers = List.of();
     long remainingMillis;
-    boolean currentPerms;
     private String ha = "";
     private long timeoutMillis;
     private DataVersion dataVersion = DataVersion.NONE;
@@ -84,7 +83,6 @@ final class SnapshotRow {
             case "ha" -> ha = reader.string();
             case "timeoutMillis" -> timeoutMillis = reader.longValue();
             case "remainingMillis" -> remainingMillis = reader.longValue();
-            case "currentPerms" -> currentPerms = reader.booleanValue();
             case "dataVersion" -> dataVersion = TopicJson.readDataVersion(reader);
             case "topic" -> topic = reader.string();
             case "topics" -> topics = list(reader, reader::string);

@@ -11,8 +11,6 @@ import io.namesrv.server.bootstrap.PeerBootstrap;
 import io.namesrv.server.client.FakeNamesrv;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -103,12 +101,8 @@ final class PeerRestartDaemonTest {
         return new TestBroker[] {slave().id(0), numbered(6)};
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void peer_replaces_an_outdated_snapshot(boolean sticky) throws Exception {
-        if (!sticky) {
-            disableStickyDrains();
-        }
+    @Test
+    void peer_replaces_an_outdated_snapshot() throws Exception {
         TestBroker[] liveBrokers = changeOnlyThePeer();
 
         restartBeside(address(peer));
@@ -121,67 +115,42 @@ final class PeerRestartDaemonTest {
     @EnumSource
     void older_peer_replaces_an_outdated_snapshot(OlderPeer version) throws Exception {
         disableStickyDrains();
-        TestBroker[] liveBrokers = changeOnlyThePeer();
+        changeOnlyThePeer();
 
         try (FakeNamesrv older = version.relaying(peer)) {
             restartBeside(older.address());
         }
 
-        assertRoutesEqualThoseOfThePeer(liveBrokers);
-        daemon.request(UNDO.with("brokerName", "b6"));
-        assertThat(routes(daemon).get("t6a").body()).contains("\"perm\":6");
+        assertThat(routes(daemon)).isEqualTo(routes(peer));
+    }
+
+    @Test
+    void drain_that_is_not_sticky_ends_with_the_first_registration() throws Exception {
+        disableStickyDrains();
+        registerAtBoth(master());
+        peer.request(DRAIN);
+        restartBeside(address(peer));
+        assertThat(perm()).isEqualTo(4);
+
+        peer.request(master().unregister());
+
+        registerAtBoth(master());
+        assertThat(routes(daemon)).isEqualTo(routes(peer));
+        assertThat(perm()).isEqualTo(6);
     }
 
     @Test
     void declared_permissions_and_changes_by_operators_stay_separate() throws Exception {
         disableStickyDrains();
         TestBroker drained = master().topics(new Topic("t1"), new Topic("readOnly").perm(4));
-        TestBroker opened = numbered(5).topics(new Topic("t5").perm(4), new Topic("t6"));
-        registerAtBoth(drained, opened);
+        registerAtBoth(drained);
         peer.request(DRAIN);
-        peer.request(UNDO.with("brokerName", "b5"));
         restartBeside(address(peer));
 
         peer.request(UNDO);
         daemon.request(UNDO);
 
-        assertRoutesEqualThoseOfThePeer(drained, opened);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, 4", "false, 6"})
-    void drain_of_a_provisional_broker_lasts_as_long_as_at_the_peer(boolean fromRunningServer, int perm)
-            throws Exception {
-        disableStickyDrains();
-        otherPeer.with("permWipeSticky", false).restart();
-        TestDaemon source = fromRunningServer ? otherPeer : peer;
-        source.register(master());
-        source.request(DRAIN);
-        peer.with("bootstrapPeers", address(otherPeer)).restart();
-
-        restartBeside(address(peer));
-
-        assertRoutesEqualThoseOfThePeer(master());
-        assertThat(perm()).isEqualTo(perm);
-    }
-
-    @ParameterizedTest
-    @NullSource
-    @EnumSource
-    void brokers_without_a_role_or_with_a_shared_address_are_loaded(OlderPeer version) throws Exception {
-        registerAtBoth(master(), slave().id(-1));
-        InetAddress otherHost = InetAddress.getByName("127.0.0.2");
-        try (DaemonConnection atPeer = new DaemonConnection(new Socket("127.0.0.1", peer.port(), otherHost, 0))) {
-            TestDaemon.register(atPeer, numbered(5).addr(TestBroker.ADDR));
-            try (FakeNamesrv older = version == null ? null : version.relaying(peer)) {
-                restartBeside(older == null ? address(peer) : older.address());
-            }
-
-            assertRoutesEqualThoseOfThePeer(master(), slave().id(-1));
-            assertThat(daemon.routes().brokers())
-                    .extracting(row -> row.brokerName() + "/" + row.brokerId())
-                    .containsExactlyInAnyOrder("b1/0", "b1/-1", "b5/0");
-        }
+        assertRoutesEqualThoseOfThePeer(drained);
     }
 
     @Test

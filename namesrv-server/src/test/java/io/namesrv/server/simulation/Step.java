@@ -61,8 +61,8 @@ sealed interface Step {
         Step stopBroker = new StopBroker(broker, pick(random, List.of(SimulatedBroker.Stop.values())));
         Step startServer = new StartServer(server, random.nextInt(4) > 0);
         String topic = pick(random, TOPICS);
- Step update = update(random, group, topic);
-return switch (random.nextInt(22)) {
+        Step update = update(random, group, topic);
+        return switch (random.nextInt(22)) {
             case 0, 1, 2, 3, 4 -> List.of(update);
             case 5 -> List.of(new DeleteTopic(pick(random, TOPICS)));
             case 6 -> List.of(stopBroker);
@@ -76,7 +76,8 @@ return switch (random.nextInt(22)) {
             case 14 -> List.of(new StopServer(server), startServer);
             case 15 -> List.of(new Cut(broker, server, random.nextBoolean()));
             case 16 -> List.of(new RepairNetwork());
-            case 17, 19 -> List.of(update, new StopServer(server), update(random, group, topic), stopBroker, startServer);
+            case 17, 19 ->
+                List.of(update, new StopServer(server), update(random, group, topic), stopBroker, startServer);
             case 18 ->
                 List.of(new Drain(group), new StopServer(server), stopBroker, startServer, new StartBroker(broker));
             default -> List.of(new Wait(random.nextInt(4) > 0 ? 1 : 5));
