@@ -89,7 +89,8 @@ public final class BrokerDrain implements AutoCloseable {
         if (undo) {
             requests.restore();
             if (!requests.remaining().isEmpty()) {
-                requests.addWhereDrained(DrainState.query(servers, options, broker, progress));
+                // Request 327 changes all topics, so all of them decide whether it is needed.
+                requests.addWhereDrained(DrainState.query(servers, options.withTopics(List.of()), broker, progress));
             }
         } else {
             requests.wipe();

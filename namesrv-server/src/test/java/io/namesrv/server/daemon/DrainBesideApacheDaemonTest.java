@@ -151,6 +151,21 @@ final class DrainBesideApacheDaemonTest {
     }
 
     @Test
+    void topic_to_check_does_not_decide_whether_a_drain_is_undone() throws Exception {
+        String readOnly = DECLARED.keySet().stream()
+                .filter(topic -> DECLARED.get(topic) == 4)
+                .findFirst()
+                .orElseThrow();
+        CommandResult.run("drain", "b1", "--undo", "--topic", readOnly, "--on", apache.address());
+        assertThat(apachePerms).isEqualTo(DECLARED);
+
+        String servers = mixedList(DECLARED);
+        drain(servers);
+        CommandResult.run("drain", "b1", "--undo", "--topic", readOnly, "--on", servers);
+        assertThat(apachePerms).isEqualTo(ALL_OPEN);
+    }
+
+    @Test
     void undo_works_without_a_topic_list() {
         rejectedCode = 206;
         undo(apache.address());
