@@ -1,8 +1,10 @@
 package io.namesrv.watch;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -141,8 +143,9 @@ final class WatchLoop implements Runnable {
                 if (hasEnded(client) || updateTopics(client)) {
                     return Optional.empty();
                 }
-                retries.forEach(client::refresh);
-                retries.clear();
+                List<String> topics = new ArrayList<>(retries);
+                retries.clear(); // first, so that a refresh that always throws is not repeated forever
+                topics.forEach(client::refresh);
             }
         }
         throw new TimeoutException("the client has not completed the request");

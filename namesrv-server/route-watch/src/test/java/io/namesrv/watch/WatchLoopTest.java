@@ -35,7 +35,7 @@ class WatchLoopTest {
         final List<String> refreshes = new CopyOnWriteArrayList<>();
         volatile ServiceState state = ServiceState.RUNNING;
         volatile List<String> topics = List.of("t1");
-        volatile boolean refreshFails;
+        volatile int successfulRefreshes = Integer.MAX_VALUE;
 
         @Override
         public ServiceState state() {
@@ -58,7 +58,7 @@ class WatchLoopTest {
         @Override
         public boolean refresh(String changed) {
             refreshes.add(changed);
-            if (refreshFails) {
+            if (refreshes.size() > successfulRefreshes) {
                 throw new IllegalStateException("no name server");
             }
             return false;
@@ -107,7 +107,7 @@ class WatchLoopTest {
 
     @Test
     void failed_refresh_keeps_the_previous_version() throws Exception {
-        client.refreshFails = true;
+        client.successfulRefreshes = 0;
         client.responses.add(CompletableFuture.completedFuture(Map.of("t1", "e-1")));
 
         thread.start();
@@ -124,6 +124,18 @@ class WatchLoopTest {
         thread.start();
 
         await().during(TICK.multipliedBy(4)).until(() -> client.refreshes.equals(List.of("t1", "t1", "t1")));
+    }
+
+    @Test
+    void repeated_refresh_that_throws_is_not_repeated_again() throws Exception {
+        client.successfulRefreshes = 2;
+        client.responses.add(CompletableFuture.completedFuture(Map.of("t1", "e-1")));
+        client.responses.add(CompletableFuture.completedFuture(Map.of("t1", "e-2")));
+
+        thread.start();
+
+        await().until(() -> client.requests.size() >= 4);
+        await().during(TICK.multipliedBy(8)).until(() -> client.refreshes.size() == 3);
     }
 
     @Test
