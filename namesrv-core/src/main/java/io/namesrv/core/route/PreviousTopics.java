@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
- * Remembers which topics the removed broker groups had. A restarted broker sends its whole topic table in no particular
- * order. If the table exceeds a limit, this class tells which of its topics had a route before the restart.
+ * Records which topics each broker group had when it was last removed. A restarted broker sends its whole topic table in no particular
+ * order. If the table exceeds a limit, this class identifies the topics that had a route before the restart.
  *
  * <p>Stores only the {@linkplain TopicHashSet#hash hashes} of the names. If they need too much memory, the groups that
- * were removed first are forgotten.
+ * were removed first are forgotten. The record stays when a group returns, because its table can arrive in parts.
  */
 final class PreviousTopics {
 
@@ -36,7 +36,8 @@ final class PreviousTopics {
         if (bytesOf(hashes) > maxBytes) {
             return;
         }
-        forget(brokerName);
+        int[] replaced = hashesByGroup.remove(brokerName);
+        bytes -= replaced == null ? 0 : bytesOf(replaced);
         hashesByGroup.put(brokerName, hashes);
         bytes += bytesOf(hashes);
         for (Iterator<int[]> oldest = hashesByGroup.values().iterator(); bytes > maxBytes; oldest.remove()) {
@@ -49,19 +50,6 @@ final class PreviousTopics {
         int[] hashes = hashesByGroup.getOrDefault(brokerName, new int[0]);
         Arrays.sort(hashes);
         return hash -> Arrays.binarySearch(hashes, hash) >= 0;
-    }
-
-    /** Forgets a group once it has as many topics as before. A broker can send its topics in several parts. */
-    void forgetIfReturned(String brokerName, int topicCount) {
-        int[] hashes = hashesByGroup.get(brokerName);
-        if (hashes != null && topicCount >= hashes.length) {
-            forget(brokerName);
-        }
-    }
-
-    private void forget(String brokerName) {
-        int[] hashes = hashesByGroup.remove(brokerName);
-        bytes -= hashes == null ? 0 : bytesOf(hashes);
     }
 
     private static long bytesOf(int[] hashes) {

@@ -112,7 +112,7 @@ final class RegisterBrokerOperation {
             if (registration.table().size() == 1) {
                 return Optional.of(new SingleTopicOfUnknownBroker());
             }
-        } else if (!hasSameAddr(holder)) {
+        } else if (!hasSameAddr(holder) && broker.hasRole()) {
             long currentStateVersion = holder.dataVersion().stateVersion();
             long newStateVersion = registration.table().dataVersion().stateVersion();
             if (currentStateVersion > newStateVersion) {
@@ -140,7 +140,7 @@ final class RegisterBrokerOperation {
         // A broker that has restarted with the same id and address is the same broker, even in another cluster.
         Stream<BrokerLiveInfo> rivals = members.stream()
                 .filter(member -> member.brokerId() == broker.brokerId()
-                        ? !hasSameAddr(member)
+                        ? !hasSameAddr(member) && broker.hasRole()
                         : !member.clusterName().equals(broker.clusterName()));
         return Stream.concat(rivals, displacedBrokers.stream())
                 .filter(row -> row.state() == BrokerState.ALIVE)
@@ -157,11 +157,14 @@ final class RegisterBrokerOperation {
     private void resolveConflicts() {
         if (holder != null && !hasSameAddr(holder)) {
             replacedMembers.add(holder);
-            conflicts.add(new RegistrationConflict(
-                    Kind.ID_TAKEN_OVER, nameAndId(broker), holder.brokerAddr(), broker.brokerAddr()));
+            if (broker.hasRole()) { // all nodes of a starting DLedger group have the same id
+                conflicts.add(new RegistrationConflict(
+                        Kind.ID_TAKEN_OVER, nameAndId(broker), holder.brokerAddr(), broker.brokerAddr()));
+            }
         }
         if (previousEntry().isEmpty()) {
-            tables.brokersAt(broker.clusterName(), broker.brokerAddr()).forEach(this::resolveAddressConflict);
+            resolveAddressConflicts(
+                    tables.brokersAt(broker.clusterName(), broker.brokerAddr()).toList());
         }
         if (!members.isEmpty() && !members.get(0).clusterName().equals(broker.clusterName())) {
             // All members of a group must be in the same cluster.
@@ -172,21 +175,24 @@ final class RegisterBrokerOperation {
     }
 
     /**
-     * Decides about a broker of another group that has the address of this new broker. On one machine, only one process
-     * can listen at an address, so the other entry is the previous name of this broker. Containers on different machines
-     * can have the same address. The machine of a restored broker is unknown, and it counts as renamed.
+     * Decides about the brokers of other groups that have the address of this new broker. On one machine, only one
+     * process can listen at an address, so such an entry is the previous name of this broker. Containers on different
+     * machines can have the same address. The machine of a restored broker is unknown, so it counts as renamed only if
+     * the address is not shared.
      */
-    private void resolveAddressConflict(BrokerLiveInfo other) {
-        boolean renamed =
-                tables.hostOfBroker.getOrDefault(BrokerKey.of(other), host).equals(host);
-        if (renamed) {
-            displacedBrokers.add(other);
+    private void resolveAddressConflicts(List<BrokerLiveInfo> others) {
+        for (BrokerLiveInfo other : others) {
+            boolean renamed =
+                    other.isRestored() ? others.size() == 1 : host.equals(tables.hostOfBroker.get(BrokerKey.of(other)));
+            if (renamed) {
+                displacedBrokers.add(other);
+            }
+            conflicts.add(new RegistrationConflict(
+                    renamed ? Kind.ADDRESS_TAKEN_OVER : Kind.ADDRESS_SHARED,
+                    other.brokerAddr(),
+                    nameAndId(other.broker()),
+                    nameAndId(broker)));
         }
-        conflicts.add(new RegistrationConflict(
-                renamed ? Kind.ADDRESS_TAKEN_OVER : Kind.ADDRESS_SHARED,
-                other.brokerAddr(),
-                nameAndId(other.broker()),
-                nameAndId(broker)));
     }
 
     /** Returns the entry of the registering broker in its cluster. */
@@ -233,7 +239,8 @@ final class RegisterBrokerOperation {
 
     /**
      * Writes the topics if the broker has the smallest id of its group. Restored members do not count, because they may
-     * never return. Until they have returned or expired, existing entries stay as they are.
+     * never return. Until they have returned or expired, existing entries stay as they are. A broker without a
+     * role never changes them either.
      */
     private void writeTopics(
             RouteTableQuota quota, RegistrationTopicWriter topics, boolean sameVersion, boolean deleteMissing) {
@@ -247,7 +254,7 @@ final class RegisterBrokerOperation {
             if (tables.topicQueueTable.restored() > 0) {
                 topics.write(tables, transaction, quota, Existing.CONFIRM);
             }
-        } else if (!preceding.isEmpty()) {
+        } else if (!preceding.isEmpty() || !broker.hasRole()) {
             conflicts.addAll(topics.write(tables, transaction, quota, Existing.KEEP));
             cache.markIncomplete(broker);
         } else {

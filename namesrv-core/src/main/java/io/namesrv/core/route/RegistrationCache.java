@@ -72,7 +72,9 @@ final class RegistrationCache {
      */
     boolean recordPart(Registration registration, boolean sameVersion) {
         Broker broker = registration.broker();
-        incomplete.remove(BrokerKey.of(broker));
+        if (registration.table().size() != 1) { // a single topic is not the whole table
+            incomplete.remove(BrokerKey.of(broker));
+        }
         Map<String, Integer> sizes = parts.compute(
                         broker.brokerName(),
                         (name, current) -> current != null

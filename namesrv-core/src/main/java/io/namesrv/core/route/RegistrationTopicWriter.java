@@ -146,7 +146,7 @@ final class RegistrationTopicWriter {
     List<RegistrationConflict> write(
             RouteTables tables, RouteTransaction transaction, RouteTableQuota quota, Existing existing) {
         new Write(tables, transaction, quota, existing).topics();
-        tables.previousTopics.forgetIfReturned(brokerName, tables.topicQueueTable.topicCount(brokerName));
+
         return existing == Existing.CONFIRM ? List.of() : writeMappings(tables, transaction, quota, existing);
     }
 
@@ -157,10 +157,13 @@ final class RegistrationTopicWriter {
 
     /** Counts a topic as skipped if it would exceed a limit. Returns whether the topic may be written. */
     private boolean admit(String topic, Optional<LimitExceeded> exceeded) {
-        exceeded.ifPresent(limit -> skipped =
-                Optional.of(skipped.map(first -> new SkippedTopics(first.limit(), first.count() + 1, first.example()))
-                        .orElseGet(() -> new SkippedTopics(limit, 1, topic))));
+        exceeded.ifPresent(limit -> skip(limit, 1, topic));
         return exceeded.isEmpty();
+    }
+
+    private void skip(LimitExceeded limit, int count, String example) {
+        SkippedTopics previous = skipped.orElseGet(() -> new SkippedTopics(limit, 0, example));
+        skipped = Optional.of(new SkippedTopics(previous.limit(), previous.count() + count, previous.example()));
     }
 
     /** Writes the topics in one transaction. */
@@ -199,11 +202,26 @@ final class RegistrationTopicWriter {
                     newTopics.add(index);
                 }
             }
-            newTopics.build().forEach(index -> {
-                if (!updateIfPresent(index)) {
-                    add(index, (topic, queue) -> quota.checkNewQueues(topic, List.of(queue.declared())));
+            addNew(newTopics.build().toArray());
+        }
+
+        private void addNew(int[] indexes) {
+            for (int position = 0; position < indexes.length; position++) {
+                int index = indexes[position];
+                if (updateIfPresent(index)) {
+                    continue; // the name occurs twice
                 }
-            });
+                Optional<LimitExceeded> full = quota.checkGroupTopics(brokerName, 1);
+                if (full.isPresent()) {
+                    // The excess can be much larger than the limit, and the write lock is held.
+                    skip(
+                            full.get(),
+                            indexes.length - position,
+                            topics.get(index).topicName());
+                    return;
+                }
+                add(index, (topic, queue) -> quota.checkNewQueues(topic, List.of(queue.declared())));
+            }
         }
 
         private void add(int index, BiFunction<String, TopicQueueEntry, Optional<LimitExceeded>> limit) {

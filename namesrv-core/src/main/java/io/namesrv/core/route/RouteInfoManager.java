@@ -299,19 +299,19 @@ public final class RouteInfoManager {
      * heartbeat. Has no effect if the broker is not registered.
      */
     public HeartbeatResult heartbeat(String cluster, String addr) {
-        return heartbeat(cluster, "", addr);
+        return heartbeat(t -> t.brokersAt(cluster, addr).findFirst());
     }
 
-    /**
-     * Records a heartbeat. The name selects among several brokers at the address. As in NameServer 5.3.3, the heartbeat
-     * also counts if the broker at the address has another name.
-     */
+    /** Records a heartbeat of the broker with this name. Brokers on different machines can have the same address. */
     public HeartbeatResult heartbeat(String cluster, String brokerName, String addr) {
+        return heartbeat(
+                t -> t.live(brokerName, addr).filter(row -> row.clusterName().equals(cluster)));
+    }
+
+    private HeartbeatResult heartbeat(Function<RouteTables, Optional<BrokerLiveInfo>> sender) {
         long now = clock.millis();
         HeartbeatResult result = tables.read(t -> new HeartbeatResult(
-                t.live(brokerName, addr)
-                        .filter(row -> row.clusterName().equals(cluster))
-                        .or(() -> t.brokersAt(cluster, addr).findFirst())
+                sender.apply(t)
                         .map(row -> t.brokerLiveTable.computeIfPresent(
                                 BrokerKey.of(row),
                                 (key, current) -> current.misses() == 0 ? current.withHeartbeat(now) : current)),

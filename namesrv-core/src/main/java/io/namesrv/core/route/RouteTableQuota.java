@@ -153,7 +153,7 @@ final class RouteTableQuota {
         return check("topicsMax", tables.topicQueueTable.size(), added, limits.topics());
     }
 
-    private Optional<LimitExceeded> checkGroupTopics(String brokerName, int added) {
+    Optional<LimitExceeded> checkGroupTopics(String brokerName, int added) {
         return check(
                 "topicsPerBrokerMax", tables.topicQueueTable.topicCount(brokerName), added, limits.topicsPerBroker());
     }

@@ -12,10 +12,14 @@ import static io.namesrv.core.route.SampleBrokers.slave;
 import static io.namesrv.core.route.SampleBrokers.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.PauseAwareClock;
 import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.BrokerIdentityPolicy;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.MinBrokerIdChange;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
+import io.namesrv.core.data.RouteTableLimits;
+import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -69,5 +73,26 @@ class BrokerWithoutRoleTest {
         assertThat(tables.actingRoute("orders").brokerDatas().get(0).brokerAddrs())
                 .isEqualTo(addrs(0, THIRD_ADDR));
         assertThat(tables.perm("orders")).contains(6);
+    }
+
+    @Test
+    void candidate_does_not_change_the_topics_that_the_master_has_registered() {
+        tables.register(master(), OTHER_CONNECTION);
+        tables.register(candidate());
+        tables.routes.connectionClosed(OTHER_CONNECTION);
+
+        tables.registerDeletingMissing(candidate().topics(new TopicConfig("orders", 1, 1, 6, 0), topic("a")));
+
+        assertThat(tables.topics()).contains("TBW102");
+        assertThat(tables.route("orders").queueDatas().get(0).readQueueNums()).isEqualTo(4);
+    }
+
+    @Test
+    void candidates_of_a_starting_group_are_no_conflict() {
+        tables.routes = new RouteInfoManager(
+                new PauseAwareClock(tables.ticker), RouteTableLimits.NONE, BrokerIdentityPolicy.STICKY);
+        tables.register(candidate().version(SampleBrokers.stateVersion(2)));
+
+        assertThat(tables.register(candidate().addr(SLAVE_ADDR)).conflicts()).isEmpty();
     }
 }

@@ -175,7 +175,10 @@ final class RouteTableModel {
         boolean sameProcess =
                 holder.isPresent() && holder.get().addr().equals(r.broker().brokerAddr());
         long newStateVersion = r.table().dataVersion().stateVersion();
-        if (holder.isPresent() && !sameProcess && holder.get().version().stateVersion() > newStateVersion) {
+        if (holder.isPresent()
+                && !sameProcess
+                && r.broker().brokerId() >= 0
+                && holder.get().version().stateVersion() > newStateVersion) {
             return new Outcome(false, true, false, Optional.empty(), Set.of());
         }
         if (holder.isEmpty() && r.table().size() == 1) {
@@ -187,8 +190,10 @@ final class RouteTableModel {
                 .filter(p -> hasAddress(p, r.broker().clusterName(), r.broker().brokerAddr()))
                 .toList();
         if (atAddress.stream().noneMatch(p -> p.name().equals(r.broker().brokerName()))) {
-            members.removeIf(p ->
-                    atAddress.contains(p) && (p.restored || hostOf(p.connection).equals(hostOf(connection))));
+            members.removeIf(p -> atAddress.contains(p)
+                    && (p.restored
+                            ? atAddress.size() == 1
+                            : hostOf(p.connection).equals(hostOf(connection))));
         }
         members.removeIf(p -> p.name().equals(r.broker().brokerName())
                 && p.id() == r.broker().brokerId()
@@ -224,7 +229,7 @@ final class RouteTableModel {
                         .topics()
                         .forEach(t -> topics.getOrDefault(t.topicName(), new TreeMap<>())
                                 .computeIfPresent(name, (key, row) -> new Declared(row.queue(), row.mark())));
-            } else if (!preceding.isEmpty()) {
+            } else if (!preceding.isEmpty() || registered.id() < 0) {
                 writeTopics(r, false, true, false, false);
             } else {
                 if (marksFromSnapshot.remove(name)) {
@@ -405,11 +410,10 @@ final class RouteTableModel {
         return new Removal(brokers, smallestIdChanges(before), orphans);
     }
 
-    /** Returns the member that a heartbeat renews: the one with this name, or else the first one at the address. */
     private Optional<Member> sender(String cluster, String name, String addr) {
         return members.stream()
-                .filter(p -> hasAddress(p, cluster, addr))
-                .min(Comparator.comparing((Member p) -> !p.name().equals(name)).thenComparing(Member::name));
+                .filter(p -> hasAddress(p, cluster, addr) && p.name().equals(name))
+                .findFirst();
     }
 
     /** Records a heartbeat and returns whether the broker is registered. */

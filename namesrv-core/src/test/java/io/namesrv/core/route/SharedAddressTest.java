@@ -68,6 +68,7 @@ class SharedAddressTest {
         registerBoth();
         tables.ticker.advance(100_000);
         tables.routes.heartbeat(CLUSTER, OTHER_BROKER, MASTER_ADDR);
+        tables.routes.heartbeat(CLUSTER, "unregistered", MASTER_ADDR);
         tables.ticker.advance(21_000);
 
         tables.routes.scanNotActiveBroker(1);
@@ -81,8 +82,9 @@ class SharedAddressTest {
         tables.restart();
 
         register(BROKER, CONNECTION, "10.1.0.1");
+        register("broker-c", new ConnectionId(3), "10.1.0.3");
 
-        assertThat(groupsInRoute()).containsExactly(BROKER, OTHER_BROKER);
+        assertThat(groupsInRoute()).containsExactly(BROKER, OTHER_BROKER, "broker-c");
     }
 
     @Test

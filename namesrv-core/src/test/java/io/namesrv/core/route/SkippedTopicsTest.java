@@ -110,17 +110,31 @@ class SkippedTopicsTest {
     }
 
     @Test
+    void restarted_broker_gets_its_routes_if_it_sends_its_table_in_parts() {
+        TestTables tables = new TestTables(new RouteTableLimits(ANY, 2, ANY, ANY, ANY, ANY, Long.MAX_VALUE));
+        tables.register(master());
+        tables.routes.connectionClosed(CONNECTION);
+
+        tables.register(master().version(NEXT_VERSION).topics(topic("a"), TBW102));
+        tables.register(master().version(NEXT_VERSION).topics(topic("b"), ORDERS));
+
+        assertThat(tables.topics()).contains("TBW102", "orders").doesNotContain("b");
+    }
+
+    @Test
     void skipped_topic_is_added_by_the_same_registration_when_there_is_capacity() {
         TestTables tables = new TestTables(new RouteTableLimits(3, ANY, ANY, ANY, ANY, ANY, Long.MAX_VALUE));
         tables.register(otherMaster().topics(topic("a"), ORDERS, TBW102), OTHER_CONNECTION);
         tables.routes.registerBroker(grownMaster().build(), CONNECTION, false, "fingerprint");
+        assertThat(tables.routes.renewRegistration(master().build().broker().key(), "fingerprint", CONNECTION, false))
+                .isEmpty();
+        tables.routes.registerBroker(
+                master().version(NEXT_VERSION).topics(TBW102).build(), CONNECTION, false, "one");
         assertThat(tables.routes.isRegistrationIncomplete(
                         tables.routes.membersOfGroup(BROKER).get(0)))
                 .isTrue();
         tables.routes.connectionClosed(OTHER_CONNECTION);
 
-        assertThat(tables.routes.renewRegistration(master().build().broker().key(), "fingerprint", CONNECTION, false))
-                .isEmpty();
         assertThat(tables.register(grownMaster()).skipped()).isEmpty();
 
         assertThat(tables.topics()).containsExactly("TBW102", "extras", "orders");

@@ -37,7 +37,7 @@ final class BenchmarkTest {
     private static final Layout FULL = new Layout(200, 3, 3);
 
     @RegisterExtension
-    private final TestDaemon daemon = new TestDaemon().with("topicsMax", 1000);
+    private final TestDaemon daemon = new TestDaemon().with("brokersMax", 20);
 
     private Target target() {
         return new Target("daemon", new InetSocketAddress(InetAddress.getLoopbackAddress(), daemon.port()));
@@ -204,8 +204,8 @@ final class BenchmarkTest {
     @Test
     void rejected_registration_ends_the_run_and_removes_the_other_brokers() {
         assertThatIOException()
-                .isThrownBy(() -> run(new Layout(1200, 1, 2), Trial::removal))
-                .withMessageMatching("daemon: response with code 1 \\(expected: 0\\): .*topicsMax.*");
+                .isThrownBy(() -> run(new Layout(200, 1, 21), Trial::removal))
+                .withMessageMatching("daemon: response with code 1 \\(expected: 0\\): .*brokersMax.*");
         assertNothingIsRegistered();
     }
 

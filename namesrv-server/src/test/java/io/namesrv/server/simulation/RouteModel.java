@@ -73,7 +73,9 @@ final class RouteModel {
                     + (settled ? " after all timeouts" : " after one registration");
             if (declared.containsKey(topic) && !(actual.isEmpty() && mayBeSkipped(server, group, topic))) {
                 assertThat(actual).as(subject).isPresent();
-                verifyQueues(actual.get(), declared.get(topic), server, group, subject);
+                if (source.get().id() != SimulatedBroker.NO_ROLE_ID) { // it only adds missing topics
+                    verifyQueues(actual.get(), declared.get(topic), server, group, subject);
+                }
             } else if (settled && (group.master().isPresent() || group.running().isEmpty())) {
                 // Without a master, a server can still have topics that an outdated slave lacks.
                 assertThat(actual).as(subject).isEmpty();

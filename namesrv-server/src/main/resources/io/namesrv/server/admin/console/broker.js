@@ -25,7 +25,7 @@ export function broker(page) {
           time(member.dataVersion.timestamp), member.haAddr ?? t`none`, member.zone ?? t`none`]}))),
       topics.length > 0 && !members[0].writable && h('p', null, badge('warn', t`Read-only`), t` Clients cannot send to this group.`),
       members.length > 0 && h('p', {class: 'toggle'}, impactButton(t`Impact of losing the group`, name),
-        members.length > 1 && members[0].id === 0 && impactButton(t`Impact of losing the master`, `${name}/0`)),
+        members.length > 1 && members.some(member => member.id === 0) && impactButton(t`Impact of losing the master`, `${name}/0`)),
       h('div', {class: 'split'},
         h('section', null, members.length > 0 && [h('h2', null, t`Topics`, ' ', h('small', null, number(topics.length))),
           h('ul', {class: 'names'}, topics.slice(0, TOPICS_MAX).map(topic => h('li', {'data-key': `topic ${topic}`}, topicLink(topic)))),
