@@ -40,7 +40,7 @@ final class LimitCheck extends StandingCheck {
             RouteWatchers watchers) {
         super(
                 CheckName.LIMIT_NEARLY_REACHED,
-                "At the limit, the name server rejects further entries. Remove what is not needed, or"
+                "At the limit, the name server skips or rejects further entries. Remove what is not needed, or"
                         + " raise the setting in the configuration file and restart.");
         this.routes = routes;
         this.kvConfig = kvConfig;

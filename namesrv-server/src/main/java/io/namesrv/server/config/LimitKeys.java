@@ -83,11 +83,10 @@ public final class LimitKeys {
 
     // Route tables
     public static final ConfigKey<Integer> TOPICS_MAX = key("topicsMax", LIMIT, 500_000)
-            .doc("Maximum number of topics. A registration that would exceed the limit is rejected. "
-                    + "Brokers can still register topics that already exist.");
+            .doc("Maximum number of topics. Further topics of a registration are skipped and reported. The "
+                    + "broker stays registered, and its known topics are updated.");
     public static final ConfigKey<Integer> TOPICS_PER_BROKER_MAX = key("topicsPerBrokerMax", LIMIT, 100_000)
-            .doc("Maximum number of topics of one broker group, and of one registration. A registration "
-                    + "that would exceed the limit is rejected.");
+            .doc("Maximum number of topics of one broker group. Further topics are skipped, as for topicsMax.");
     public static final ConfigKey<Integer> BROKERS_MAX = key("brokersMax", LIMIT, 10_000)
             .doc("Maximum number of brokers. The registration of a further broker is rejected.");
     public static final ConfigKey<Integer> BROKERS_PER_GROUP_MAX = key("brokersPerGroupMax", LIMIT, 1000)
@@ -99,10 +98,10 @@ public final class LimitKeys {
     public static final ConfigKey<Integer> CLUSTERS_MAX = key("clustersMax", LIMIT, 1000)
             .doc("Maximum number of clusters. A registration that would add a further cluster is rejected.");
     public static final ConfigKey<Long> ROUTE_TABLES_MAX = key("routeTablesMax", LONG_LIMIT, 536_870_912)
-            .doc("Maximum heap memory for the route tables in bytes. A change that would need more memory "
-                    + "is rejected. The memory is estimated: about 200 bytes for each topic, 30 bytes for each "
-                    + "broker group that has the topic, and 150 bytes if no other topic of the group has the "
-                    + "same queues and permission.");
+            .doc("Heap memory for the route tables in bytes, above which further topics are skipped, as for "
+                    + "topicsMax. Brokers and their known topics may use a quarter more. The memory is estimated: "
+                    + "about 200 bytes for each topic, 30 bytes for each broker group that has the topic, and 150 "
+                    + "bytes if no other topic of the group has the same queues and permission.");
     public static final ConfigKey<Integer> TOPIC_NAME_MAX = key("topicNameMax", LIMIT, 512)
             .doc("Maximum length of a topic name in bytes. Topics with longer names are ignored.");
     public static final ConfigKey<Integer> BROKER_NAME_MAX = key("brokerNameMax", LIMIT, 255)
