@@ -28,6 +28,7 @@ import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -163,7 +164,8 @@ public final class NamesrvController implements AutoCloseable {
         RouteSnapshotManager snapshots = lifecycle.add("route snapshots", state.snapshots());
         JobScheduler writer = context.schedulers().snapshots();
         lifecycle.add("route snapshot writer", writer::closeAndWait);
-        new PeerBootstrap(config, state.routes(), state.kvConfig(), snapshots, state.history(), peers)
+        new PeerBootstrap(
+                        config, state.routes(), state.kvConfig(), snapshots, state.history(), peers, Clock.systemUTC())
                 .run(job -> writer.submit("route snapshot", job));
         if (state.routes().sizes().brokers() > 0 && config.get(ConfigKeys.NEED_WAIT_FOR_SERVICE)) {
             log.info("routes are loaded, but needWaitForService still rejects route queries");

@@ -34,9 +34,9 @@ final class KeyValueMerge {
     }
 
     /** Ends the sticky drains that the peer does not have, except those from before the peer's history. */
-    void endUndoneDrains(Map<String, Map<String, String>> peerValues, PeerState peer) {
+    void endUndoneDrains(Map<String, Map<String, String>> peerValues, PeerState peer, Instant now) {
         Map<String, String> drained = peerValues.getOrDefault(NAMESPACE_WRITE_PERM_WIPED, Map.of());
-        Instant historyStart = Instant.now().minusMillis(peer.historyMillis());
+        Instant historyStart = now.minusMillis(peer.historyMillis());
         kvConfig.getKVListByNamespace(NAMESPACE_WRITE_PERM_WIPED)
                 .orElse(Map.of())
                 .forEach((brokerName, mark) -> {

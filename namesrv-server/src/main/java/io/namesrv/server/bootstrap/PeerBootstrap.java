@@ -12,6 +12,7 @@ import io.namesrv.server.file.FileOperations;
 import io.namesrv.server.snapshot.RouteSnapshotManager;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class PeerBootstrap {
     private final RouteSnapshotManager snapshots;
     private final TableHistory history;
     private final Peers peers;
+    private final Clock clock;
     private RouteSnapshot snapshot = RouteSnapshot.EMPTY;
     private boolean hasPeerKeyValues;
 
@@ -55,13 +57,15 @@ public final class PeerBootstrap {
             KVConfigManager kvConfig,
             RouteSnapshotManager snapshots,
             TableHistory history,
-            Peers peers) {
+            Peers peers,
+            Clock clock) {
         this.config = config;
         this.routes = routes;
         this.kvConfig = kvConfig;
         this.snapshots = snapshots;
         this.history = history;
         this.peers = peers;
+        this.clock = clock;
     }
 
     /**
@@ -139,7 +143,7 @@ public final class PeerBootstrap {
         // Apache's servers, which cannot list namespaces, have no sticky drains.
         boolean persistsDrains = namespaces.isPresent() && (state.sticky() || !config.get(ConfigKeys.PERM_WIPE_STICKY));
         if (persistsDrains && (state.coverage() != PeerState.Coverage.UNKNOWN || state.supersedes(snapshot))) {
-            merge.endUndoneDrains(values, state);
+            merge.endUndoneDrains(values, state, clock.instant());
         }
         merge.putAll(values);
         hasPeerKeyValues = true;
