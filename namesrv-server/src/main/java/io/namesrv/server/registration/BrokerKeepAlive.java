@@ -60,8 +60,8 @@ public final class BrokerKeepAlive implements ConnectionListener {
      */
     public static boolean keepsBrokers(CloseReason reason) {
         return switch (reason) {
-            case LIMIT, SLOW_READER, OVERLOAD, ERROR, SHUTDOWN -> true;
-            case PEER, IDLE, BAD_FRAME, EVICTED -> false;
+            case LIMIT, SLOW_READER, OVERLOAD, ERROR, EVICTED, SHUTDOWN -> true;
+            case PEER, IDLE, BAD_FRAME -> false;
         };
     }
 
