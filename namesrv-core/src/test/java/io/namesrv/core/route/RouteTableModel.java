@@ -659,7 +659,8 @@ final class RouteTableModel {
     Set<String> topicsWithSysFlag(int has, int hasNot) {
         Set<String> names = new TreeSet<>();
         topics.forEach((topic, rows) -> {
-            int flag = rows.get(Collections.min(rows.keySet(), RouteOrder.APACHE.inRoute(rows.size())))
+            int flag = Objects.requireNonNull(
+                            rows.get(Collections.min(rows.keySet(), RouteOrder.APACHE.inRoute(rows.size()))))
                     .queue()
                     .topicSysFlag();
             if ((flag & has) == has && (flag & hasNot) == 0) {

@@ -35,6 +35,8 @@ class InboundThrottlingTest {
     private final List<SocketClient> peers = new ArrayList<>();
     private final ExecutorService senders = Executors.newCachedThreadPool();
     private final TestOptions options = TestOptions.with(limits -> limits.inboundMax = QUOTA);
+
+    @SuppressWarnings("NullAway.Init") // each test starts it after it has set the options
     private TestServer server;
 
     private void start() throws IOException {
