@@ -121,7 +121,8 @@ public final class KVConfigFile implements KVConfigManager.Store {
     private void writeChecksums(String text) {
         try {
             String previous = new String(checksums().readRaw().orElse(new byte[0]), StandardCharsets.US_ASCII);
-            if (previous.isEmpty() || previous.startsWith(CHECKSUM_PREFIX)) {
+            // A power failure can leave a file that contains only zeros.
+            if (previous.chars().allMatch(c -> c == 0) || previous.startsWith(CHECKSUM_PREFIX)) {
                 checksums().write(text.getBytes(StandardCharsets.US_ASCII));
             }
         } catch (IOException e) {
