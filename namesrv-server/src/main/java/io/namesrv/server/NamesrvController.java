@@ -28,7 +28,6 @@ import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -108,7 +107,7 @@ public final class NamesrvController implements AutoCloseable {
             remoting.server().onFatalError(onFatalError);
             monitors = BackgroundMonitors.create(state, routeModule, remoting.server(), context, onFatalError);
             var peerAddresses = new PeerAddresses(config, context.readinessState()::port, InetAddress::getAllByName);
-            peers = new Peers(config, peerAddresses, tls::client, state.routes());
+            peers = new Peers(config, peerAddresses, tls::client, state.routes(), state.history());
             admin = new AdminModule(state, routeModule, remoting, monitors, peers, context, tls);
         } catch (IOException | RuntimeException e) {
             lifecycle.close();
@@ -165,7 +164,13 @@ public final class NamesrvController implements AutoCloseable {
         JobScheduler writer = context.schedulers().snapshots();
         lifecycle.add("route snapshot writer", writer::closeAndWait);
         new PeerBootstrap(
-                        config, state.routes(), state.kvConfig(), snapshots, state.history(), peers, Clock.systemUTC())
+                        config,
+                        state.routes(),
+                        state.kvConfig(),
+                        snapshots,
+                        state.history(),
+                        state.keyValueHistory(),
+                        peers)
                 .run(job -> writer.submit("route snapshot", job));
         if (state.routes().sizes().brokers() > 0 && config.get(ConfigKeys.NEED_WAIT_FOR_SERVICE)) {
             log.info("routes are loaded, but needWaitForService still rejects route queries");

@@ -120,7 +120,7 @@ final class NamesrvProcessors {
         var route = new RouteProcessor(
                 routeModule.queryService(), routeModule.watchers(), routeModule.responseCache(), startupGate);
         var cluster = new ClusterProcessor(state.routes(), routeModule.queryService(), routeModule.responseCache());
-        var tables = new TableProcessor(state.routes(), state.history(), context.dynamicConfig());
+        var tables = new TableProcessor(state.routes(), state.history(), state.keyValueHistory());
         table.async(RequestCode.GET_ROUTEINFO_BY_TOPIC, route::getRouteInfoByTopic, executors.routes())
                 .fastPath(RequestCode.GET_ROUTEINFO_BY_TOPIC, route.fastPath())
                 .register(

@@ -2,6 +2,7 @@ package io.namesrv.server;
 
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.bootstrap.KeyValueHistory;
 import io.namesrv.server.bootstrap.TableHistory;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
@@ -15,6 +16,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +29,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The route tables and the key/value settings, with the components that persist them.
  *
- * @param history what a starting peer needs to interpret the route tables
+ * @param history the removed brokers, for starting peers
+ * @param keyValueHistory the changes of the key/value settings, for starting peers
  * @param dataFileLock the lock on the file of the key/value settings
  * @param damagedFiles the damaged settings files that were renamed since the process started
  * @param fileWriter the single thread that writes settings and key/value settings
@@ -37,6 +40,7 @@ record PersistentState(
         RouteSnapshotManager snapshots,
         KVConfigManager kvConfig,
         TableHistory history,
+        KeyValueHistory keyValueHistory,
         DataFileLock dataFileLock,
         List<Path> damagedFiles,
         ExecutorService fileWriter) {
@@ -77,6 +81,7 @@ record PersistentState(
                 snapshots,
                 kvConfig,
                 new TableHistory(context.clock()),
+                new KeyValueHistory(config.get(ConfigKeys.KV_CONFIG_PATH), Clock.systemUTC()),
                 dataFileLock,
                 damagedFiles(config),
                 fileWriter);

@@ -6,21 +6,22 @@ import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.kv.KVUpdateResult;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.UntrustedText;
-import io.namesrv.server.operation.StickyWritePerms;
+import io.namesrv.server.bootstrap.KeyValueTimes.QualifiedKey;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the key/value settings of a peer to those of this server. The peer's values win. A key that only this server
- * has stays, unless it marks a sticky drain that was undone at the peer.
+ * Applies the key/value settings of a peer to those of this server. A key that only this server has stays, unless it
+ * marks a sticky drain that was undone at the peer.
  */
 final class KeyValueMerge {
     private static final Logger log = LoggerFactory.getLogger(KeyValueMerge.class);
@@ -33,24 +34,41 @@ final class KeyValueMerge {
         this.kvConfig = kvConfig;
     }
 
-    /** Ends the sticky drains that the peer does not have, except those from before the peer's history. */
-    void endUndoneDrains(Map<String, Map<String, String>> peerValues, PeerState peer, Instant now) {
-        Map<String, String> drained = peerValues.getOrDefault(NAMESPACE_WRITE_PERM_WIPED, Map.of());
-        Instant historyStart = now.minusMillis(peer.historyMillis());
-        kvConfig.getKVListByNamespace(NAMESPACE_WRITE_PERM_WIPED)
-                .orElse(Map.of())
-                .forEach((brokerName, mark) -> {
-                    if (!drained.containsKey(brokerName) && !StickyWritePerms.isOlderThan(mark, historyStart)) {
-                        log.warn(
-                                "sticky drain ended, the bootstrap peer does not have it broker={}",
-                                UntrustedText.sanitizeForLog(brokerName));
-                        writes.add(kvConfig.deleteKVConfig(NAMESPACE_WRITE_PERM_WIPED, brokerName));
-                    }
-                });
-    }
-
+    /** Copies all values of a peer. */
     void putAll(Map<String, Map<String, String>> peerValues) {
         peerValues.forEach((namespace, values) -> values.forEach((key, value) -> put(namespace, key, value)));
+    }
+
+    /**
+     * Copies the changes that this server has missed. The peer may have missed changes too, so an existing value changes
+     * only if the peer has received a change of this key after the last change of this server.
+     *
+     * @param ownAge the age of the last change of this server
+     */
+    void putNewer(Map<String, Map<String, String>> peerValues, KeyValueTimes peer, Duration ownAge) {
+        boolean peerChangedLast = peer.fileAge().compareTo(ownAge) <= 0;
+        Predicate<QualifiedKey> isNewer = key -> peer.keyAges().containsKey(key)
+                && Objects.requireNonNull(peer.keyAges().get(key)).compareTo(ownAge) <= 0;
+        peerValues.forEach((namespace, values) -> values.forEach((name, value) -> {
+            QualifiedKey key = new QualifiedKey(namespace, name);
+            boolean missing = kvConfig.getKVConfig(namespace, name).isEmpty();
+            // A missing key may have been deleted here while the peer was down.
+            if (missing ? peerChangedLast || peer.keyAges().containsKey(key) : isNewer.test(key)) {
+                put(namespace, name, value);
+            }
+        }));
+        Map<String, String> peerDrains = peerValues.getOrDefault(NAMESPACE_WRITE_PERM_WIPED, Map.of());
+        for (String brokerName : kvConfig.getKVListByNamespace(NAMESPACE_WRITE_PERM_WIPED)
+                .orElse(Map.of())
+                .keySet()) {
+            if (!peerDrains.containsKey(brokerName)
+                    && isNewer.test(new QualifiedKey(NAMESPACE_WRITE_PERM_WIPED, brokerName))) {
+                log.warn(
+                        "sticky drain ended, it was undone at the bootstrap peer broker={}",
+                        UntrustedText.sanitizeForLog(brokerName));
+                writes.add(kvConfig.deleteKVConfig(NAMESPACE_WRITE_PERM_WIPED, brokerName));
+            }
+        }
     }
 
     private void put(String namespace, String key, String value) {

@@ -67,6 +67,14 @@ final class Peer {
                 Peer::requireSuccess);
     }
 
+    /** Returns the response of {@link TableProcessor}. */
+    CompletableFuture<KeyValueTimes> keyValueTimes() {
+        return query(
+                RequestCode.GET_BROKER_CLUSTER_INFO,
+                Map.of(TableProcessor.TABLE_FIELD, TableProcessor.KEY_VALUE_TIMES),
+                response -> KeyValueTimes.fromResponse(requireSuccess(response)));
+    }
+
     CompletableFuture<List<String>> topics() {
         return query(
                 RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER,

@@ -11,8 +11,6 @@ import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.file.FileOperations;
 import io.namesrv.server.snapshot.RouteSnapshotManager;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -47,7 +45,7 @@ public final class PeerBootstrap {
     private final RouteSnapshotManager snapshots;
     private final TableHistory history;
     private final Peers peers;
-    private final Clock clock;
+    private final KeyValueHistory keyValueHistory;
     private RouteSnapshot snapshot = RouteSnapshot.EMPTY;
     private boolean hasPeerKeyValues;
 
@@ -57,15 +55,15 @@ public final class PeerBootstrap {
             KVConfigManager kvConfig,
             RouteSnapshotManager snapshots,
             TableHistory history,
-            Peers peers,
-            Clock clock) {
+            KeyValueHistory keyValueHistory,
+            Peers peers) {
         this.config = config;
         this.routes = routes;
         this.kvConfig = kvConfig;
         this.snapshots = snapshots;
         this.history = history;
         this.peers = peers;
-        this.clock = clock;
+        this.keyValueHistory = keyValueHistory;
     }
 
     /**
@@ -74,7 +72,7 @@ public final class PeerBootstrap {
      * @param snapshotWriter saves the routes of a peer, so that the start does not wait for the disk
      */
     public void run(Executor snapshotWriter) {
-        boolean hasKeyValueFile = Files.exists(config.get(ConfigKeys.KV_CONFIG_PATH));
+
         Optional<PeerSurvey> survey = startSurvey(); // the peers respond while the snapshot is read
         Optional<RouteSnapshot> saved;
         Optional<Peer> source;
@@ -85,12 +83,12 @@ public final class PeerBootstrap {
         } finally {
             survey.ifPresent(PeerSurvey::close);
         }
-        if (source.isEmpty()) {
-            saved.ifPresent(content -> snapshots.restore(content, config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS)));
+        if (source.isEmpty() && saved.isPresent()) {
+            snapshots.restore(snapshot, config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS));
         }
         snapshots.startRecording();
         source.ifPresent(peer -> snapshotWriter.execute(() -> saveRoutes(peer)));
-        history.start(hasKeyValueFile || hasPeerKeyValues || saved.isPresent());
+        kvConfig.addListener(keyValueHistory); // not earlier, because loaded values can be old
     }
 
     private Optional<PeerSurvey> startSurvey() {
@@ -102,7 +100,8 @@ public final class PeerBootstrap {
         }
     }
 
-    /** Returns the peer whose routes were loaded; empty if the tables are still empty. */
+    /** Returns the peer whose routes were loaded; empty if the tables are still empty. In that case, corrects the brokers of
+     * {@link #snapshot} if a peer has listed its own. */
     private Optional<Peer> loadFromBestPeer(PeerSurvey survey) {
         PeerReader reader = new PeerReader(config);
         boolean hasSnapshot = !snapshot.members().isEmpty();
@@ -114,16 +113,21 @@ public final class PeerBootstrap {
         result.skipped().forEach(PeerBootstrap::logSkipped);
         for (Candidate candidate : result.candidates()) {
             try {
+                loadKeyValues(candidate, reader);
                 if (hasSnapshot && !candidate.state().hasConfirmedBrokers()) {
                     throw new IOException("no broker has registered at the peer");
                 }
-                loadKeyValues(candidate, reader);
                 loadRoutes(candidate, reader);
                 return Optional.of(candidate.peer());
             } catch (IOException e) {
                 logSkipped(candidate.peer().address(), String.valueOf(e.getMessage()));
             }
         }
+        result.candidates().stream()
+                .map(Candidate::state)
+                .filter(PeerState::hasConfirmedBrokers)
+                .findFirst()
+                .ifPresent(state -> snapshot = RouteMerge.ofBrokers(snapshot, state));
         log.warn("no usable bootstrap peer, starting with {}", hasSnapshot ? "the snapshot" : "empty tables");
         return Optional.empty();
     }
@@ -134,18 +138,21 @@ public final class PeerBootstrap {
      */
     private void loadKeyValues(Candidate candidate, PeerReader reader) throws IOException {
         PeerState state = candidate.state();
-        if (hasPeerKeyValues || !(state.hasConfirmedBrokers() || kvConfig.all().isEmpty())) {
+        if (hasPeerKeyValues
+                || !(state.providesTables()
+                        || state.hasConfirmedBrokers()
+                        || kvConfig.all().isEmpty())) {
             return;
         }
         Optional<Set<String>> namespaces = reader.await(candidate.peer().namespaces());
         Map<String, Map<String, String>> values = reader.keyValues(candidate.peer(), namespaces.orElse(Set.of()));
         KeyValueMerge merge = new KeyValueMerge(kvConfig);
-        // Apache's servers, which cannot list namespaces, have no sticky drains.
-        boolean persistsDrains = namespaces.isPresent() && (state.sticky() || !config.get(ConfigKeys.PERM_WIPE_STICKY));
-        if (persistsDrains && (state.coverage() != PeerState.Coverage.UNKNOWN || state.supersedes(snapshot))) {
-            merge.endUndoneDrains(values, state, clock.instant());
+        if (state.providesTables() && !kvConfig.all().isEmpty()) {
+            KeyValueTimes times = reader.await(candidate.peer().keyValueTimes());
+            merge.putNewer(values, times, keyValueHistory.times().fileAge());
+        } else {
+            merge.putAll(values);
         }
-        merge.putAll(values);
         hasPeerKeyValues = true;
         log.info(
                 "key/value settings loaded from bootstrap peer peer={} changed={}",
@@ -155,7 +162,7 @@ public final class PeerBootstrap {
 
     private void loadRoutes(Candidate candidate, PeerReader reader) throws IOException {
         long start = System.nanoTime();
-        PeerTables tables = reader.tables(candidate.peer(), candidate.state().coverage());
+        PeerTables tables = reader.tables(candidate.peer(), candidate.state().providesTables());
         if (!snapshot.members().isEmpty() && !tables.state().hasConfirmedBrokers()) {
             throw new IOException("the peer has lost its brokers");
         }

@@ -65,7 +65,7 @@ final class PeerReader {
     PeerState state(Peer peer) throws IOException {
         RemotingCommand response = await(peer.brokers());
         Optional<PeerState> state = PeerState.fromResponse(response);
-        return state.isPresent() ? state.get() : PeerState.withUnknownCoverage(members(peer, response.bodyBytes()));
+        return state.isPresent() ? state.get() : new PeerState(members(peer, response.bodyBytes()), false);
     }
 
     /** Returns the brokers of a cluster list. It contains the registered IDs, whereas a route shows an acting master as 0. */
@@ -94,13 +94,11 @@ final class PeerReader {
     }
 
     /** Reads the route tables. The brokers are read last, so that a broker that dies in the meantime is not loaded. */
-    PeerTables tables(Peer peer, PeerState.Coverage coverage) throws IOException {
+    PeerTables tables(Peer peer, boolean providesTables) throws IOException {
         RouteCollector collector = new RouteCollector(config.routeTableLimits());
         List<String> topics = await(peer.topics());
         try {
-            return coverage == PeerState.Coverage.UNKNOWN
-                    ? readRoutes(peer, topics, collector)
-                    : readRows(peer, topics, collector);
+            return providesTables ? readRows(peer, topics, collector) : readRoutes(peer, topics, collector);
         } catch (RuntimeException e) { // no response may prevent the start
             throw new IOException(e.getMessage(), e);
         }
@@ -131,7 +129,7 @@ final class PeerReader {
         });
         List<Member> members =
                 state(peer).members().stream().filter(collector::isRouted).toList();
-        return collector.build(PeerState.withUnknownCoverage(members));
+        return collector.build(new PeerState(members, false));
     }
 
     /** Returns the key/value settings by namespace. */

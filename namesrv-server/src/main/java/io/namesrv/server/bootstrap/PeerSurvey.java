@@ -47,7 +47,7 @@ final class PeerSurvey implements AutoCloseable {
                         .thenComparing(state -> !state.hasBrokers())
                         .thenComparingInt(state ->
                                 -state.confirmed().size() - state.provisional().size() / 2)
-                        .thenComparing(PeerState::coverage)
+                        .thenComparing(state -> !state.providesTables())
                         .thenComparingInt(state -> state.provisional().size()));
     }
 

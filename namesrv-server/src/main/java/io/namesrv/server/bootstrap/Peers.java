@@ -26,6 +26,7 @@ public final class Peers implements AutoCloseable {
     private final PeerAddresses addresses;
     private final Supplier<Optional<SslContext>> tls;
     private final RouteInfoManager routes;
+    private final TableHistory history;
     private final JobScheduler scheduler = new JobScheduler("namesrv-peer-poll");
 
     /** The addresses of the peers that had brokers in the last survey. */
@@ -41,11 +42,13 @@ public final class Peers implements AutoCloseable {
             NamesrvConfig config,
             PeerAddresses addresses,
             Supplier<Optional<SslContext>> tls,
-            RouteInfoManager routes) {
+            RouteInfoManager routes,
+            TableHistory history) {
         this.config = config;
         this.addresses = addresses;
         this.tls = tls;
         this.routes = routes;
+        this.history = history;
     }
 
     /** Starts to poll. Must be called after the bootstrap. */
@@ -77,10 +80,15 @@ public final class Peers implements AutoCloseable {
 
     void record(PeerSurvey.Result result) {
         withBrokers = result.candidates().stream()
-                .filter(candidate -> candidate.state().hasBrokers())
+                .filter(candidate -> hasLiveBrokers(candidate.state()))
                 .map(candidate -> candidate.peer().address())
                 .sorted()
                 .toList();
+    }
+
+    /** A peer's outdated snapshot can contain brokers whose end this server has seen. */
+    private boolean hasLiveBrokers(PeerState peer) {
+        return peer.hasConfirmedBrokers() || !peer.provisional().stream().allMatch(history::wasRemoved);
     }
 
     private void poll() {

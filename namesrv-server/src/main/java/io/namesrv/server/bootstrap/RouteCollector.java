@@ -94,8 +94,7 @@ final class RouteCollector {
     PeerTables build(PeerState peer) {
         List<Member> members =
                 peer.members().stream().map(this::withCollectedData).toList();
-        return new PeerTables(
-                new PeerState(members, peer.coverage(), peer.sticky(), peer.historyMillis()), topics, mappings);
+        return new PeerTables(new PeerState(members, peer.providesTables()), topics, mappings);
     }
 
     private Member withCollectedData(Member member) {

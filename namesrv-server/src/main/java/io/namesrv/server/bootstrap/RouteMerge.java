@@ -42,6 +42,17 @@ final class RouteMerge {
                 merge.mappings(saved.mappings(), peer.mappings()));
     }
 
+    /** Corrects the brokers of a snapshot with those of a peer whose topics are not available. */
+    static RouteSnapshot ofBrokers(RouteSnapshot snapshot, PeerState peer) {
+        RouteMerge merge = new RouteMerge();
+        merge.addMembers(peer.supersedes(snapshot) ? List.of() : snapshot.members(), peer);
+        Set<String> savedGroups = snapshot.members().stream()
+                .map(member -> member.broker().brokerName())
+                .collect(Collectors.toSet());
+        merge.members.removeIf(member -> !savedGroups.contains(member.broker().brokerName()));
+        return new RouteSnapshot(0, merge.members, snapshot.topics(), snapshot.mappings());
+    }
+
     private void addMembers(List<Member> saved, PeerState peer) {
         Map<String, List<Broker>> removed =
                 peer.removed().stream().map(Member::broker).collect(Collectors.groupingBy(Broker::brokerName));

@@ -15,8 +15,6 @@ import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
-import io.namesrv.server.config.ConfigKeys;
-import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.snapshot.SnapshotPart;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,10 +27,11 @@ import java.util.Map;
  * field and respond normally, whereas Apache's 4.x servers would not respond to an unknown request code.
  */
 public final class TableProcessor {
-    /** The field that selects the table: {@link #BROKERS} or {@link #TOPICS}. */
+    /** The field that selects the table: {@link #BROKERS}, {@link #KEY_VALUE_TIMES} or {@link #TOPICS}. */
     static final String TABLE_FIELD = "routeTable";
 
     static final String BROKERS = "brokers";
+    static final String KEY_VALUE_TIMES = "keyValueTimes";
 
     /** Requests the topics that the body names, as a JSON array. */
     static final String TOPICS = "topics";
@@ -45,12 +44,12 @@ public final class TableProcessor {
 
     private final RouteInfoManager routes;
     private final TableHistory history;
-    private final DynamicConfig config;
+    private final KeyValueHistory keyValueHistory;
 
-    public TableProcessor(RouteInfoManager routes, TableHistory history, DynamicConfig config) {
+    public TableProcessor(RouteInfoManager routes, TableHistory history, KeyValueHistory keyValueHistory) {
         this.routes = routes;
         this.history = history;
-        this.config = config;
+        this.keyValueHistory = keyValueHistory;
     }
 
     /** Returns a processor that passes ordinary cluster queries to {@code clusterQueries}. */
@@ -58,9 +57,8 @@ public final class TableProcessor {
         return (connection, request) -> switch (request.fields()
                 .optional(TABLE_FIELD)
                 .orElse("")) {
-            case BROKERS ->
-                history.describe(routes.brokers(), config.get(ConfigKeys.PERM_WIPE_STICKY))
-                        .toResponse();
+            case BROKERS -> history.describe(routes.brokers()).toResponse();
+            case KEY_VALUE_TIMES -> keyValueHistory.times().toResponse();
             case TOPICS -> topics(names(request.bodyBytes()));
             default -> clusterQueries.process(connection, request);
         };

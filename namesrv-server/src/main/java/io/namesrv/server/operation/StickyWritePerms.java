@@ -18,8 +18,6 @@ import io.namesrv.server.event.EventType;
 import io.namesrv.server.protocol.NameValidator;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -34,8 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class StickyWritePerms {
     private static final Logger log = LoggerFactory.getLogger(StickyWritePerms.class);
-
-    private static final String TIME_PREFIX = " at=";
 
     private final LogRateLimiter failures = new LogRateLimiter(10, Duration.ofSeconds(10));
     private final RouteInfoManager routes;
@@ -67,18 +63,6 @@ public final class StickyWritePerms {
         this.readOnlyReason = readOnlyReason;
     }
 
-    /** Returns whether a stored removal was certainly made before a time. A mark contains only whole seconds. */
-    public static boolean isOlderThan(String mark, Instant time) {
-        int index = mark.lastIndexOf(TIME_PREFIX);
-        try {
-            return index >= 0
-                    && Instant.parse(mark.substring(index + TIME_PREFIX.length()))
-                            .isBefore(time.minusSeconds(1));
-        } catch (DateTimeParseException e) {
-            return false; // an operator can store any value
-        }
-    }
-
     boolean isWiped(String brokerName) {
         return kvConfig.getKVConfig(NAMESPACE_WRITE_PERM_WIPED, brokerName).isPresent();
     }
@@ -90,7 +74,7 @@ public final class StickyWritePerms {
                     ResponseCode.SYSTEM_ERROR, "the custom field <brokerName> " + violation.get());
         }
         requireWritable();
-        String mark = "by=" + peer + TIME_PREFIX + clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        String mark = "by=" + peer + " at=" + clock.instant().truncatedTo(ChronoUnit.SECONDS);
         return kvConfig.putKVConfig(NAMESPACE_WRITE_PERM_WIPED, brokerName, mark)
                 .handle((change, failure) ->
                         change != null && change.exceededLimit().isPresent()

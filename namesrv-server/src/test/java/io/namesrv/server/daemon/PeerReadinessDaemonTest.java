@@ -79,4 +79,20 @@ final class PeerReadinessDaemonTest {
         peer.request(master().unregister());
         awaitReadiness(200);
     }
+
+    @Test
+    void removed_brokers_in_the_snapshot_of_a_peer_do_not_make_the_daemon_unready() throws Exception {
+        peer.with("routeSnapshotEnable", true)
+                .with("listenPort", FreePorts.forServer())
+                .restart();
+        peer.register(master());
+        peer.restart();
+        startBesidePeer();
+        daemon.register(master());
+
+        daemon.request(master().unregister());
+
+        awaitReadiness(200);
+        await().during(Duration.ofSeconds(3)).until(() -> status("/readyz") == 200);
+    }
 }

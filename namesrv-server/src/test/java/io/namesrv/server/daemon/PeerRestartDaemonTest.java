@@ -11,7 +11,10 @@ import io.namesrv.server.bootstrap.PeerBootstrap;
 import io.namesrv.server.client.FakeNamesrv;
 import io.namesrv.server.daemon.TestBroker.Topic;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +24,6 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -200,29 +202,62 @@ final class PeerRestartDaemonTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"EARLIER_RELEASE, 6", "APACHE_5, 4", "APACHE_4, 4"})
-    void sticky_drain_ends_only_if_the_peer_could_have_it(OlderPeer version, int perm) throws Exception {
+    @NullSource
+    @EnumSource
+    void sticky_drain_stays_if_the_peer_never_had_it(OlderPeer version) throws Exception {
         registerAtBoth(master());
         daemon.request(DRAIN);
+        put(peer, "unrelated", "1");
 
-        try (FakeNamesrv older = version.relaying(peer)) {
-            restartBeside(older.address());
+        try (FakeNamesrv older = version == null ? null : version.relaying(peer)) {
+            restartBeside(older == null ? address(peer) : older.address());
         }
 
-        assertThat(perm()).isEqualTo(perm);
+        assertThat(perm()).isEqualTo(4);
     }
 
     @Test
-    void sticky_drain_stays_if_the_peer_started_later_without_data() throws Exception {
+    void peer_that_was_down_does_not_revert_the_changes_that_it_has_missed() throws Exception {
+        for (TestDaemon server : List.of(peer, daemon)) {
+            put(server, "changed", "old");
+            put(server, "deleted", "old");
+        }
+        peer.stop();
+        Files.setLastModifiedTime(
+                peer.home().resolve("namesrv/kvConfig.json"),
+                FileTime.from(Instant.now().minusSeconds(60)));
+        put(daemon, "changed", "new");
+        daemon.request(Request.of(102).with("namespace", "n").with("key", "deleted"));
+        daemon.request(DRAIN);
+        peer.restart();
         registerAtBoth(master());
-        daemon.request(Request.of(100)
-                .with("namespace", "WRITE_PERM_WIPED")
-                .with("key", "b1")
-                .with("value", "by=127.0.0.1:1 at=" + Instant.now().minusSeconds(600)));
 
         restartBeside(address(peer));
 
+        assertThat(daemon.controller().kvConfig().getKVListByNamespace("n")).contains(Map.of("changed", "new"));
         assertThat(perm()).isEqualTo(4);
+    }
+
+    @Test
+    void drain_is_loaded_from_a_peer_whose_brokers_have_all_stopped() throws Exception {
+        registerAtBoth(master());
+        peer.request(master().unregister());
+        peer.request(DRAIN);
+
+        restartBeside(address(peer));
+        daemon.register(master());
+
+        assertThat(perm()).isEqualTo(4);
+    }
+
+    @Test
+    void peer_without_a_topic_list_still_corrects_the_brokers_of_the_snapshot() throws Exception {
+        peer.with("enableAllTopicList", false).restart();
+        changeOnlyThePeer();
+
+        restartBeside(address(peer));
+
+        assertThat(routes(daemon)).isEqualTo(routes(peer));
     }
 
     @Test
@@ -285,18 +320,18 @@ final class PeerRestartDaemonTest {
     }
 
     @Test
-    void peer_that_has_run_for_two_minutes_lists_every_live_broker() throws Exception {
+    void peer_that_most_brokers_do_not_know_removes_only_the_brokers_that_have_left_it() throws Exception {
         FakeMonotonicClock clock = new FakeMonotonicClock();
         peer.with(clock).restart();
-        clock.advance(121_000);
-        peer.register(master());
-        otherPeer.with("bootstrapPeers", address(peer)).restart();
-        otherPeer.register(master());
-        daemon.register(master(), numbered(5), numbered(6));
+        registerAtBoth(numbered(7));
+        peer.request(numbered(7).unregister());
+        clock.advance(600_000);
+        registerAtBoth(master());
+        daemon.register(numbered(5), numbered(6));
 
-        restartBeside(address(otherPeer));
+        restartBeside(address(peer));
 
-        assertThat(daemon.brokerGroups()).containsExactly("b1");
+        assertThat(daemon.brokerGroups()).containsExactly("b1", "b5", "b6");
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Predicts whether a server shows a group as drained. A drain goes only to the running servers, and without {@code
@@ -22,6 +23,9 @@ final class DrainModel {
     private record Key(SimulatedServer server, Kind group) {}
 
     private final Map<Key, State> states = new HashMap<>();
+    /** For a server that has missed the last drain or undo of a group: the running servers that have recorded it. */
+    private final Map<Key, Set<SimulatedServer>> witnesses = new HashMap<>();
+
     private final ClusterSettings settings;
 
     DrainModel(ClusterSettings settings) {
@@ -41,6 +45,16 @@ final class DrainModel {
         states.put(new Key(server, group), State.WRITABLE);
     }
 
+    /** Records that stopped servers are about to miss a drain, or an undo. */
+    void missed(List<SimulatedServer> servers, Kind group, boolean undo) {
+        Set<SimulatedServer> changing = servers.stream()
+                .filter(server -> server.isRunning() && (undo || of(server, group) == State.WRITABLE))
+                .collect(Collectors.toSet());
+        servers.stream()
+                .filter(server -> !server.isRunning())
+                .forEach(server -> witnesses.put(new Key(server, group), new HashSet<>(changing)));
+    }
+
     /** Records a change of the topics, brokers or connections of a group. */
     void changed(Kind group) {
         if (!settings.stickyDrains()) {
@@ -48,13 +62,9 @@ final class DrainModel {
         }
     }
 
-    /**
-     * Records the start of a server.
-     *
-     * @param peers the other running servers
-     * @param peersHaveBrokers whether a broker is registered at each of them
-     */
-    void started(SimulatedServer server, boolean withDisk, List<SimulatedServer> peers, boolean peersHaveBrokers) {
+    /** Records the start of a server beside these running servers. */
+    void started(SimulatedServer server, boolean withDisk, List<SimulatedServer> peers) {
+        witnesses.values().forEach(servers -> servers.remove(server));
         for (Kind group : Kind.values()) {
             State own = withDisk ? of(server, group) : State.WRITABLE;
             Set<State> possible = new HashSet<>();
@@ -64,11 +74,14 @@ final class DrainModel {
                 possible.add(own);
             } else {
                 peers.forEach(peer -> possible.add(of(peer, group)));
-                // A peer that has lost its disk cannot know whether a drain was undone.
-                if (!peersHaveBrokers || own != State.WRITABLE) {
+                if (withDisk
+                        && !witnesses
+                                .getOrDefault(new Key(server, group), Set.of())
+                                .containsAll(peers)) {
                     possible.add(own);
                 }
             }
+            witnesses.remove(new Key(server, group));
             states.put(
                     new Key(server, group),
                     possible.size() == 1 ? possible.iterator().next() : State.UNKNOWN);

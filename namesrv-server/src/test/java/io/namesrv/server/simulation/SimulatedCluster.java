@@ -1,6 +1,7 @@
 package io.namesrv.server.simulation;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.daemon.Request;
 import io.namesrv.server.daemon.TestBroker.Topic;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Three name servers and one broker group of each kind, with a clock that only the steps advance. */
 final class SimulatedCluster implements AutoCloseable {
@@ -21,6 +23,9 @@ final class SimulatedCluster implements AutoCloseable {
 
     /** The registration periods after which dead brokers and unconfirmed topics have expired. */
     private static final int EXPIRY_PERIODS = 5;
+
+    private static final List<Integer> PORTS =
+            Stream.generate(FreePorts::forServer).limit(Step.SERVERS).toList();
 
     private final FakeMonotonicClock clock = new FakeMonotonicClock();
     private final List<SimulatedServer> servers = new ArrayList<>();
@@ -53,8 +58,8 @@ final class SimulatedCluster implements AutoCloseable {
     }
 
     private void start() throws Exception {
-        for (int i = 0; i < Step.SERVERS; i++) {
-            servers.add(new SimulatedServer(settings.ofServer(), clock));
+        for (int port : PORTS) {
+            servers.add(new SimulatedServer(port, settings.ofServer(), clock));
         }
         if (settings.bootstrapPeers()) {
             String peers = servers.stream().map(SimulatedServer::address).collect(Collectors.joining(";"));
@@ -85,8 +90,10 @@ final class SimulatedCluster implements AutoCloseable {
             groups.get(elect.leader().group()).elect(broker(elect.leader()));
             drains.changed(elect.leader().group());
         } else if (step instanceof Step.Drain drain) {
+            drains.missed(servers, drain.group(), false);
             drain(groups.get(drain.group()));
         } else if (step instanceof Step.UndoDrain undo) {
+            drains.missed(servers, undo.group(), true);
             undoDrain(groups.get(undo.group()));
         } else if (step instanceof Step.StopServer stop) {
             stopServer(servers.get(stop.server()));
@@ -166,9 +173,9 @@ final class SimulatedCluster implements AutoCloseable {
     private void startServer(SimulatedServer server, boolean withDisk) throws Exception {
         if (!server.isRunning()) {
             List<SimulatedServer> peers = runningServers();
-            boolean peersHaveBrokers = peers.stream().allMatch(SimulatedServer::hasLiveBrokers);
+
             server.start(withDisk);
-            drains.started(server, withDisk, peers, peersHaveBrokers);
+            drains.started(server, withDisk, peers);
         }
     }
 

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.data.BrokerLiveInfo;
-import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.testing.FakeMonotonicClock;
-import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.daemon.Request;
 import io.namesrv.server.daemon.TestBroker;
 import io.namesrv.server.daemon.TestDaemon;
@@ -19,10 +17,11 @@ import java.util.Optional;
 /** A name server in this process that keeps its port across restarts. */
 final class SimulatedServer {
     private final TestDaemon daemon = new TestDaemon();
-    private final int port = FreePorts.forServer();
+    private final int port;
     private boolean running = true;
 
-    SimulatedServer(Map<String, Object> settings, FakeMonotonicClock clock) throws Exception {
+    SimulatedServer(int port, Map<String, Object> settings, FakeMonotonicClock clock) throws Exception {
+        this.port = port;
         settings.forEach(daemon::with);
         daemon.with(clock).with("listenPort", port).beforeEach(null);
     }
@@ -56,10 +55,6 @@ final class SimulatedServer {
     /** Sends the request of an operator, which must succeed. */
     void execute(Request request) throws IOException {
         assertThat(daemon.request(request).code()).isZero();
-    }
-
-    boolean hasLiveBrokers() {
-        return daemon.routes().brokers().stream().anyMatch(row -> row.state() == BrokerState.ALIVE);
     }
 
     Optional<BrokerLiveInfo> entryOf(TestBroker broker) {
