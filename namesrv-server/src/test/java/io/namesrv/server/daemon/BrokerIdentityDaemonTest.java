@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -42,6 +44,24 @@ final class BrokerIdentityDaemonTest {
                             .fields())
                     .containsEntry("changed", "false");
             assertRouteSurvivesStarts();
+        }
+    }
+
+    @Test
+    void view_gives_brokers_with_one_address_different_addresses() throws Exception {
+        Path views = Files.writeString(
+                daemon.home().resolve("views.yml"),
+                "views: [{name: all, networks: 127.0.0.0/8, pattern: '{broker}.test:1'}]");
+        daemon.with("addressViewsFile", views).restart();
+
+        try (DaemonConnection otherMachine = connectFromAnotherAddress();
+                DaemonConnection client = daemon.connect()) {
+            daemon.register(master());
+            TestDaemon.register(otherMachine, master().name("b2"));
+
+            assertThat(client.request(ROUTE).body())
+                    .contains("b1.test:1", "b2.test:1")
+                    .doesNotContain(TestBroker.ADDR);
         }
     }
 
