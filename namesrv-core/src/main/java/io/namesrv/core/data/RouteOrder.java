@@ -11,9 +11,9 @@ import java.util.function.Function;
  */
 public enum RouteOrder {
     /**
-     * The order of Apache's NameServer, which lists the buckets of a {@link java.util.HashMap}. Within a bucket, Apache's
-     * order depends on the time of registration. Here the shorter name comes first, and then the alphabetically first
-     * name, so that all servers agree.
+     * The order of Apache's NameServer, which lists the buckets of a {@link java.util.HashMap}. Within a bucket,
+     * Apache's order depends on the time of registration. Here the shorter name comes first, and then the
+     * alphabetically first name, so that all servers agree.
      */
     APACHE,
     /** The alphabetical order. */

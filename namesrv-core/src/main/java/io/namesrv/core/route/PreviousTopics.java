@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
- * Records which topics each broker group had when it was last removed. A restarted broker sends its whole topic table in no particular
- * order. If the table exceeds a limit, this class identifies the topics that had a route before the restart.
+ * Records which topics each broker group had when it was last removed. A restarted broker sends its whole topic table
+ * in no particular order. If the table exceeds a limit, this class identifies the topics that had a route before the
+ * restart.
  *
  * <p>Stores only the {@linkplain TopicHashSet#hash hashes} of the names. If they need too much memory, the groups that
  * were removed first are forgotten. The record stays when a group returns, because its table can arrive in parts.

@@ -67,7 +67,9 @@ final class RouteTableQuota {
         return exceeded.isPresent() ? exceeded : checkBytes(bytes);
     }
 
-    /** Returns the limit that a topic would exceed on a broker group that had it before the group was removed, if any. */
+    /**
+     * Returns the limit that a topic would exceed on a broker group that had it before the group was removed, if any.
+     */
     Optional<LimitExceeded> checkReturningQueues(String topic, TopicQueueEntry queue) {
         long topicBytes = tables.topicQueueTable.contains(topic) ? 0 : RouteTableSizeEstimator.ofTopic(topic);
         return checkReserve(topicBytes + RouteTableSizeEstimator.QUEUE + bytesOf(queue));

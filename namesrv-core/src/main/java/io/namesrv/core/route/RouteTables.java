@@ -44,8 +44,8 @@ final class RouteTables {
     final Map<String, SortedSet<String>> clusterAddrTable = new HashMap<>();
 
     /**
-     * (broker name, address) → registered broker. The heartbeat time and the registration counters affect neither routes
-     * nor indexes. Only these values may be updated under the read lock, with {@code computeIfPresent}.
+     * (broker name, address) → registered broker. The heartbeat time and the registration counters affect neither
+     * routes nor indexes. Only these values may be updated under the read lock, with {@code computeIfPresent}.
      */
     final ConcurrentNavigableMap<BrokerKey, BrokerLiveInfo> brokerLiveTable = new ConcurrentSkipListMap<>();
 

@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves one connection: passes its requests to the dispatcher, pauses reading while too many requests or responses are
- * pending or a frame waits for the inbound quota, and closes the connection on errors. The last handler of the pipeline.
+ * pending or a frame waits for the inbound quota, and closes the connection on errors. The last handler of the
+ * pipeline.
  */
 final class ConnectionHandler extends ChannelInboundHandlerAdapter implements FrameListener, Responder {
     private static final Logger log = LoggerFactory.getLogger(RemotingServer.class);

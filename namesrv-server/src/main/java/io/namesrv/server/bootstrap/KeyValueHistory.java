@@ -17,8 +17,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Records when the key/value settings of this server changed, so that a starting server can distinguish a change that it
- * has missed from an outdated value. The changes of single keys are not persisted. Thread-safe.
+ * Records when the key/value settings of this server changed, so that a starting server can distinguish a change that
+ * it has missed from an outdated value. The changes of single keys are not persisted. Thread-safe.
  */
 public final class KeyValueHistory implements KVConfigManager.Listener {
     /** The limit for the estimated size of the recorded keys. Above it, the oldest changes are forgotten. */

@@ -40,8 +40,8 @@ final class KeyValueMerge {
     }
 
     /**
-     * Copies the changes that this server has missed. The peer may have missed changes too, so an existing value changes
-     * only if the peer has received a change of this key after the last change of this server.
+     * Copies the changes that this server has missed. The peer may have missed changes too, so an existing value
+     * changes only if the peer has received a change of this key after the last change of this server.
      *
      * @param ownAge the age of the last change of this server
      */

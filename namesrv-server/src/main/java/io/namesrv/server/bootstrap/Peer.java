@@ -23,8 +23,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
- * Sends the queries of a bootstrap to one name server. Apache's 4.x servers do not respond to request codes that they do
- * not know, so only {@link #confirmedMembers} uses a code that they lack.
+ * Sends the queries of a bootstrap to one name server. Apache's 4.x servers do not respond to request codes that they
+ * do not know, so only {@link #confirmedMembers} uses a code that they lack.
  */
 final class Peer {
     /** The time in which a peer must respond to each query, including the time to connect. */

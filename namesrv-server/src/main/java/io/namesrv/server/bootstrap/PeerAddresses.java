@@ -46,8 +46,8 @@ public final class PeerAddresses {
     }
 
     /**
-     * Returns {@code host:port} for each address of a name. Blocks for the lookup. A name with only one address stays as
-     * it is, because a TLS proxy may select the server by its name.
+     * Returns {@code host:port} for each address of a name. Blocks for the lookup. A name with only one address stays
+     * as it is, because a TLS proxy may select the server by its name.
      */
     List<String> resolve(String name) throws IOException {
         InetSocketAddress server = HostPort.parse(name).orElseThrow(() -> new IOException("invalid address"));

@@ -30,7 +30,10 @@ import org.slf4j.LoggerFactory;
 public final class PeerBootstrap {
     private static final Logger log = LoggerFactory.getLogger(PeerBootstrap.class);
 
-    /** The time in which peers must list their brokers if the snapshot has brokers. The start is delayed by less than 1 s. */
+    /**
+     * The time in which peers must list their brokers if the snapshot has brokers. The start is delayed by less than 1
+     * s.
+     */
     private static final Duration TIMEOUT_WITH_SNAPSHOT = Duration.ofMillis(800);
 
     /**
@@ -100,8 +103,9 @@ public final class PeerBootstrap {
         }
     }
 
-    /** Returns the peer whose routes were loaded; empty if the tables are still empty. In that case, corrects the brokers of
-     * {@link #snapshot} if a peer has listed its own. */
+    /**
+     * Returns the peer whose routes were loaded; empty if the tables are still empty. In that case, corrects the
+     * brokers of {@link #snapshot} if a peer has listed its own. */
     private Optional<Peer> loadFromBestPeer(PeerSurvey survey) {
         PeerReader reader = new PeerReader(config);
         boolean hasSnapshot = !snapshot.members().isEmpty();

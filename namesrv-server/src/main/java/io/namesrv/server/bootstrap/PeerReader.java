@@ -42,7 +42,9 @@ final class PeerReader {
      */
     private static final int BATCH_SIZE = ClientOptions.DEFAULT.pendingMax() / 2;
 
-    /** The time for a provisional broker whose remaining time is unknown: the longest interval between registrations. */
+    /**
+     * The time for a provisional broker whose remaining time is unknown: the longest interval between registrations.
+     */
     private static final long UNKNOWN_REMAINING_MILLIS = 60_000;
 
     /** A member that each group in a cluster list has since 5.0. The version in a header depends on a setting. */
@@ -68,7 +70,10 @@ final class PeerReader {
         return state.isPresent() ? state.get() : new PeerState(members(peer, response.bodyBytes()), false);
     }
 
-    /** Returns the brokers of a cluster list. It contains the registered IDs, whereas a route shows an acting master as 0. */
+    /**
+     * Returns the brokers of a cluster list. It contains the registered IDs, whereas a route shows an acting master as
+     * 0.
+     */
     private List<Member> members(Peer peer, byte[] clusterList) throws IOException {
         Collection<BrokerData> groups =
                 ResponseBodyParser.clusterInfo(clusterList).brokerAddrTable().values();

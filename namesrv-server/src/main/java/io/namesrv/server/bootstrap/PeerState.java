@@ -62,9 +62,9 @@ record PeerState(List<Member> members, boolean providesTables) {
     }
 
     /**
-     * Returns whether the brokers of the snapshot that this server does not list count as dead. This assumption is needed
-     * only for a server that lists no removed brokers. It may have just started, so it must have confirmed two thirds of
-     * the snapshot's groups.
+     * Returns whether the brokers of the snapshot that this server does not list count as dead. This assumption is
+     * needed only for a server that lists no removed brokers. It may have just started, so it must have confirmed two
+     * thirds of the snapshot's groups.
      */
     boolean supersedes(RouteSnapshot snapshot) {
         Set<String> groups = groupNames(snapshot.members());

@@ -38,8 +38,8 @@ final class PeerSurvey implements AutoCloseable {
     /** A peer that has responded. */
     record Candidate(Peer peer, PeerState state) {
         /**
-         * Prefers the peer that provides the most live brokers. A provisional broker counts half, because it may be dead.
-         * Among equal peers, the one that reports more about its tables is first.
+         * Prefers the peer that provides the most live brokers. A provisional broker counts half, because it may be
+         * dead. Among equal peers, the one that reports more about its tables is first.
          */
         static final Comparator<Candidate> BEST_FIRST = Comparator.comparing(
                 Candidate::state,

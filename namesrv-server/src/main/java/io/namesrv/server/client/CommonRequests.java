@@ -72,8 +72,8 @@ final class CommonRequests {
     }
 
     /**
-     * Creates a request that restores the declared permissions of a broker. A server that does not know the field {@code
-     * restoreBroker} changes nothing, because the field {@code brokerName} names no broker.
+     * Creates a request that restores the declared permissions of a broker. A server that does not know the field
+     * {@code restoreBroker} changes nothing, because the field {@code brokerName} names no broker.
      */
     static RequestSpec<Optional<RestoredWritePerm>> restoreWritePerm(String brokerName) {
         return RequestSpec.of(

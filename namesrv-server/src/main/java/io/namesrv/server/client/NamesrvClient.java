@@ -204,7 +204,8 @@ public final class NamesrvClient implements AutoCloseable {
 
     /**
      * Restores the permissions that a broker declared at all servers. Unlike {@link #addWritePerm}, never makes a
-     * read-only topic writable. Servers without this feature, such as Apache's, change nothing and return an empty value.
+     * read-only topic writable. Servers without this feature, such as Apache's, change nothing and return an empty
+     * value.
      */
     public CompletableFuture<Answers<Optional<RestoredWritePerm>>> restoreWritePerm(String brokerName) {
         return servers.queryAll(CommonRequests.restoreWritePerm(brokerName));

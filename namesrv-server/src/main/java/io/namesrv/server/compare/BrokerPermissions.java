@@ -7,7 +7,9 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** The topics of one broker group in the routes of one server, by write permission. Thread-safe; the sets are sorted. */
+/**
+ * The topics of one broker group in the routes of one server, by write permission. Thread-safe; the sets are sorted.
+ */
 record BrokerPermissions(Set<String> writable, Set<String> readOnly) {
     /** A topic that every broker creates with write permission. */
     static final String SELF_TEST_TOPIC = "SELF_TEST_TOPIC";

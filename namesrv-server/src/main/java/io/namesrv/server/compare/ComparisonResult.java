@@ -20,7 +20,8 @@ import java.util.Set;
  * @param union the numbers of clusters, brokers and topics that at least one server has
  * @param topics the number of topics whose routes were compared
  * @param differences the differences sorted by kind; empty if all servers agree
- * @param notes differences without an effect on clients or without a remedy, and settings that could not be compared; sorted by kind
+ * @param notes differences without an effect on clients or without a remedy, and settings that could not be compared;
+ *     sorted by kind
  * @param omitted how often a difference was found but not reported, because the maximum number of differences was
  *     reached
  * @param differingGroups the broker groups that differ, keyed by group name and then by server address

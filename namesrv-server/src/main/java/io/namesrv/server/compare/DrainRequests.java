@@ -13,8 +13,8 @@ import java.util.Optional;
  * Sends the requests of one drain or undo, and records their results by server address. Not thread-safe.
  *
  * <p>An undo has two steps. First, the servers that store the declared permissions restore them, which can be repeated.
- * The other servers have only the plain request 327, which makes read-only topics writable. They get this request only if
- * their routes show a drain.
+ * The other servers have only the plain request 327, which makes read-only topics writable. They get this request only
+ * if their routes show a drain.
  */
 final class DrainRequests {
     private final String broker;

@@ -6,7 +6,10 @@ import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.LogRateLimiter;
 import java.time.Duration;
 
-/** Records an event for each connection that is rejected, throttled or closed because of a limit, at most 20 events in 10 seconds. */
+/**
+ * Records an event for each connection that is rejected, throttled or closed because of a limit, at most 20 events in
+ * 10 seconds.
+ */
 public final class ConnectionLimitEventListener implements ConnectionListener {
     private final EventLog eventLog;
     private final LogRateLimiter limiter = new LogRateLimiter(20, Duration.ofSeconds(10));

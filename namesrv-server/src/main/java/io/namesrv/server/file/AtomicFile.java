@@ -17,11 +17,12 @@ import org.slf4j.LoggerFactory;
 /**
  * A file that is replaced atomically: even after a crash, readers find either the previous or the new content.
  *
- * <p>A write creates {@code name.namesrv-tmp} in the same directory, syncs it, keeps the previous file as {@code name.prev},
- * renames the new file to {@code name}, and syncs the directory. New files have mode 0600 and new directories 0700;
- * existing files keep their mode. If the process runs as root, new files get the owner of the directory, and existing
- * files keep their owner. If {@code name} is a symbolic link, its target is replaced. If {@code name} cannot be
- * replaced, for example because it is mounted into a container, it is overwritten (see {@link InPlaceWriter}).
+ * <p>A write creates {@code name.namesrv-tmp} in the same directory, syncs it, keeps the previous file as
+ * {@code name.prev}, renames the new file to {@code name}, and syncs the directory. New files have mode 0600 and new
+ * directories 0700; existing files keep their mode. If the process runs as root, new files get the owner of the
+ * directory, and existing files keep their owner. If {@code name} is a symbolic link, its target is replaced. If
+ * {@code name} cannot be replaced, for example because it is mounted into a container, it is overwritten (see
+ * {@link InPlaceWriter}).
  *
  * <p>The names of unfinished files contain the name of this program, because operators use names such as {@code
  * name.tmp} and {@code name.new} for their drafts.
@@ -198,7 +199,8 @@ public final class AtomicFile {
     }
 
     /**
-     * Returns the path to read the content from. After an interrupted in-place write, this path is {@code name.namesrv-new}.
+     * Returns the path to read the content from. After an interrupted in-place write, this path is
+     * {@code name.namesrv-new}.
      */
     public Path current() throws IOException {
         Path file = target();

@@ -113,8 +113,8 @@ public final class DataFileLock implements AutoCloseable {
     }
 
     /**
-     * Writes the process ID for the messages of other servers, unless the file has other content. The lock holds even if
-     * this fails.
+     * Writes the process ID for the messages of other servers, unless the file has other content. The lock holds even
+     * if this fails.
      */
     private void writeProcessId(FileChannel channel) {
         try {

@@ -11,8 +11,8 @@ import java.nio.file.StandardOpenOption;
 /**
  * Overwrites files that cannot be replaced by a rename, such as a file that is mounted into a container.
  *
- * <p>The complete new content is first stored as {@code name.namesrv-new}. While this file exists, it contains the valid content
- * of {@code name}, because the process may have ended before {@code name} was completely written.
+ * <p>The complete new content is first stored as {@code name.namesrv-new}. While this file exists, it contains the
+ * valid content of {@code name}, because the process may have ended before {@code name} was completely written.
  */
 final class InPlaceWriter {
     private static final String PENDING = ".namesrv-new";

@@ -6,11 +6,10 @@ import java.util.function.Consumer;
 
 /**
  * Runs the scanner for expired brokers and monitors it. If no scan completes within {@value #MAX_MISSED_SCANS}
- * intervals, for example because the scanner hangs or always throws, the watchdog reports a fatal error. The routes would
- * otherwise contain dead brokers forever, and a second scanner would wait for the same lock.
+ * intervals, for example because the scanner hangs or always throws, the watchdog reports a fatal error. The routes
+ * would otherwise contain dead brokers forever, and a second scanner would wait for the same lock.
  */
 public final class ScannerWatchdog implements Runnable, AutoCloseable {
-
     private static final int MAX_MISSED_SCANS = 12;
 
     /** The watchdog ignores delays up to this number of milliseconds, because they can occur on a busy machine. */
@@ -39,14 +38,12 @@ public final class ScannerWatchdog implements Runnable, AutoCloseable {
         this.interval = interval;
         this.clock = clock;
         this.onFatalError = onFatalError;
-
         this.lastProgress = clock.millis();
     }
 
     /** Starts the scanner. The first scan runs after one interval. */
     public synchronized void start() {
         lastProgress = clock.millis();
-
         jobScheduler.scheduleWithFixedDelay(interval, "expired broker scanner", this::scanOnce);
     }
 

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  *
  * <p>The builder starts the server of the distribution on a free loopback port, sends it common requests ({@link
  * TrainingRequests}), and stops it. The JVM writes the archive when it exits. A second server acts as its bootstrap
- * peer. Both run in a temporary directory with default settings, so they use no file and no port of an installed server.
+ * peer. Both run in a temporary directory with default settings, so they use no file and no port of an installed
+ * server.
  */
 public final class CdsArchiveBuilder {
     private static final Pattern STARTED = Pattern.compile("boot success\\..*, address (\\S+:\\d+)\\R");

@@ -4,7 +4,8 @@ import io.namesrv.remoting.GlobalInboundQuota;
 
 /**
  * Thrown when the quota for decoded requests is used up. The request can be retried unless it needs more than the whole
- * quota. The exception has no stack trace, because stack traces are expensive and remote peers can cause many exceptions.
+ * quota. The exception has no stack trace, because stack traces are expensive and remote peers can cause many
+ * exceptions.
  */
 final class QuotaExceededException extends RuntimeException {
     private final long neededBytes;

@@ -68,7 +68,6 @@ public final class RegistrationDecoder {
         requireValid("brokerAddr", validator.checkAddress(broker.brokerAddr()));
         requireValid("haServerAddr", validator.checkText(header.haServerAddr()));
         requireValid("__ZONE_NAME", validator.checkText(header.zoneName()));
-
         RemotingCommand command = request.command();
         if (header.bodyCrc32() != 0 && header.bodyCrc32() != command.readBody(RegistrationDecoder::crc32)) {
             throw reject(RegistrationRejection.CRC, "crc32 not match");

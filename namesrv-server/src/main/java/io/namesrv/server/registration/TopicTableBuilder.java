@@ -30,7 +30,6 @@ final class TopicTableBuilder {
     private static final int RESERVATION_BATCH_BYTES = 16 << 10;
 
     private final NameValidator validator;
-
     private final GlobalInboundQuota.DecodeReservation reservation;
     private int unreservedBytes;
     private final List<TopicConfig> topics = new ArrayList<>();
@@ -41,7 +40,6 @@ final class TopicTableBuilder {
 
     TopicTableBuilder(NameValidator validator, GlobalInboundQuota.DecodeReservation reservation) {
         this.validator = validator;
-
         this.reservation = reservation;
     }
 
@@ -78,13 +76,12 @@ final class TopicTableBuilder {
         reserve(TOPIC_BYTES + 2 * topic.topicName().length());
     }
 
-    /** Skips an entry without a valid topic.  */
+    /** Skips an entry without a valid topic. */
     void skip() {
         size++;
     }
 
     void add(TopicQueueMappingInfo mapping) {
-
         if (validator.checkMapping(mapping).isEmpty()) {
             mappings.add(mapping);
             reserve(MAPPING_BYTES);

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Fails a test whose broker does what no real broker does. A real broker never returns to an older data version, whatever
- * the server responds, and it changes its topics only together with its data version. With one version, it can send
- * a changed topic first and its whole table afterwards. Thread-safe.
+ * Fails a test whose broker does what no real broker does. A real broker never returns to an older data version,
+ * whatever the server responds, and it changes its topics only together with its data version. With one version, it can
+ * send a changed topic first and its whole table afterwards. Thread-safe.
  */
 public final class BrokerHistory {
     private final Map<List<String>, TestBroker> lastByBroker = new HashMap<>();

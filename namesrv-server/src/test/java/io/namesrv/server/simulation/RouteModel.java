@@ -57,8 +57,8 @@ final class RouteModel {
     /**
      * Checks the routes of a group at a server.
      *
-     * @param settled whether dead brokers and unconfirmed topics have expired. Before that, only the routes of a running
-     *     master are predictable.
+     * @param settled whether dead brokers and unconfirmed topics have expired. Before that, only the routes of a
+     *     running master are predictable.
      */
     void verify(SimulatedServer server, SimulatedGroup group, boolean settled) throws IOException {
         if (!settled && group.master().isEmpty()) {
