@@ -78,7 +78,7 @@ public final class BrokerKeepAlive implements ConnectionListener {
 
     @Override
     public void closed(Connection connection, CloseReason reason) {
-        if (keepsBrokers(reason)) {
+        if (keepsBrokers(reason) && reason != CloseReason.SHUTDOWN) { // no thread may outlive the server
             detached.put(new ConnectionId(connection.id()), host(connection));
             if (reason == CloseReason.LIMIT) {
                 throttled(connection, reason.name());

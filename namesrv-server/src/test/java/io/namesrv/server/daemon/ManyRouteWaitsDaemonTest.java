@@ -109,7 +109,7 @@ final class ManyRouteWaitsDaemonTest {
 
             addWatchers(peers, padded, WATCHERS);
 
-            assertThat(threads()).isEqualTo(threadsBefore);
+            assertThat(threads()).isLessThanOrEqualTo(threadsBefore);
             assertThat(usedHeap() - heapBefore).isLessThan(30L << 20); // the requests contained 100 MB of fields
             assertThat(first.request(Request.of(105).with("topic", "t2")).code())
                     .isZero();
