@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class KeyValueMerge {
     private static final Logger log = LoggerFactory.getLogger(KeyValueMerge.class);
 
-    private final LogRateLimiter replacements = new LogRateLimiter(100, Duration.ofMinutes(1));
+    private final LogRateLimiter warnings = new LogRateLimiter(100, Duration.ofMinutes(1));
     private final KVConfigManager kvConfig;
     private final List<CompletionStage<KVUpdateResult>> writes = new ArrayList<>();
 
@@ -78,12 +78,15 @@ final class KeyValueMerge {
             if (previous.get().equals(value) || namespace.equals(NAMESPACE_WRITE_PERM_WIPED)) {
                 return;
             }
-            replacements.warn(
+            warnings.warn(
                     log,
                     "key/value setting replaced by that of the bootstrap peer namespace={} key={} previous={}",
                     UntrustedText.sanitizeForLog(namespace),
                     UntrustedText.sanitizeForLog(key),
                     UntrustedText.sanitizeForLog(previous.get()));
+        } else if (namespace.equals(NAMESPACE_WRITE_PERM_WIPED)) {
+            warnings.warn(
+                    log, "sticky drain loaded from the bootstrap peer broker={}", UntrustedText.sanitizeForLog(key));
         }
         writes.add(kvConfig.putKVConfig(namespace, key, value));
     }

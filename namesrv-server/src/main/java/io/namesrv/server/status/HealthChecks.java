@@ -123,7 +123,7 @@ public final class HealthChecks {
                 peersAhead.isEmpty(),
                 peersAhead.isEmpty()
                         ? "this server has brokers, or no peer has any"
-                        : "none is registered here, but at " + String.join(";", peersAhead)
+                        : "no broker is registered here, but some are at " + String.join(";", peersAhead)
                                 + "; add this server to namesrvAddr of the brokers");
     }
 

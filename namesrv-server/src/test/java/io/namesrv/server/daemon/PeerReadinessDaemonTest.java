@@ -50,7 +50,7 @@ final class PeerReadinessDaemonTest {
 
         assertThat(status("/readyz")).isEqualTo(503);
         assertThat(http.get("/readyz").body())
-                .isEqualTo("[-]brokers none is registered here, but at 127.0.0.1:" + peer.port()
+                .isEqualTo("[-]brokers no broker is registered here, but some are at 127.0.0.1:" + peer.port()
                         + "; add this server to namesrvAddr of the brokers\nfailed\n");
         assertThat(status("/livez")).isEqualTo(200);
 
