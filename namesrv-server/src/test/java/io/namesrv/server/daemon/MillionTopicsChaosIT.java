@@ -62,12 +62,13 @@ final class MillionTopicsChaosIT {
     }
 
     @Test
-    void default_memory_limit_rejects_further_topics_and_keeps_the_routes() throws Exception {
+    void default_memory_limit_skips_further_topics_and_keeps_the_routes() throws Exception {
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv")) {
             port = daemon.awaitStarted();
 
-            assertThat(registerUntilRejected().remark())
-                    .matches("register broker failed, routeTablesMax: the limit of \\d+ is reached");
+            assertThat(registerUntilRejected()).isEqualTo(Reply.SUCCESS);
+            assertThat(admin.get("/api/v1/events?kind=limit_hit").body())
+                    .containsPattern("topics skipped, routeTablesMax: the limit of \\d+ is reached");
             System.out.println("topics within the default of routeTablesMax: "
                     + admin.json("/api/v1/status").get("topics"));
             assertRoutes(TOPICS * 3 / 4);

@@ -46,7 +46,6 @@ final class PauseChaosIT {
 
                 daemon.signal("STOP");
                 long suspendedAt = System.nanoTime();
-                reconnecting.close();
                 int heartbeats = 0;
                 while (since(suspendedAt).compareTo(PAUSE) < 0) {
                     heartbeats++;
@@ -54,6 +53,7 @@ final class PauseChaosIT {
                         liveBrokers.get(i - 1).send(broker(i).heartbeat());
                     }
                     Thread.sleep(HEARTBEAT.toMillis());
+                    reconnecting.close(); // not earlier, because threads can still run when the signal has been sent
                 }
                 daemon.signal("CONT");
                 long resumedAt = System.nanoTime();
