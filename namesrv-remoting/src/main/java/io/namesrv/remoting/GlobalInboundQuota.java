@@ -47,7 +47,7 @@ public final class GlobalInboundQuota {
         this.received = new BufferQuota("inbound", this.limit, limitSetting, CloseReason.LIMIT);
     }
 
-    /** Returns the limit in bytes; {@link Long#MAX_VALUE} if there is none. */
+    /** Returns the limit in bytes, or {@link Long#MAX_VALUE} if the quota is unlimited. */
     public long limit() {
         return limit;
     }

@@ -28,6 +28,7 @@ import java.util.TreeMap;
 final class RouteRestore {
     private final RouteTables tables;
     private final RouteTableLimits limits;
+    private final RouteTableQuota quota;
     private final RouteTransaction transaction;
     private final long now;
     private final long timeoutMillis;
@@ -38,6 +39,7 @@ final class RouteRestore {
     private RouteRestore(RouteTables tables, RouteTableLimits limits, long now, long timeoutMillis) {
         this.tables = tables;
         this.limits = limits;
+        this.quota = new RouteTableQuota(tables, limits);
         this.transaction = new RouteTransaction(tables);
         this.now = now;
         this.timeoutMillis = timeoutMillis;
@@ -119,7 +121,7 @@ final class RouteRestore {
 
     /** Restored topics are known topics, so only the memory limit with its reserve applies to them. */
     private boolean hasMemory() {
-        return new RouteTableQuota(tables, limits).checkReserve(1).isEmpty();
+        return quota.checkReserve(1).isEmpty();
     }
 
     private static boolean containsBroker(List<TopicQueueEntry> queues, String brokerName) {

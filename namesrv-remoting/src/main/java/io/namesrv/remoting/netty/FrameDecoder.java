@@ -48,7 +48,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private @Nullable FrameReadTimeout readTimeout;
     private int unfinishedBytes;
 
-    /** The size of the frame that is being stored; 0 if there is none, or if its size is not known yet. */
+    /** The size of the current frame in bytes; 0 between frames, and until the decoder has checked the lengths. */
     private int currentFrameBytes;
 
     /** The bytes of an oversized frame that have not been skipped yet. */

@@ -75,7 +75,6 @@ public final class PeerBootstrap {
      * @param snapshotWriter saves the routes of a peer, so that the start does not wait for the disk
      */
     public void run(Executor snapshotWriter) {
-
         Optional<PeerSurvey> survey = startSurvey(); // the peers respond while the snapshot is read
         Optional<RouteSnapshot> saved;
         Optional<Peer> source;

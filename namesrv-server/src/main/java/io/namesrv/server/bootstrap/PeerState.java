@@ -73,7 +73,7 @@ record PeerState(List<Member> members, boolean providesTables) {
         return !providesTables && 3 * groups.size() >= 2 * total;
     }
 
-    private static Set<String> groupNames(List<Member> members) {
+    static Set<String> groupNames(List<Member> members) {
         return members.stream()
                 .map(member -> member.broker().brokerName())
                 .collect(Collectors.toCollection(HashSet::new));

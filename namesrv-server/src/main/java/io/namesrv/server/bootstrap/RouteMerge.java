@@ -46,9 +46,7 @@ final class RouteMerge {
     static RouteSnapshot ofBrokers(RouteSnapshot snapshot, PeerState peer) {
         RouteMerge merge = new RouteMerge();
         merge.addMembers(peer.supersedes(snapshot) ? List.of() : snapshot.members(), peer);
-        Set<String> savedGroups = snapshot.members().stream()
-                .map(member -> member.broker().brokerName())
-                .collect(Collectors.toSet());
+        Set<String> savedGroups = PeerState.groupNames(snapshot.members());
         merge.members.removeIf(member -> !savedGroups.contains(member.broker().brokerName()));
         return new RouteSnapshot(0, merge.members, snapshot.topics(), snapshot.mappings());
     }
@@ -82,11 +80,11 @@ final class RouteMerge {
                         || other.brokerAddr().equals(broker.brokerAddr()));
     }
 
-    /** A negative ID, which a DLedger node has until it gets a role, is never the smallest. */
+    /** A broker without a role never has the smallest ID. */
     private boolean hasSmallestId(Broker broker) {
-        return broker.brokerId() >= 0
+        return broker.hasRole()
                 && groups.getOrDefault(broker.brokerName(), List.of()).stream()
-                        .noneMatch(other -> other.brokerId() >= 0 && other.brokerId() < broker.brokerId());
+                        .noneMatch(other -> other.hasRole() && other.brokerId() < broker.brokerId());
     }
 
     private boolean usesSavedRows(String brokerName) {
