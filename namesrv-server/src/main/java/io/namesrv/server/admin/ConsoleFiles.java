@@ -67,9 +67,9 @@ public final class ConsoleFiles {
         });
     }
 
-    /** Reads a resource of this package; empty if it does not exist. */
+    /** Reads a resource of the admin server; empty if it does not exist. */
     static Optional<byte[]> readResource(String name) {
-        try (InputStream in = ConsoleFiles.class.getResourceAsStream(name)) {
+        try (InputStream in = ConsoleFiles.class.getResourceAsStream("/io/namesrv/server/admin/" + name)) {
             return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

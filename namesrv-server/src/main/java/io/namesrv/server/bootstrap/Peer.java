@@ -7,9 +7,9 @@ import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.client.ResponseBodyParser;
+import io.namesrv.server.protocol.QueryFields;
 import io.namesrv.server.protocol.RequestHeaders;
 import io.namesrv.server.view.AddressView;
-import io.namesrv.server.view.AddressViews;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -118,7 +118,7 @@ final class Peer {
     private <T> CompletableFuture<T> query(
             int code, Map<String, String> fields, byte[] body, Function<RemotingCommand, T> reader) {
         Map<String, String> allFields = new HashMap<>(fields);
-        allFields.put(AddressViews.HEADER_FIELD, AddressView.NONE.name()); // the addresses that the brokers registered
+        allFields.put(QueryFields.ADDRESS_VIEW, AddressView.NONE.name()); // the addresses that the brokers registered
         return connection
                 .send(RemotingCommand.request(code, allFields).withBody(body), REQUEST_TIMEOUT)
                 .thenApply(timed -> reader.apply(timed.command()));

@@ -34,7 +34,8 @@ final class CheckConfigCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<Finding> findings = PreflightCheck.check(cliContext, Optional.ofNullable(configFile));
+        List<Finding> findings = PreflightCheck.check(
+                cliContext.properties(), cliContext.environment(), Optional.ofNullable(configFile));
         if (json) {
             printJson(findings);
         } else {

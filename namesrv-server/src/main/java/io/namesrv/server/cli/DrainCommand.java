@@ -28,12 +28,6 @@ import picocli.CommandLine.Parameters;
         footer = "Exit codes: 0 successful at all servers; 1 a server rejected the request, did not respond or still"
                 + " returns the broker as writable, or no server knows the broker; 69 no server responds.")
 final class DrainCommand implements Callable<Integer> {
-    /**
-     * The time after which all producers have refreshed their routes. Producers refresh their routes every 30 s. The
-     * time is twice this interval, so that a producer can miss one refresh.
-     */
-    static final Duration ROUTE_REFRESH_TIME = Duration.ofSeconds(60);
-
     private static final Duration COUNTDOWN_INTERVAL = Duration.ofSeconds(10);
 
     @Parameters(paramLabel = "BROKER", description = "name of the broker group, for example broker-a")
@@ -89,7 +83,7 @@ final class DrainCommand implements Callable<Integer> {
             }
             terminal.flush();
             if (wait && result.known() && result.lastSuccess().isPresent()) {
-                waitUntil(result.lastSuccess().get().plus(ROUTE_REFRESH_TIME));
+                waitUntil(result.lastSuccess().get().plus(DrainResultPrinter.ROUTE_REFRESH_TIME));
             }
             return exitCode(result);
         } catch (IOException | IllegalArgumentException e) {

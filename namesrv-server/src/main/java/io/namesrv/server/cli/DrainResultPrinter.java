@@ -23,6 +23,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts the result of a drain to text and JSON. */
 final class DrainResultPrinter {
+    /**
+     * The time after which all producers have refreshed their routes. Producers refresh their routes every 30 s. The
+     * time is twice this interval, so that a producer can miss one refresh.
+     */
+    static final Duration ROUTE_REFRESH_TIME = Duration.ofSeconds(60);
+
     private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     private static final String DRAIN_NOTE =
@@ -71,7 +77,7 @@ final class DrainResultPrinter {
             return lines;
         }
         result.lastSuccess().ifPresent(last -> {
-            Instant refreshedAt = last.plus(DrainCommand.ROUTE_REFRESH_TIME);
+            Instant refreshedAt = last.plus(ROUTE_REFRESH_TIME);
             long remainingSeconds = Math.max(
                     0, Duration.between(now, refreshedAt).plusMillis(999).toSeconds());
             lines.add("All producers will have refreshed their routes at "
@@ -142,7 +148,7 @@ final class DrainResultPrinter {
         json.put(
                 "noticedAt",
                 result.lastSuccess()
-                        .map(last -> last.plus(DrainCommand.ROUTE_REFRESH_TIME)
+                        .map(last -> last.plus(ROUTE_REFRESH_TIME)
                                 .truncatedTo(ChronoUnit.MILLIS)
                                 .toString())
                         .orElse(null));

@@ -11,6 +11,7 @@ import io.namesrv.server.admin.NameServerList;
 import io.namesrv.server.client.NamesrvClient;
 import io.namesrv.server.client.NamesrvClientOptions;
 import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.ConfigValidator;
 import io.namesrv.server.config.ConfigValidator.Finding;
 import io.namesrv.server.config.ConfigValidator.Level;
@@ -24,7 +25,9 @@ import io.namesrv.server.view.AddressViewsFile;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,18 +47,20 @@ public final class PreflightCheck {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
-    private final CliContext cliContext;
+    private final Map<String, String> properties;
+    private final Map<String, String> environment;
     private final NamesrvConfig config;
     private final List<Finding> findings = new ArrayList<>();
 
-    private PreflightCheck(CliContext cliContext, NamesrvConfig config) {
-        this.cliContext = cliContext;
+    private PreflightCheck(Map<String, String> properties, Map<String, String> environment, NamesrvConfig config) {
+        this.properties = properties;
+        this.environment = environment;
         this.config = config;
     }
 
     /** Returns everything that would prevent a start of this process with these settings. */
     public static List<String> errors(Optional<Path> configFile) {
-        return errors(check(CliContext.ofProcess(), configFile));
+        return errors(check(ConfigLoader.systemProperties(), System.getenv(), configFile));
     }
 
     /** Returns the texts of the errors among the findings. */
@@ -67,13 +72,14 @@ public final class PreflightCheck {
     }
 
     /** Checks the settings, and then everything else that the name server needs to start. */
-    static List<Finding> check(CliContext cliContext, Optional<Path> configFile) {
-        Result checked = ConfigValidator.check(cliContext.properties(), cliContext.environment(), configFile);
+    public static List<Finding> check(
+            Map<String, String> properties, Map<String, String> environment, Optional<Path> configFile) {
+        Result checked = ConfigValidator.check(properties, environment, configFile);
         List<Finding> findings = new ArrayList<>(checked.findings());
         checked.loaded().ifPresent(loaded -> {
             findings.addAll(ConfigValidator.checkMemory(
                     loaded, Runtime.getRuntime().maxMemory(), RemotingServer.directMemoryMax()));
-            findings.addAll(new PreflightCheck(cliContext, loaded.config()).findings());
+            findings.addAll(new PreflightCheck(properties, environment, loaded.config()).findings());
         });
         return findings;
     }
@@ -90,7 +96,7 @@ public final class PreflightCheck {
 
     private void checkSerializeType() {
         try {
-            SerializeType ignored = SerializeType.configured(cliContext.properties(), cliContext.environment());
+            SerializeType ignored = SerializeType.configured(properties, environment);
         } catch (IllegalArgumentException e) {
             error(String.valueOf(e.getMessage()));
         }
@@ -98,8 +104,8 @@ public final class PreflightCheck {
 
     private void checkTls() {
         try {
-            ReloadingSslContexts ignored = new ReloadingSslContexts(
-                    TlsOptionsLoader.load(cliContext.properties(), cliContext.environment(), this::warning));
+            ReloadingSslContexts ignored =
+                    new ReloadingSslContexts(TlsOptionsLoader.load(properties, environment, this::warning));
         } catch (IOException e) {
             String.valueOf(e.getMessage()).lines().forEach(this::error);
         }
@@ -154,12 +160,9 @@ public final class PreflightCheck {
                     config.get(ConfigKeys.ROUTE_SNAPSHOT_DIR).resolve("alive"),
                     "routes are lost at a restart");
         }
-        String logDirectory = cliContext.environment().getOrDefault(LOG_DIR, "");
+        String logDirectory = environment.getOrDefault(LOG_DIR, "");
         if (!logDirectory.isEmpty()
-                && cliContext
-                        .environment()
-                        .getOrDefault("NAMESRV_LOG_FORMAT", "file")
-                        .equals("file")) {
+                && environment.getOrDefault("NAMESRV_LOG_FORMAT", "file").equals("file")) {
             warnUnlessWritable(LOG_DIR, Path.of(logDirectory, "namesrv.log"), "no log files are written");
         }
     }
@@ -332,14 +335,17 @@ public final class PreflightCheck {
     /** Returns whether the admin server or the metrics server of a name server responds at the address. */
     private static boolean isAdminServer(String address) {
         try {
-            HttpURLConnection connection =
-                    new AdminClient(address, Optional.empty()).open("/livez", PROBE_TIMEOUT, Map.of());
+            HttpURLConnection connection = (HttpURLConnection)
+                    URI.create("http://" + address + "/livez").toURL().openConnection(Proxy.NO_PROXY);
+            connection.setConnectTimeout((int) PROBE_TIMEOUT.toMillis());
+            connection.setReadTimeout((int) PROBE_TIMEOUT.toMillis());
+            connection.setInstanceFollowRedirects(false);
             try {
                 return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
             } finally {
                 connection.disconnect();
             }
-        } catch (CliException | IOException ignored) {
+        } catch (IOException | IllegalArgumentException ignored) {
             return false;
         }
     }

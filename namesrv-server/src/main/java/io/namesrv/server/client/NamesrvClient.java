@@ -4,7 +4,7 @@ import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.RequestCode;
-import io.namesrv.server.view.AddressViews;
+import io.namesrv.server.protocol.QueryFields;
 import io.netty.handler.ssl.SslContext;
 import java.time.Duration;
 import java.util.List;
@@ -79,7 +79,7 @@ public final class NamesrvClient implements AutoCloseable {
     private NamesrvClient(NamesrvClient shared, String view) {
         this.remoting = shared.remoting;
         this.servers = shared.servers;
-        this.viewFields = Map.of(AddressViews.HEADER_FIELD, view);
+        this.viewFields = Map.of(QueryFields.ADDRESS_VIEW, view);
     }
 
     /**

@@ -7,7 +7,6 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.json.JsonReader;
-import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.TopicJson;
 import java.io.IOException;
 import java.io.StringReader;
@@ -138,7 +137,7 @@ public final class ResponseBodyParser {
         QueueData queue = TopicJson.readQueue(json);
         requireName(queue.brokerName());
         if (List.of(queue.readQueueNums(), queue.writeQueueNums(), queue.perm(), queue.topicSysFlag())
-                .contains(NameValidator.OUT_OF_RANGE)) {
+                .contains(TopicJson.OUT_OF_RANGE)) {
             throw new JsonFormatException("malformed JSON: queueDatas has a number that exceeds 32 bits");
         }
         return queue;

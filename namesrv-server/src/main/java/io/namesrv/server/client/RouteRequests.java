@@ -4,6 +4,7 @@ import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.protocol.QueryFields;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,10 +15,6 @@ import java.util.function.Function;
 final class RouteRequests {
     static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
-    private static final String VERSION = "routeVersion";
-    private static final String WAIT = "routeWaitMillis";
-    private static final String UNCHANGED = "routeUnchanged";
-
     private RouteRequests() {}
 
     static RequestSpec<RouteAnswer> plain(String topic) {
@@ -26,15 +23,21 @@ final class RouteRequests {
 
     static RequestSpec<RouteAnswer> versioned(String topic, RouteVersion knownVersion) {
         return query(
-                server -> withField(fields(topic), VERSION, knownVersion.textFor(server)), knownVersion, Duration.ZERO);
+                server -> withField(fields(topic), QueryFields.ROUTE_VERSION, knownVersion.textFor(server)),
+                knownVersion,
+                Duration.ZERO);
     }
 
     static RequestSpec<RouteAnswer> waiting(String topic, RouteVersion knownVersion, Duration wait) {
         if (wait.isNegative() || wait.compareTo(WAIT_MAX) > 0) {
             throw new IllegalArgumentException("wait: " + wait + " (expected: 0 to " + WAIT_MAX + ")");
         }
-        Map<String, String> fields = withField(fields(topic), WAIT, Long.toString(wait.toMillis()));
-        return query(server -> withField(fields, VERSION, knownVersion.textFor(server)), knownVersion, wait);
+        Map<String, String> fields =
+                withField(fields(topic), QueryFields.ROUTE_WAIT_MILLIS, Long.toString(wait.toMillis()));
+        return query(
+                server -> withField(fields, QueryFields.ROUTE_VERSION, knownVersion.textFor(server)),
+                knownVersion,
+                wait);
     }
 
     /** Creates a query. If the server waits for a change, its response time is not used to select the fastest server. */
@@ -62,12 +65,12 @@ final class RouteRequests {
 
     private static RouteAnswer read(String server, RemotingCommand response, RouteVersion knownVersion) {
         Optional<RouteVersion> version =
-                response.fields().optional(VERSION).map(text -> new RouteVersion(server, text));
+                response.fields().optional(QueryFields.ROUTE_VERSION).map(text -> new RouteVersion(server, text));
         if (response.code() == ResponseCode.TOPIC_NOT_EXIST) {
             return new RouteAnswer.NoRoute(server, version);
         }
 
-        if (!response.fields().bool(UNCHANGED)) {
+        if (!response.fields().bool(QueryFields.ROUTE_UNCHANGED)) {
             return new RouteAnswer.Found(server, ResponseBodyParser.topicRoute(response.bodyBytes()), version);
         }
         if (!version.equals(Optional.of(knownVersion))) {

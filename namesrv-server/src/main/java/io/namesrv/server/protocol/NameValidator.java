@@ -27,12 +27,6 @@ public final class NameValidator {
     /** The maximum size, in UTF-8 bytes, of texts without a configurable limit, such as zone names. */
     private static final int TEXT_MAX = 255;
 
-    /**
-     * Parsers use this value if a number in a topic's configuration does not fit into 32 bits. Validation rejects this
-     * value in every field.
-     */
-    public static final int OUT_OF_RANGE = Integer.MIN_VALUE;
-
     private static final int QUEUES_MAX = 65536;
     private static final String PUNCTUATION = "%|_-+.:@#";
 
@@ -208,6 +202,6 @@ public final class NameValidator {
         if (perm < 0 || perm > PermName.MAX) {
             return Optional.of("perm is out of range 0.." + PermName.MAX);
         }
-        return topicSysFlag == OUT_OF_RANGE ? Optional.of("topicSysFlag exceeds 32 bits") : Optional.empty();
+        return topicSysFlag == TopicJson.OUT_OF_RANGE ? Optional.of("topicSysFlag exceeds 32 bits") : Optional.empty();
     }
 }

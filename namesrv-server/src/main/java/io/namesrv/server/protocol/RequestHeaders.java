@@ -129,7 +129,8 @@ public final class RequestHeaders {
         private static final long MILLIS_MAX = 30_000;
 
         public static RouteWait from(ExtFields fields) throws RemotingCommandException {
-            long millis = fields.has("routeWaitMillis") ? fields.requiredLong("routeWaitMillis") : 0;
+            long millis =
+                    fields.has(QueryFields.ROUTE_WAIT_MILLIS) ? fields.requiredLong(QueryFields.ROUTE_WAIT_MILLIS) : 0;
             return new RouteWait(Duration.ofMillis(Math.max(0, Math.min(millis, MILLIS_MAX))));
         }
     }

@@ -19,6 +19,9 @@ import java.util.TreeMap;
  * return the members of an object in alphabetical order.
  */
 public final class TopicJson {
+    /** Replaces a number that does not fit into 32 bits. Callers reject this value in every field. */
+    public static final int OUT_OF_RANGE = Integer.MIN_VALUE;
+
     /**
      * The default number of queues, for topics whose JSON does not contain this number. NameServer 4.9.7 and 5.3.3 use
      * the same default.
@@ -36,12 +39,12 @@ public final class TopicJson {
 
     private TopicJson() {}
 
-    /** Reads a topic of a registration. A number that exceeds 32 bits becomes {@link NameValidator#OUT_OF_RANGE}. */
+    /** Reads a topic of a registration. A number that exceeds 32 bits becomes {@link #OUT_OF_RANGE}. */
     public static TopicConfig readTopic(JsonReader json) {
         return readQueueConfig(json, "topicName", DEFAULT_QUEUES, DEFAULT_PERM);
     }
 
-    /** Reads the queues of a route. A number that exceeds 32 bits becomes {@link NameValidator#OUT_OF_RANGE}. */
+    /** Reads the queues of a route. A number that exceeds 32 bits becomes {@link #OUT_OF_RANGE}. */
     public static QueueData readQueue(JsonReader json) {
         TopicConfig config = readQueueConfig(json, "brokerName", 0, 0);
         return config.queuesOn(config.topicName());
@@ -76,11 +79,11 @@ public final class TopicJson {
     private static int readInt(JsonReader json) {
         long integer = json.tryPlainInteger();
         if (integer != JsonReader.NOT_PLAIN) {
-            return integer == (int) integer ? (int) integer : NameValidator.OUT_OF_RANGE;
+            return integer == (int) integer ? (int) integer : OUT_OF_RANGE;
         }
         String text = json.stringOrText();
         if (text.length() > NUMBER_MAX) {
-            return NameValidator.OUT_OF_RANGE;
+            return OUT_OF_RANGE;
         }
         try {
             return Integer.parseInt(text);
@@ -95,7 +98,7 @@ public final class TopicJson {
             BigDecimal number = new BigDecimal(text).stripTrailingZeros();
             if (number.scale() <= 0) {
                 boolean fits = number.compareTo(BigDecimal.valueOf(number.intValue())) == 0;
-                return fits ? number.intValue() : NameValidator.OUT_OF_RANGE;
+                return fits ? number.intValue() : OUT_OF_RANGE;
             }
         } catch (NumberFormatException ignored) {
             // rejected below, like a fraction

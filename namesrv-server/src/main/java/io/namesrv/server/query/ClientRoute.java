@@ -6,6 +6,7 @@ import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.protocol.QueryFields;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
 import io.namesrv.server.query.RouteQuery.BodyVariant;
 import io.namesrv.server.view.AddressView;
@@ -32,8 +33,6 @@ record ClientRoute(
         String orderTopicConf) {
     /** The second line of the remark in a response with code 17, as in NameServer 5.3.3. */
     private static final String FAQ = "\nSee https://rocketmq.apache.org/docs/bestPractice/06FAQ for further details.";
-
-    private static final String VERSION_FIELD = "routeVersion";
 
     /** Returns the remark for a topic without a route. */
     static String notFoundRemark(String topic) {
@@ -75,7 +74,7 @@ record ClientRoute(
     RemotingCommand toResponse(RouteQuery query, Function<BodyVariant, byte[]> bodies) {
         RemotingCommand response = unversionedResponse(query, bodies);
         return isVersionedFor(query)
-                ? response.withExtField(VERSION_FIELD, version().textFor(view))
+                ? response.withExtField(QueryFields.ROUTE_VERSION, version().textFor(view))
                 : response;
     }
 
@@ -84,7 +83,7 @@ record ClientRoute(
             return RemotingCommand.error(ResponseCode.TOPIC_NOT_EXIST, notFoundRemark(topic));
         }
         return isUnchangedFor(query)
-                ? RemotingCommand.success().withExtField("routeUnchanged", "true")
+                ? RemotingCommand.success().withExtField(QueryFields.ROUTE_UNCHANGED, "true")
                 : RemotingCommand.success(bodies.apply(query.variant()));
     }
 

@@ -3,6 +3,7 @@ package io.namesrv.server.query;
 import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
+import io.namesrv.server.protocol.QueryFields;
 import io.namesrv.server.protocol.RequestHeaders.GetRouteInfo;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import java.util.Optional;
@@ -22,7 +23,7 @@ record RouteQuery(String topic, BodyVariant variant, Optional<String> knownVersi
         GetRouteInfo header = GetRouteInfo.from(fields);
         BodyVariant variant =
                 new BodyVariant(Dialect.ofRoute(header.acceptStandardJsonOnly(), request.version()), header.zoneName());
-        return new RouteQuery(header.topic(), variant, fields.optional("routeVersion"));
+        return new RouteQuery(header.topic(), variant, fields.optional(QueryFields.ROUTE_VERSION));
     }
 
     /** Returns the total length of the topic and the zone name, in characters. */

@@ -7,6 +7,7 @@ import io.namesrv.remoting.FastPathHandler;
 import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.protocol.QueryFields;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.query.RouteQuery.BodyVariant;
@@ -31,11 +32,11 @@ import org.jspecify.annotations.Nullable;
 public final class RouteResponseCache implements FastPathHandler {
     private static final byte[] TOPIC = ascii("topic");
     private static final byte[] STANDARD_JSON = ascii("acceptStandardJsonOnly");
-    private static final byte[] VIEW = ascii(AddressViews.HEADER_FIELD);
+    private static final byte[] VIEW = ascii(QueryFields.ADDRESS_VIEW);
 
     /** Queries with one of these header fields are not answered from the cache. */
     private static final byte[][] UNCACHED_FIELDS = {
-        ascii("routeVersion"), ascii(RouteWatchRequest.FIELD), ascii("__ZONE_MODE")
+        ascii(QueryFields.ROUTE_VERSION), ascii(RouteWatchRequest.FIELD), ascii("__ZONE_MODE")
     };
 
     /**

@@ -7,6 +7,7 @@ import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.protocol.QueryFields;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The views that are in effect. Selects the view of a client and counts the responses of each view. Thread-safe. */
 public final class AddressViews {
-    /** The header field with which a query names its view. */
-    public static final String HEADER_FIELD = "addressView";
 
     /** The views from one version of the file. Compared by identity. */
     private static final class Generation {
@@ -116,7 +115,7 @@ public final class AddressViews {
      */
     public Supplier<AddressView> forRequest(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        String name = request.fields().optional(HEADER_FIELD).orElse(null);
+        String name = request.fields().optional(QueryFields.ADDRESS_VIEW).orElse(null);
         if (name != null && named(name).isEmpty()) {
             throw new RemotingCommandException(
                     ResponseCode.SYSTEM_ERROR, "unknown address view: " + UntrustedText.sanitizeForRemark(name));

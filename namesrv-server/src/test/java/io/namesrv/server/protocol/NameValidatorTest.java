@@ -128,7 +128,7 @@ class NameValidatorTest {
         assertThat(warn.checkQueues(0, 65537, 6, 0)).contains("writeQueueNums is out of range 0..65536");
         assertThat(warn.checkQueues(1, 1, 16, 0)).contains("perm is out of range 0..15");
         assertThat(warn.checkQueues(1, 1, -1, 0)).contains("perm is out of range 0..15");
-        assertThat(warn.checkQueues(1, 1, 6, NameValidator.OUT_OF_RANGE)).contains("topicSysFlag exceeds 32 bits");
+        assertThat(warn.checkQueues(1, 1, 6, TopicJson.OUT_OF_RANGE)).contains("topicSysFlag exceeds 32 bits");
     }
 
     @Test
