@@ -20,7 +20,9 @@
   <modules>
     <module>namesrv-core</module>
     <module>namesrv-remoting</module>
+    <module>namesrv-server/client</module>
     <module>namesrv-server</module>
+    <module>namesrv-server/distribution</module>
     <module>namesrv-server/embedded</module>
     <module>namesrv-server/route-watch</module>
   </modules>
@@ -35,19 +37,16 @@
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
     <!-- JaCoCo adds its agent to this property. -->
     <argLine></argLine>
-    <!-- Integration tests of the distribution that are skipped. The profile chaos enables the long ones. -->
-    <builtTreeExcludedGroups>interop | field | chaos</builtTreeExcludedGroups>
     <!-- Each of these options also sets the options below it. Failsafe alone ignores -DskipTests.
          -DskipInterop skips the tests with real brokers, clients and browsers. -->
     <maven.test.skip>false</maven.test.skip>
     <skipTests>${maven.test.skip}</skipTests>
     <skipITs>${skipTests}</skipITs>
     <skipInterop>${skipITs}</skipInterop>
-    <!-- Tests with real brokers and clients that run. The profile field adds the long ones. -->
-    <interopGroups>interop</interopGroups>
-    <interopParallelism>4</interopParallelism>
-    <!-- If true, the field tests also run each scenario with Apache's name server, for comparison. -->
-    <besideApaches>false</besideApaches>
+    <!-- -Pfull -DskipFastTests runs only the tests that a build without the profile omits. -->
+    <skipFastTests>${skipTests}</skipFastTests>
+    <javac.lint>all,-processing,-serial</javac.lint>
+    <nullaway.scope>OnlyNullMarked=true</nullaway.scope>
     <!-- If false, the fuzz tests only replay the inputs in src/test/resources, which takes seconds. The profile fuzz
          searches for new inputs. -->
     <fuzz>false</fuzz>
@@ -58,7 +57,6 @@
 
     <netty.version>4.2.22.Final</netty.version>
     <jmh.version>1.37</jmh.version>
-    <groovy.version>5.1.3</groovy.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <fastjson2.version>2.0.66</fastjson2.version>
@@ -95,6 +93,16 @@
       <dependency>
         <groupId>io.namesrv</groupId>
         <artifactId>namesrv-remoting</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.namesrv</groupId>
+        <artifactId>namesrv-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.namesrv</groupId>
+        <artifactId>namesrv-server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -220,26 +228,6 @@
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
     </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.mockito</groupId>
-      <artifactId>mockito-core</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -262,26 +250,11 @@
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial</arg>
+              <arg>-Xlint:${javac.lint}</arg>
               <arg>-Werror</arg>
               <!-- Uses StringBuilder for string concatenation. The default, invokedynamic, adds 0.1 s to the startup. -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -291,7 +264,7 @@
           <configuration>
             <!-- Mockito loads its agent at runtime. Without this option, JDK 21 and later print a warning. -->
             <argLine>@{argLine} -XX:+EnableDynamicAgentLoading</argLine>
-            <excludedGroups>interop | field | browser</excludedGroups>
+            <skipTests>${skipFastTests}</skipTests>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <JAZZER_FUZZ>${fuzz}</JAZZER_FUZZ>
@@ -350,9 +323,9 @@
           <version>3.6.2</version>
         </plugin>
         <plugin>
-          <groupId>org.codehaus.gmavenplus</groupId>
-          <artifactId>gmavenplus-plugin</artifactId>
-          <version>5.1.0</version>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>
@@ -413,40 +386,151 @@
             </sortPom>
           </pom>
         </configuration>
-        <executions>
-          <execution>
-            <id>check-format</id>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>verify</phase>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.jacoco</groupId>
-        <artifactId>jacoco-maven-plugin</artifactId>
-        <version>0.8.15</version>
-        <executions>
-          <execution>
-            <id>jacoco-agent</id>
-            <goals>
-              <goal>prepare-agent</goal>
-            </goals>
-          </execution>
-          <execution>
-            <id>jacoco-report</id>
-            <goals>
-              <goal>report</goal>
-            </goals>
-            <phase>verify</phase>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- A build without tests, such as the first call of bin/mqnamesrv, does not download the libraries of the tests. -->
+    <profile>
+      <id>test-libraries</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.awaitility</groupId>
+          <artifactId>awaitility</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.mockito</groupId>
+          <artifactId>mockito-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- Adds the system tests, Error Prone, NullAway, the format check and the coverage report (docs/contributing.md). -->
+    <profile>
+      <id>full</id>
+      <modules>
+        <module>namesrv-server/system-tests</module>
+      </modules>
+      <build>
+        <plugins>
+          <!-- Error Prone checks only the files that the compiler reads, so classes of an earlier build must not be reused. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>delete-classes</id>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <phase>initialize</phase>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.outputDirectory}</directory>
+                    </fileset>
+                    <fileset>
+                      <directory>${project.build.testOutputDirectory}</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:${nullaway.scope}</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>check-format</id>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <phase>verify</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.15</version>
+            <executions>
+              <execution>
+                <id>jacoco-agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>jacoco-report</id>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+                <phase>verify</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- -Dit.test=NAME runs only the selected system tests. -->
+    <profile>
+      <id>selected-system-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <modules>
+        <module>namesrv-server/system-tests</module>
+      </modules>
+      <properties>
+        <skipFastTests>true</skipFastTests>
+      </properties>
+    </profile>
+
     <!-- Adds the sources and javadoc jars that a release to Maven Central needs (docs/contributing.md). -->
     <profile>
       <id>release</id>
@@ -488,25 +572,23 @@
     <!-- Adds the field tests: long scenarios with real brokers and clients (docs/contributing.md). -->
     <profile>
       <id>field</id>
-      <properties>
-        <interopGroups>interop | field</interopGroups>
-        <!-- A scenario starts up to twelve processes. -->
-        <interopParallelism>3</interopParallelism>
-      </properties>
+      <modules>
+        <module>namesrv-server/system-tests</module>
+      </modules>
     </profile>
     <!-- Adds the chaos tests that take minutes (docs/contributing.md). -->
     <profile>
       <id>chaos</id>
-      <properties>
-        <builtTreeExcludedGroups>interop | field</builtTreeExcludedGroups>
-      </properties>
+      <modules>
+        <module>namesrv-server/system-tests</module>
+      </modules>
     </profile>
     <!-- Searches for new inputs of one fuzz test for fuzz.minutes (docs/contributing.md). -->
     <profile>
       <id>fuzz</id>
       <properties>
         <fuzz>true</fuzz>
-        <jacoco.skip>true</jacoco.skip>
+
         <!-- Jazzer applies JUnit's timeout to each input. JUnit must ignore it, or it would limit the whole run. -->
         <argLine>-Xmx1g -Djunit.jupiter.execution.timeout.default=60s -Djunit.jupiter.execution.timeout.mode=disabled</argLine>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

@@ -27,6 +27,7 @@
             </goals>
             <configuration>
               <includes>
+                <include>junit-platform.properties</include>
                 <include>io/namesrv/core/testing/**</include>
                 <include>io/namesrv/core/route/RouteInvariants.class</include>
               </includes>

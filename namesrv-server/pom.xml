@@ -14,7 +14,7 @@
   <description>The name server with its HTTP API, web console and command line</description>
 
   <dependencies>
-    <!-- Part of the distribution, but not a dependency of programs that use the client library. -->
+    <!-- Part of the distribution. Programs that depend on this module choose their own logging backend. -->
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
@@ -26,8 +26,13 @@
     </dependency>
     <dependency>
       <groupId>io.namesrv</groupId>
+      <artifactId>namesrv-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.namesrv</groupId>
       <artifactId>namesrv-core</artifactId>
     </dependency>
+
     <!-- netty-all contains all codecs and platforms. Only the required modules are listed below. -->
     <dependency>
       <groupId>io.namesrv</groupId>
@@ -102,68 +107,6 @@
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
-    <dependency>
-      <groupId>com.code-intelligence</groupId>
-      <artifactId>jazzer-junit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit6</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Creates certificates, for which the JDK has no public API. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-pkitesting</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Tests the web console in Chromium. -->
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chrome-driver</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Selenium's classes use these annotations, and the compiler warns if an annotation is missing. -->
-    <dependency>
-      <groupId>com.google.auto.service</groupId>
-      <artifactId>auto-service-annotations</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- The model classes are the schemas for the test of the Helm chart. They need only Gson. -->
-    <dependency>
-      <groupId>io.kubernetes</groupId>
-      <artifactId>client-java-api</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>openshift-model-monitoring</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
 
   <build>
@@ -211,14 +154,14 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Deletes the previous distribution in target/namesrv. Overwriting its jars would crash a server that runs from
+      <!-- Deletes the previous target/namesrv. Overwriting its jars would crash a server that runs from
            there. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <id>delete-distribution</id>
+            <id>delete-server-directory</id>
             <goals>
               <goal>clean</goal>
             </goals>
@@ -234,64 +177,13 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Lets cyclonedx-maven-plugin run under mvn -o. It skips offline builds, although it only needs the local
-           repository. Maven itself stays offline. -->
-      <plugin>
-        <groupId>org.codehaus.gmavenplus</groupId>
-        <artifactId>gmavenplus-plugin</artifactId>
-        <dependencies>
-          <dependency>
-            <groupId>org.apache.groovy</groupId>
-            <artifactId>groovy</artifactId>
-            <version>${groovy.version}</version>
-            <scope>runtime</scope>
-          </dependency>
-        </dependencies>
-        <executions>
-          <execution>
-            <id>allow-sbom-offline</id>
-            <goals>
-              <goal>execute</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <scripts>
-                <script>session.request.offline = false</script>
-              </scripts>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Lists the libraries in lib/, for vulnerability scanners. -->
-      <plugin>
-        <groupId>org.cyclonedx</groupId>
-        <artifactId>cyclonedx-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>sbom</id>
-            <goals>
-              <goal>makeBom</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <includeBomSerialNumber>false</includeBomSerialNumber>
-              <includeProvidedScope>false</includeProvidedScope>
-              <outputDirectory>${project.build.directory}/sbom</outputDirectory>
-              <outputFormat>json</outputFormat>
-              <outputName>sbom.cdx</outputName>
-              <projectType>application</projectType>
-              <skipAttach>true</skipAttach>
-              <skipNotDeployed>false</skipNotDeployed>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
+      <!-- Creates target/namesrv, from which bin/mqnamesrv runs. The module distribution adds the other files. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
         <executions>
           <execution>
-            <id>distribution-directory</id>
+            <id>server-directory</id>
             <goals>
               <goal>single</goal>
             </goals>
@@ -300,122 +192,45 @@
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
               <descriptors>
-                <descriptor>src/main/assembly/tree.xml</descriptor>
+                <descriptor>src/assembly/server.xml</descriptor>
               </descriptors>
               <finalName>namesrv</finalName>
             </configuration>
           </execution>
-          <execution>
-            <id>distribution-archives</id>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <descriptors>
-                <descriptor>src/main/assembly/distribution.xml</descriptor>
-              </descriptors>
-              <finalName>namesrv-${project.version}</finalName>
-              <tarLongFileMode>posix</tarLongFileMode>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
-      <!-- Creates the class data archive in target/namesrv. It runs after the distribution is packed, because an archive
-           is only valid for the JVM and the jar paths that it was made with. Exit code 1 means that there is no archive;
-           then only the startup takes longer. -->
+      <!-- The test helpers that the system tests use. -->
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>class-data-archive</id>
+            <id>test-helpers</id>
             <goals>
-              <goal>exec</goal>
+              <goal>test-jar</goal>
             </goals>
-            <phase>package</phase>
             <configuration>
-              <executable>sh</executable>
-              <arguments>
-                <argument>${project.build.directory}/namesrv/bin/mqnamesrv</argument>
-                <argument>class-archive</argument>
-              </arguments>
-              <environmentVariables>
-                <JAVA_HOME>${java.home}</JAVA_HOME>
-              </environmentVariables>
-              <skip>${skipArchive}</skip>
-              <successCodes>
-                <successCode>0</successCode>
-                <successCode>1</successCode>
-              </successCodes>
+              <excludes>
+                <exclude>**/*Test.class</exclude>
+                <exclude>**/*Test$*.class</exclude>
+                <exclude>**/*TestInputs/**</exclude>
+              </excludes>
             </configuration>
           </execution>
         </executions>
       </plugin>
-      <!-- Tests the distribution in target/namesrv: classes named *IT (the long ones only with the profile chaos), tests
-           with real brokers and clients (tag interop), and tests of the web console (tag browser). -->
+      <!-- Starts bin/mqnamesrv once. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <systemPropertyVariables>
-            <field.besideApaches>${besideApaches}</field.besideApaches>
-            <namesrv.home>${maven.multiModuleProjectDirectory}</namesrv.home>
-            <namesrv.version>${project.version}</namesrv.version>
-            <maven.home>${maven.home}</maven.home>
-            <maven.repo.local>${settings.localRepository}</maven.repo.local>
-          </systemPropertyVariables>
+          <skip>${skipFastTests}</skip>
         </configuration>
         <executions>
           <execution>
-            <id>distribution-tests</id>
+            <id>script-start</id>
             <goals>
               <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <excludedGroups>${builtTreeExcludedGroups}</excludedGroups>
-            </configuration>
-          </execution>
-          <execution>
-            <id>interop-tests</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <groups>${interopGroups}</groups>
-              <includes>
-                <include>**/*IT.java</include>
-                <include>**/*Test.java</include>
-              </includes>
-              <properties>
-                <!-- The tests of several RocketMQ versions run in parallel, because they mostly wait for processes. -->
-                <configurationParameters>junit.jupiter.execution.parallel.enabled = true
-                  junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
-                  junit.jupiter.execution.parallel.config.strategy = fixed
-                  junit.jupiter.execution.parallel.config.fixed.parallelism = ${interopParallelism}</configurationParameters>
-              </properties>
-              <skipITs>${skipInterop}</skipITs>
-            </configuration>
-          </execution>
-          <!-- Runs separately because it measures response times. -->
-          <execution>
-            <id>browser-tests</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <groups>browser</groups>
-              <includes>
-                <include>**/*BrowserTest.java</include>
-              </includes>
-              <skipITs>${skipInterop}</skipITs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>verify-results</id>
-            <goals>
               <goal>verify</goal>
             </goals>
           </execution>
@@ -425,9 +240,9 @@
   </build>
 
   <profiles>
-    <!-- The jar with the test helpers does not exist if the build skips the compilation of tests. -->
+
     <profile>
-      <id>test-helpers</id>
+      <id>test-libraries</id>
       <activation>
         <property>
           <name>maven.test.skip</name>
@@ -442,6 +257,23 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>com.code-intelligence</groupId>
+          <artifactId>jazzer-junit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit6</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- Creates certificates, for which the JDK has no public API. -->
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-pkitesting</artifactId>
+          <scope>test</scope>
+        </dependency>
+
       </dependencies>
     </profile>
     <!-- Compiles and runs the benchmarks in src/jmh (docs/performance.md). -->
@@ -483,7 +315,6 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
             <executions>
               <execution>
                 <id>add-benchmarks</id>

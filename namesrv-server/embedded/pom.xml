@@ -20,7 +20,6 @@
     <dependency>
       <groupId>io.namesrv</groupId>
       <artifactId>namesrv-server</artifactId>
-      <version>${project.version}</version>
       <exclusions>
         <!-- Only needed by the command line. -->
         <exclusion>
@@ -94,6 +93,7 @@
                   <excludes>
                     <exclude>io/namesrv/server/bench/**</exclude>
                     <exclude>io/namesrv/server/cli/**</exclude>
+                    <exclude>io/namesrv/server/preflight/**</exclude>
                     <exclude>io/namesrv/server/logging/CountingAsyncAppender.class</exclude>
                     <exclude>io/namesrv/server/NamesrvStartup*.class</exclude>
                   </excludes>
@@ -122,39 +122,13 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Runs the projects in src/it, such as the example of docs/testing.md. They get the jar from a repository. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-invoker-plugin</artifactId>
-        <configuration>
-          <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
-          <goals>
-            <goal>test</goal>
-          </goals>
-          <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
-          <mergeUserSettings>true</mergeUserSettings>
-          <projectsDirectory>${project.basedir}/src/it</projectsDirectory>
-          <settingsFile>${project.basedir}/src/it/settings.xml</settingsFile>
-          <skipInvocation>${skipInterop}</skipInvocation>
-          <streamLogsOnFailures>true</streamLogsOnFailures>
-        </configuration>
-        <executions>
-          <execution>
-            <id>run-example</id>
-            <goals>
-              <goal>install</goal>
-              <goal>run</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- The jar with the test helpers does not exist if the build skips the compilation of tests. -->
+
     <profile>
-      <id>test-helpers</id>
+      <id>test-libraries</id>
       <activation>
         <property>
           <name>maven.test.skip</name>
@@ -170,6 +144,39 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <id>full</id>
+      <build>
+        <plugins>
+          <!-- Runs the projects in src/it, such as the example of docs/testing.md. They get the jar from a repository. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-invoker-plugin</artifactId>
+            <configuration>
+              <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
+              <mergeUserSettings>true</mergeUserSettings>
+              <projectsDirectory>${project.basedir}/src/it</projectsDirectory>
+              <settingsFile>${project.basedir}/src/it/settings.xml</settingsFile>
+              <skipInvocation>${skipInterop}</skipInvocation>
+              <streamLogsOnFailures>true</streamLogsOnFailures>
+            </configuration>
+            <executions>
+              <execution>
+                <id>run-example</id>
+                <goals>
+                  <goal>install</goal>
+                  <goal>run</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -17,6 +17,10 @@
     <!-- Many applications with a RocketMQ client run on Java 8. -->
     <maven.compiler.release>8</maven.compiler.release>
     <maven.compiler.testRelease>17</maven.compiler.testRelease>
+    <!-- New JDKs warn about release 8, and RocketMQ's classes have annotations of excluded libraries. -->
+    <javac.lint>all,-processing,-options,-classfile</javac.lint>
+    <!-- @NullMarked causes a warning with release 8, so the package is named here. -->
+    <nullaway.scope>AnnotatedPackages=io.namesrv</nullaway.scope>
     <!-- The jar runs with the client of the application. RouteWatchFieldTest covers the other releases. -->
     <rocketmq.version>5.3.3</rocketmq.version>
   </properties>
@@ -62,21 +66,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.self="override">
-            <!-- New JDKs warn about release 8, and RocketMQ's classes have annotations of excluded libraries. -->
-            <arg>-Xlint:all,-processing,-options,-classfile</arg>
-            <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <!-- @NullMarked causes a warning with release 8, so the package is named here. -->
-            <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.namesrv</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

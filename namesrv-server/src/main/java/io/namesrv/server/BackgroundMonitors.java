@@ -2,10 +2,10 @@ package io.namesrv.server;
 
 import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.server.config.ConfigKeys;
-import io.namesrv.server.monitor.ExpiredBrokerScanner;
-import io.namesrv.server.monitor.MemoryMonitor;
-import io.namesrv.server.monitor.PauseMonitor;
-import io.namesrv.server.monitor.ScannerWatchdog;
+import io.namesrv.server.process.MemoryMonitor;
+import io.namesrv.server.route.liveness.ExpiredBrokerScanner;
+import io.namesrv.server.route.liveness.PauseMonitor;
+import io.namesrv.server.route.liveness.ScannerWatchdog;
 import java.util.function.Consumer;
 
 /** The scanner for expired brokers with its watchdog, and the monitors of process pauses and memory. */

@@ -1,7 +1,7 @@
 package io.namesrv.server;
 
 import ch.qos.logback.classic.LoggerContext;
-import io.namesrv.server.monitor.JobScheduler;
+import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.process.SystemdNotifier;
 import java.time.Duration;
 import org.slf4j.Logger;

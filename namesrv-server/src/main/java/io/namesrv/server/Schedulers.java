@@ -1,6 +1,6 @@
 package io.namesrv.server;
 
-import io.namesrv.server.monitor.JobScheduler;
+import io.namesrv.server.process.JobScheduler;
 import java.util.Map;
 
 /**

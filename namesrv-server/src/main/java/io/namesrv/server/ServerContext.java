@@ -7,9 +7,9 @@ import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.EventLog;
-import io.namesrv.server.metrics.NamesrvMetrics;
-import io.namesrv.server.status.ReadinessState;
-import io.namesrv.server.status.RequestStats;
+import io.namesrv.server.observe.metrics.NamesrvMetrics;
+import io.namesrv.server.observe.status.ReadinessState;
+import io.namesrv.server.observe.status.RequestStats;
 import java.time.Clock;
 
 /**

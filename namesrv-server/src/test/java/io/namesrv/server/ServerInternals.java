@@ -1,12 +1,12 @@
 package io.namesrv.server;
 
 import io.namesrv.remoting.RequestExecutor;
-import io.namesrv.server.access.NamesrvAccessControl;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
-import io.namesrv.server.snapshot.RouteSnapshotManager;
+import io.namesrv.server.request.access.NamesrvAccessControl;
+import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

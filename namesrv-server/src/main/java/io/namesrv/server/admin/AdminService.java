@@ -1,10 +1,15 @@
 package io.namesrv.server.admin;
 
+import io.namesrv.server.admin.http.AdminAuthorizer;
+import io.namesrv.server.admin.http.AdminHandler;
+import io.namesrv.server.admin.http.AdminHttpServer;
+import io.namesrv.server.admin.http.AdminLimits;
+import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.file.TextFile;
-import io.namesrv.server.metrics.NamesrvMetrics;
+import io.namesrv.server.observe.metrics.NamesrvMetrics;
 import io.netty.util.NetUtil;
 import io.prometheus.metrics.core.metrics.Counter;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package io.namesrv.server.cli;
 
+import io.namesrv.server.cli.command.CliContext;
+import io.namesrv.server.cli.command.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;

@@ -1,5 +1,27 @@
 package io.namesrv.server.cli;
 
+import io.namesrv.server.cli.command.BenchCommand;
+import io.namesrv.server.cli.command.BrokersCommand;
+import io.namesrv.server.cli.command.CheckConfigCommand;
+import io.namesrv.server.cli.command.ClassArchiveCommand;
+import io.namesrv.server.cli.command.CliContext;
+import io.namesrv.server.cli.command.CliException;
+import io.namesrv.server.cli.command.ClientsCommand;
+import io.namesrv.server.cli.command.ClustersCommand;
+import io.namesrv.server.cli.command.CompareCommand;
+import io.namesrv.server.cli.command.ConfigCommand;
+import io.namesrv.server.cli.command.DoctorCommand;
+import io.namesrv.server.cli.command.DrainCommand;
+import io.namesrv.server.cli.command.EventsCommand;
+import io.namesrv.server.cli.command.ExitCode;
+import io.namesrv.server.cli.command.ExplainCommand;
+import io.namesrv.server.cli.command.HealthCommand;
+import io.namesrv.server.cli.command.ImpactCommand;
+import io.namesrv.server.cli.command.RouteCommand;
+import io.namesrv.server.cli.command.SnapshotCommand;
+import io.namesrv.server.cli.command.StatusCommand;
+import io.namesrv.server.cli.command.TopicsCommand;
+import io.namesrv.server.cli.output.Terminal;
 import io.namesrv.server.config.SpellingSuggestion;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -341,7 +341,7 @@ public final class AtomicFile {
         }
     }
 
-    static Path sibling(Path file, String suffix) {
+    public static Path sibling(Path file, String suffix) {
         return file.resolveSibling(file.getFileName() + suffix);
     }
 }

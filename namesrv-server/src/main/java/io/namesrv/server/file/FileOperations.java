@@ -39,7 +39,7 @@ public final class FileOperations {
     /**
      * Resolves symbolic links. The target need not exist. A path that is not a symbolic link is returned unchanged.
      */
-    static Path followLinks(Path path) throws IOException {
+    public static Path followLinks(Path path) throws IOException {
         Path file = path;
         for (int links = 0; Files.isSymbolicLink(file); links++) {
             if (links == MAX_LINKS) {

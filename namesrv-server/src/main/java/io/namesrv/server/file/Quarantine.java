@@ -21,7 +21,7 @@ public final class Quarantine {
     private static final Logger log = LoggerFactory.getLogger(Quarantine.class);
 
     /** The number of damaged versions that are retained for each file. */
-    static final int RETAINED = 5;
+    public static final int RETAINED = 5;
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);

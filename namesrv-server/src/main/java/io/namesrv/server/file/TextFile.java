@@ -58,7 +58,7 @@ public record TextFile(String text, Charset charset, boolean hasByteOrderMark) {
      *
      * @param preferred the character set of the program that has probably written the file
      */
-    static TextFile decode(byte[] content, Charset preferred) {
+    public static TextFile decode(byte[] content, Charset preferred) {
         Charset charset = detect(content, preferred);
         String text = new String(content, charset);
         int start = 0;

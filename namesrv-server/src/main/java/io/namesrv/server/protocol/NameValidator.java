@@ -4,6 +4,7 @@ import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.client.wire.TopicJson;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.NamesrvConfig;

@@ -5,6 +5,7 @@ import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.client.wire.QueryFields;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

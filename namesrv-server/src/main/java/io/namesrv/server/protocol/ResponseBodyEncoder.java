@@ -9,6 +9,7 @@ import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.SystemTopics;
 import io.namesrv.core.data.TopicRouteData;
+import io.namesrv.server.client.wire.TopicJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

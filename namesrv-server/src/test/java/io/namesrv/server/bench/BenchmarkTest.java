@@ -9,7 +9,7 @@ import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.bench.BrokerRequests.Content;
 import io.namesrv.server.bench.Workload.Round;
 import io.namesrv.server.bench.Workload.Trait;
-import io.namesrv.server.daemon.TestDaemon;
+import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;

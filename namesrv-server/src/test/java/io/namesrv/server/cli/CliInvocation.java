@@ -1,5 +1,7 @@
 package io.namesrv.server.cli;
 
+import io.namesrv.server.cli.command.CliContext;
+import io.namesrv.server.cli.output.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -57,7 +59,7 @@ public final class CliInvocation {
         return environment("NAMESRV_INTERACTIVE", "yes");
     }
 
-    CliInvocation clock(Clock other) {
+    public CliInvocation clock(Clock other) {
         clock = other;
         return this;
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation.Result;
+import io.namesrv.server.cli.command.CliContext;
+import io.namesrv.server.cli.output.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package io.namesrv.server.client;
 
-import static io.namesrv.server.client.FakeNamesrv.body;
-import static io.namesrv.server.client.FakeNamesrv.responding;
-import static io.namesrv.server.client.FakeNamesrv.route;
+import static io.namesrv.server.support.FakeNamesrv.body;
+import static io.namesrv.server.support.FakeNamesrv.responding;
+import static io.namesrv.server.support.FakeNamesrv.route;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +16,7 @@ import io.namesrv.remoting.netty.NoResponseException;
 import io.namesrv.remoting.netty.NoResponseException.Reason;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.client.RoutePicture.Member;
+import io.namesrv.server.support.FakeNamesrv;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.namesrv.server.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.namesrv.server.NotifySocket;
+import io.namesrv.server.support.NotifySocket;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayNameGeneration;

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.client.wire.TopicJson;
 import io.namesrv.server.config.TestConfig;
-import io.namesrv.server.daemon.LogLines;
+import io.namesrv.server.support.LogLines;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayNameGeneration;

@@ -12,6 +12,7 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.SystemTopics;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
+import io.namesrv.server.client.wire.TopicJson;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.namesrv.server.simulation;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
-import io.namesrv.server.daemon.DaemonConnection;
-import io.namesrv.server.daemon.Request;
-import io.namesrv.server.daemon.TestBroker;
+import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;

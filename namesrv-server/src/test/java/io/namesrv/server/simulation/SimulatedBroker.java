@@ -1,10 +1,10 @@
 package io.namesrv.server.simulation;
 
 import io.namesrv.core.data.DataVersion;
-import io.namesrv.server.daemon.Request;
-import io.namesrv.server.daemon.TestBroker;
-import io.namesrv.server.daemon.TestBroker.Topic;
 import io.namesrv.server.simulation.SimulatedGroup.Kind;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestBroker.Topic;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

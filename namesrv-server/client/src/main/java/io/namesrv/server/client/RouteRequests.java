@@ -1,0 +1,81 @@
+package io.namesrv.server.client;
+
+import io.namesrv.remoting.json.JsonFormatException;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.client.wire.QueryFields;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Creates route queries: plain queries, queries with a known version, and queries that wait for a route change. */
+final class RouteRequests {
+    static final Duration WAIT_MAX = Duration.ofSeconds(30);
+
+    private RouteRequests() {}
+
+    static RequestSpec<RouteAnswer> plain(String topic) {
+        return query(server -> fields(topic), RouteVersion.NONE, Duration.ZERO);
+    }
+
+    static RequestSpec<RouteAnswer> versioned(String topic, RouteVersion knownVersion) {
+        return query(
+                server -> withField(fields(topic), QueryFields.ROUTE_VERSION, knownVersion.textFor(server)),
+                knownVersion,
+                Duration.ZERO);
+    }
+
+    static RequestSpec<RouteAnswer> waiting(String topic, RouteVersion knownVersion, Duration wait) {
+        if (wait.isNegative() || wait.compareTo(WAIT_MAX) > 0) {
+            throw new IllegalArgumentException("wait: " + wait + " (expected: 0 to " + WAIT_MAX + ")");
+        }
+        Map<String, String> fields =
+                withField(fields(topic), QueryFields.ROUTE_WAIT_MILLIS, Long.toString(wait.toMillis()));
+        return query(
+                server -> withField(fields, QueryFields.ROUTE_VERSION, knownVersion.textFor(server)),
+                knownVersion,
+                wait);
+    }
+
+    /** Creates a query. If the server waits for a change, its response time is not used to select the fastest server. */
+    private static RequestSpec<RouteAnswer> query(
+            Function<String, Map<String, String>> fields, RouteVersion knownVersion, Duration wait) {
+        return new RequestSpec<>(
+                RequestCode.GET_ROUTEINFO_BY_TOPIC,
+                fields,
+                (server, response) -> read(server, response, knownVersion),
+                error -> error == ResponseCode.TOPIC_NOT_EXIST,
+                wait,
+                wait.isZero(),
+                knownVersion.server());
+    }
+
+    private static Map<String, String> fields(String topic) {
+        return withField(CommonRequests.STANDARD_JSON, "topic", topic);
+    }
+
+    private static Map<String, String> withField(Map<String, String> fields, String name, String value) {
+        Map<String, String> result = new HashMap<>(fields);
+        result.put(name, value);
+        return result;
+    }
+
+    private static RouteAnswer read(String server, RemotingCommand response, RouteVersion knownVersion) {
+        Optional<RouteVersion> version =
+                response.fields().optional(QueryFields.ROUTE_VERSION).map(text -> new RouteVersion(server, text));
+        if (response.code() == ResponseCode.TOPIC_NOT_EXIST) {
+            return new RouteAnswer.NoRoute(server, version);
+        }
+
+        if (!response.fields().bool(QueryFields.ROUTE_UNCHANGED)) {
+            return new RouteAnswer.Found(server, ResponseBodyParser.topicRoute(response.bodyBytes()), version);
+        }
+        if (!version.equals(Optional.of(knownVersion))) {
+            throw new JsonFormatException("response is unchanged, but has another version than the request");
+        }
+        return new RouteAnswer.Unchanged(server, version);
+    }
+}

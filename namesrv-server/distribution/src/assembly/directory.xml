@@ -1,0 +1,64 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Adds the documentation and the deployment files to namesrv-server/target/namesrv. -->
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
+  <id>directory</id>
+  <formats>
+    <format>dir</format>
+  </formats>
+  <includeBaseDirectory>false</includeBaseDirectory>
+  <fileSets>
+    <fileSet>
+      <directory>${project.basedir}</directory>
+      <outputDirectory>share</outputDirectory>
+      <includes>
+        <include>docker/**</include>
+        <include>grafana/**</include>
+        <include>helm/**</include>
+        <include>k8s/**</include>
+        <include>prometheus/**</include>
+        <include>systemd/**</include>
+      </includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <!-- A Helm chart can read only its own files. -->
+    <fileSet>
+      <directory>${project.basedir}</directory>
+      <outputDirectory>share/helm/namesrv/files</outputDirectory>
+      <includes>
+        <include>grafana/namesrv.json</include>
+        <include>prometheus/alerts.yml</include>
+      </includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../../docs</directory>
+      <outputDirectory>docs</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/sbom</directory>
+      <outputDirectory></outputDirectory>
+      <includes>
+        <include>sbom.cdx.json</include>
+      </includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../..</directory>
+      <outputDirectory></outputDirectory>
+      <includes>
+        <include>LICENSE</include>
+        <include>README.md</include>
+      </includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}</directory>
+      <outputDirectory></outputDirectory>
+      <includes>
+        <include>NOTICE</include>
+      </includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+  </fileSets>
+</assembly>

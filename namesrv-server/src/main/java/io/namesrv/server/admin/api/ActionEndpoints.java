@@ -1,0 +1,107 @@
+package io.namesrv.server.admin.api;
+
+import io.namesrv.remoting.json.JsonFormatException;
+import io.namesrv.remoting.json.JsonReader;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.admin.http.AdminException;
+import io.namesrv.server.admin.http.AdminRequest;
+import io.namesrv.server.admin.http.AdminResponse;
+import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.request.operation.AdminOperations;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * The endpoints that change settings, and remove or restore the write permission of brokers. Each change is logged and
+ * recorded as an event, with the address of the caller.
+ */
+public final class ActionEndpoints {
+    /** The maximum nesting depth of the JSON in a request body. */
+    private static final int DEPTH_MAX = 32;
+
+    private record PermissionChange(String broker, int topics) {}
+
+    private record SettingChange(String key, String value) {}
+
+    private final AdminOperations adminOperations;
+
+    public ActionEndpoints(AdminOperations adminOperations) {
+        this.adminOperations = adminOperations;
+    }
+
+    public void addTo(Router router) {
+        router.add(HttpMethod.POST, "/api/v1/actions/brokers/*/wipe-write-perm", this::wipeWritePerm)
+                .add(HttpMethod.POST, "/api/v1/actions/brokers/*/add-write-perm", this::addWritePerm)
+                .add(HttpMethod.PUT, "/api/v1/config/*", this::changeSetting);
+    }
+
+    private CompletableFuture<AdminResponse> wipeWritePerm(AdminRequest request) {
+        String broker = request.path().get(4);
+        return respond(
+                adminOperations.wipeWritePerm(broker, request.peer()),
+                fields -> new PermissionChange(broker, Integer.parseInt(fields.getOrDefault("wipeTopicCount", "0"))));
+    }
+
+    private CompletableFuture<AdminResponse> addWritePerm(AdminRequest request) {
+        String broker = request.path().get(4);
+        return respond(
+                adminOperations.addWritePerm(broker, request.peer()),
+                fields -> new PermissionChange(broker, Integer.parseInt(fields.getOrDefault("addTopicCount", "0"))));
+    }
+
+    /** Changes a setting. The body is {@code {"value":"..."}}. */
+    private CompletableFuture<AdminResponse> changeSetting(AdminRequest request) throws AdminException {
+        String key = request.path().get(3);
+        String value = parseValue(request.body());
+        return respond(
+                adminOperations.changeSetting(key, value, request.peer()), fields -> new SettingChange(key, value));
+    }
+
+    /** Converts the result of an operation. {@code body} receives the header fields if the operation succeeds. */
+    private static CompletableFuture<AdminResponse> respond(
+            CompletionStage<RemotingCommand> operation, Function<Map<String, String>, Record> body) {
+        return operation
+                .thenApply(result -> result.code() == ResponseCode.SUCCESS
+                        ? AdminResponse.json(body.apply(result.extFields()))
+                        : toError(result))
+                .toCompletableFuture();
+    }
+
+    private static String parseValue(String body) throws AdminException {
+        try {
+            JsonReader json = new JsonReader(body.getBytes(StandardCharsets.UTF_8), DEPTH_MAX);
+            Optional<String> value = Optional.empty();
+            json.beginObject();
+            while (json.nextNonNullMember()) {
+                if (json.name().equals("value")) {
+                    value = Optional.of(json.stringOrText());
+                } else {
+                    json.skip();
+                }
+            }
+            json.end();
+            if (value.isPresent()) {
+                return value.get();
+            }
+        } catch (JsonFormatException ignored) {
+            // reported below
+        }
+        throw AdminException.badRequest("the body must be a JSON object with the member \"value\"");
+    }
+
+    private static AdminResponse toError(RemotingCommand response) {
+        boolean forbidden = response.code() == ResponseCode.NO_PERMISSION;
+        return AdminResponse.error(new AdminException(
+                forbidden ? HttpResponseStatus.FORBIDDEN : HttpResponseStatus.BAD_REQUEST,
+                forbidden ? "forbidden" : "refused",
+                response.remark().orElse("rejected with code " + response.code()),
+                "nothing was changed"));
+    }
+}

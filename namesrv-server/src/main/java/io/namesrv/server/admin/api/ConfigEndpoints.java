@@ -1,0 +1,57 @@
+package io.namesrv.server.admin.api;
+
+import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.server.admin.http.AdminException;
+import io.namesrv.server.admin.http.AdminRequest;
+import io.namesrv.server.admin.http.AdminResponse;
+import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.config.ConfigValues;
+import io.namesrv.server.config.DynamicConfig;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The endpoints for the settings of the server and for the key/value configuration. */
+public final class ConfigEndpoints {
+    private final DynamicConfig config;
+    private final KVConfigManager kvConfig;
+
+    public ConfigEndpoints(DynamicConfig config, KVConfigManager kvConfig) {
+        this.config = config;
+        this.kvConfig = kvConfig;
+    }
+
+    public void addTo(Router router) {
+        router.add("/api/v1/config", this::listSettings)
+                .add("/api/v1/config/*", this::findSetting)
+                .add("/api/v1/kv", request -> AdminResponse.json(kvConfig.all()));
+    }
+
+    private AdminResponse listSettings(AdminRequest request) throws AdminException {
+        List<ConfigValues.SettingInfo> settings = config.configValues().all().stream()
+                .filter(setting -> Pagination.matches(request, setting.key(), setting.doc()))
+                .toList();
+        return Pagination.page(request, settings, ConfigEndpoints::toJson);
+    }
+
+    private AdminResponse findSetting(AdminRequest request) throws AdminException {
+        String key = request.path().get(3);
+        return config.configValues().all().stream()
+                .filter(setting -> setting.key().equals(key))
+                .findFirst()
+                .map(setting -> AdminResponse.json(toJson(setting)))
+                .orElseThrow(() -> AdminException.notFound(
+                        "setting_not_found", "setting not found", "see /api/v1/config for all settings"));
+    }
+
+    private static Map<String, Object> toJson(ConfigValues.SettingInfo setting) {
+        Map<String, Object> item = new LinkedHashMap<>();
+        item.put("key", setting.key());
+        item.put("value", setting.value());
+        item.put("default", setting.defaultValue());
+        item.put("source", setting.source());
+        item.put("mutable", setting.mutable());
+        item.put("doc", setting.doc());
+        return item;
+    }
+}

@@ -1,0 +1,118 @@
+package io.namesrv.server.admin.api;
+
+import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.MasterAddress;
+import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.netty.HostPort;
+import io.namesrv.server.admin.http.AdminException;
+import io.namesrv.server.admin.http.AdminRequest;
+import io.namesrv.server.admin.http.AdminResponse;
+import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.observe.status.ServerPhase;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.util.NetUtil;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The endpoints for the HTTP service discovery of Prometheus. */
+public final class DiscoveryEndpoints {
+    /** The default of the broker setting {@code metricsPromExporterPort}. */
+    private static final int EXPORTER_PORT = 5557;
+
+    private static final int PORT_MAX = 65_535;
+
+    /** The key/value namespace that lists proxies as exporter address → cluster. Proxies do not register. */
+    private static final String PROXY_NAMESPACE = "PROXY_EXPORTERS";
+
+    private static final int PROXIES_MAX = 10_000;
+
+    /** The allowed hosts. Addresses come from untrusted peers, and Prometheus builds URLs from them. */
+    private static final Pattern HOST = Pattern.compile("[\\w.:-]+");
+
+    private record TargetGroup(List<String> targets, Map<String, String> labels) {}
+
+    private final RouteInfoManager routes;
+    private final KVConfigManager kvConfig;
+    private final ServerPhase phase;
+
+    public DiscoveryEndpoints(RouteInfoManager routes, KVConfigManager kvConfig, ServerPhase phase) {
+        this.routes = routes;
+        this.kvConfig = kvConfig;
+        this.phase = phase;
+    }
+
+    public void addTo(Router router) {
+        router.add("/api/v1/discovery/brokers", this::brokers).add("/api/v1/discovery/proxies", this::proxies);
+    }
+
+    private AdminResponse brokers(AdminRequest request) throws AdminException {
+        if (!phase.servesRoutes()) {
+            // Prometheus retains its targets after an error, but would drop them for an empty list.
+            throw new AdminException(
+                    HttpResponseStatus.SERVICE_UNAVAILABLE,
+                    "not_yet",
+                    "the name server is starting or stopping",
+                    "retry later");
+        }
+        if (!request.hasOnly("port", "portOffset")) {
+            throw AdminException.badRequest("unknown parameter (expected: port or portOffset)");
+        }
+        boolean relative = request.has("portOffset");
+        if (relative && request.has("port")) {
+            throw AdminException.badRequest("expected port or portOffset, not both");
+        }
+        int port = request.number("port", EXPORTER_PORT, 1, PORT_MAX);
+        int offset = request.number("portOffset", 0, -PORT_MAX, PORT_MAX);
+        List<TargetGroup> groups = new ArrayList<>();
+        List<BrokerLiveInfo> brokers = new ArrayList<>(routes.brokers());
+        brokers.sort(Comparator.comparing(BrokerLiveInfo::brokerName).thenComparing(BrokerLiveInfo::brokerId));
+        for (BrokerLiveInfo broker : brokers) {
+            HostPort.parse(broker.brokerAddr())
+                    .flatMap(address -> target(
+                            address.getHostString(), relative ? address.getPort() + offset : port, labels(broker)))
+                    .ifPresent(groups::add);
+        }
+        return AdminResponse.json(groups);
+    }
+
+    private static Map<String, String> labels(BrokerLiveInfo broker) {
+        Map<String, String> labels = new LinkedHashMap<>();
+        labels.put("cluster", broker.clusterName());
+        labels.put("group", broker.brokerName());
+        labels.put("role", broker.brokerId() == MasterAddress.ID ? "master" : "slave");
+        labels.put("broker_id", Long.toString(broker.brokerId()));
+        if (!broker.zoneName().isEmpty()) {
+            labels.put("zone", broker.zoneName());
+        }
+        labels.put("__meta_rocketmq_address", broker.brokerAddr());
+        return labels;
+    }
+
+    private AdminResponse proxies(AdminRequest request) throws AdminException {
+        if (!request.query().parameters().isEmpty()) {
+            throw AdminException.badRequest("unknown parameter (expected: none)");
+        }
+        List<TargetGroup> groups = new ArrayList<>();
+        kvConfig.getKVListByNamespace(PROXY_NAMESPACE).orElse(Map.of()).entrySet().stream()
+                .limit(PROXIES_MAX)
+                .forEach(proxy -> {
+                    Map<String, String> labels = Map.of("cluster", proxy.getValue(), "role", "proxy");
+                    HostPort.parse(proxy.getKey())
+                            .flatMap(address -> target(address.getHostString(), address.getPort(), labels))
+                            .ifPresent(groups::add);
+                });
+        return AdminResponse.json(groups);
+    }
+
+    private static Optional<TargetGroup> target(String host, int port, Map<String, String> labels) {
+        return HOST.matcher(host).matches() && port > 0 && port <= PORT_MAX
+                ? Optional.of(new TargetGroup(List.of(NetUtil.toSocketAddressString(host, port)), labels))
+                : Optional.empty();
+    }
+}

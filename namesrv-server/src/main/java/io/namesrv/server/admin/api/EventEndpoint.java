@@ -1,0 +1,81 @@
+package io.namesrv.server.admin.api;
+
+import io.namesrv.server.admin.http.AdminException;
+import io.namesrv.server.admin.http.AdminRequest;
+import io.namesrv.server.admin.http.AdminResponse;
+import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.config.SpellingSuggestion;
+import io.namesrv.server.event.Event;
+import io.namesrv.server.event.EventLog;
+import io.namesrv.server.event.EventType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The endpoint for the events in memory. The endpoint returns the oldest events first, or the newest events first with
+ * {@code sort=-seq}. The parameter {@code cursor} is the sequence number of the last event on the previous page.
+ */
+public final class EventEndpoint {
+    private static final String NEWEST_FIRST = "-seq";
+
+    private final EventLog eventLog;
+
+    public EventEndpoint(EventLog eventLog) {
+        this.eventLog = eventLog;
+    }
+
+    public void addTo(Router router) {
+        router.add("/api/v1/events", this::events);
+    }
+
+    private AdminResponse events(AdminRequest request) throws AdminException {
+        String order = request.parameter("sort").orElse("seq");
+        if (!order.equals("seq") && !order.equals(NEWEST_FIRST)) {
+            throw AdminException.badRequest("sort: expected seq or " + NEWEST_FIRST);
+        }
+        boolean newestFirst = order.equals(NEWEST_FIRST);
+        Set<EventType> kinds = requestedTypes(request);
+        int limit = Pagination.limit(request);
+        long since = request.number("since", 0L, 0, Long.MAX_VALUE);
+        long cursor = request.number("cursor", newestFirst ? Long.MAX_VALUE : 0L, 0, Long.MAX_VALUE);
+        List<Event> matching = new ArrayList<>(eventLog.after(since, Integer.MAX_VALUE));
+        matching.removeIf(event ->
+                !kinds.contains(event.details().kind()) || !Pagination.matches(request, event.searchableFields()));
+        if (newestFirst) {
+            Collections.reverse(matching);
+        }
+        List<Event> remaining = matching.stream()
+                .filter(event -> newestFirst ? event.seq() < cursor : event.seq() > cursor)
+                .toList();
+        List<Event> page = remaining.subList(0, Math.min(limit, remaining.size()));
+        String next =
+                remaining.size() > limit ? Long.toString(page.get(limit - 1).seq()) : null;
+        return AdminResponse.json(new Pagination.Page(page, matching.size(), next));
+    }
+
+    /**
+     * Returns the event types in the parameter {@code kind}, which are separated by commas. Without this parameter,
+     * returns all types.
+     */
+    private static Set<EventType> requestedTypes(AdminRequest request) throws AdminException {
+        String parameter = request.parameter("kind").orElse("");
+        if (parameter.isEmpty()) {
+            return EnumSet.allOf(EventType.class);
+        }
+        Set<EventType> kinds = EnumSet.noneOf(EventType.class);
+        for (String name : parameter.split(",", -1)) {
+            kinds.add(EventType.of(name).orElseThrow(() -> unknownType(name)));
+        }
+        return kinds;
+    }
+
+    private static AdminException unknownType(String name) {
+        List<String> labels =
+                Arrays.stream(EventType.values()).map(EventType::label).toList();
+        return AdminException.badRequest("kind: unknown event type " + name + SpellingSuggestion.hint(labels, name));
+    }
+}

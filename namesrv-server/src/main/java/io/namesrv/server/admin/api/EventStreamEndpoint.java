@@ -1,0 +1,248 @@
+package io.namesrv.server.admin.api;
+
+import io.namesrv.core.MonotonicClock;
+import io.namesrv.server.admin.http.AdminException;
+import io.namesrv.server.admin.http.AdminRequest;
+import io.namesrv.server.admin.http.AdminResponse;
+import io.namesrv.server.admin.http.JsonBodies;
+import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.event.Event;
+import io.namesrv.server.event.EventLog;
+import io.namesrv.server.observe.status.StatusReport;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The endpoint {@code /api/v1/stream}, which sends server-sent events. It sends {@code status} every second, {@code
+ * event} for each event, {@code gap} if the reader missed events, and a comment every 15 seconds. If the parameter
+ * {@code seen} is set, the endpoint also sends a message every second with the brokers that sent a heartbeat. The first
+ * of these messages contains all brokers. If a reader is too slow and misses one of these messages, the next one
+ * contains all brokers again.
+ *
+ * <p>Runs on the event loop of the admin server. Each reader has at most one batch of events in flight; later events
+ * stay in the event log until the batch is sent. A reader that accepts no data for 30 seconds is disconnected.
+ */
+public final class EventStreamEndpoint {
+    private static final int BATCH_SIZE = 64;
+    private static final int REPLAY_MAX = 1000;
+    private static final int ENCODED_MAX = 1024;
+    private static final int STALLED_SECONDS = 30;
+    private static final int COMMENT_SECONDS = 15;
+
+    /** How often open streams are checked for new events. The threads that record events do no work for streams. */
+    private static final long POLL_MILLIS = 50;
+
+    private final EventLog eventLog;
+    private final StatusReport status;
+    private final HeartbeatFeed heartbeatFeed;
+    private final int max;
+    private final List<Stream> streams = new ArrayList<>();
+    private final Map<Long, byte[]> encoded = new HashMap<>();
+    private List<Future<?>> timers = List.of();
+    private int tickCount;
+
+    /** The state of one client that reads the event stream. */
+    private static final class Stream {
+        private final ChannelHandlerContext ctx;
+        private final boolean includesHeartbeats;
+        private long lastSentSeq;
+        private boolean writing;
+        private int stalledSeconds;
+        private boolean hasAllBrokers;
+
+        Stream(ChannelHandlerContext ctx, long sent, boolean includesHeartbeats) {
+            this.ctx = ctx;
+            this.lastSentSeq = sent;
+            this.includesHeartbeats = includesHeartbeats;
+        }
+    }
+
+    /**
+     * Creates the endpoint.
+     *
+     * @param max the maximum number of clients that can read the event stream at the same time
+     */
+    public EventStreamEndpoint(
+            EventLog eventLog, StatusReport status, RouteTableCache tables, MonotonicClock heartbeatClock, int max) {
+        this.eventLog = eventLog;
+        this.status = status;
+        this.heartbeatFeed = new HeartbeatFeed(tables, heartbeatClock);
+        this.max = max;
+    }
+
+    public void addTo(Router router) {
+        router.add("/api/v1/stream", this::open);
+    }
+
+    private AdminResponse open(AdminRequest request) throws AdminException {
+        if (streams.size() >= max) {
+            throw new AdminException(
+                    HttpResponseStatus.SERVICE_UNAVAILABLE,
+                    "too_many_streams",
+                    "too many open event streams",
+                    "close another stream, or increase adminStreamsMax");
+        }
+        long since = resumePosition(request);
+        boolean includesHeartbeats = request.has("seen");
+        return AdminResponse.stream(
+                        "text/event-stream; charset=utf-8",
+                        ctx -> startStream(new Stream(ctx, since, includesHeartbeats)))
+                .with("X-Accel-Buffering", "no"); // otherwise nginx buffers the stream
+    }
+
+    /**
+     * Returns the sequence number of the event after which the stream starts. A browser that reconnects sends the
+     * number of the last event that it received.
+     */
+    private long resumePosition(AdminRequest request) throws AdminException {
+        String last = request.headers().get("Last-Event-ID", "").strip();
+        if (last.isEmpty()) {
+            int replayed = request.number("last", 0, 0, REPLAY_MAX);
+            long position = Math.max(eventLog.last() - replayed, eventLog.oldest() - 1);
+            return request.number("since", position, 0, Long.MAX_VALUE);
+        }
+        try {
+            return Long.parseLong(last);
+        } catch (NumberFormatException ignored) {
+            throw AdminException.badRequest("Last-Event-ID: expected the number of an event");
+        }
+    }
+
+    private void startStream(Stream stream) {
+        if (streams.isEmpty()) {
+            EventLoop eventLoop = stream.ctx.channel().eventLoop();
+            timers = List.of(
+                    eventLoop.scheduleAtFixedRate(this::tick, 1, 1, TimeUnit.SECONDS),
+                    eventLoop.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS));
+        }
+        streams.add(stream);
+        stream.ctx.channel().closeFuture().addListener(ignored -> endStream(stream));
+        write(stream, text("retry: 2000\n\n"));
+        write(stream, status());
+        if (stream.includesHeartbeats) {
+            writeHeartbeats(stream, List.of());
+        }
+        send(stream);
+    }
+
+    private void endStream(Stream stream) {
+        streams.remove(stream);
+        if (streams.isEmpty()) {
+            timers.forEach(timer -> timer.cancel(false));
+        }
+    }
+
+    private void poll() {
+        long last = eventLog.last();
+        for (Stream stream : List.copyOf(streams)) { // a failed write removes its stream
+            if (stream.lastSentSeq != last) {
+                send(stream);
+            }
+        }
+        encoded.clear();
+    }
+
+    private void tick() {
+        tickCount++;
+        byte[] statusFrame = status();
+        List<List<Object>> heartbeats =
+                streams.stream().anyMatch(stream -> stream.includesHeartbeats) ? heartbeatFeed.drain() : List.of();
+        for (Stream stream : List.copyOf(streams)) {
+            if (!stream.writing) {
+                stream.stalledSeconds = 0;
+                if (tickCount % COMMENT_SECONDS == 0) {
+                    write(stream, text(": here\n\n"));
+                }
+                write(stream, statusFrame);
+                if (stream.includesHeartbeats) {
+                    writeHeartbeats(stream, heartbeats);
+                }
+                send(stream);
+                continue;
+            }
+            stream.hasAllBrokers = false;
+            if (++stream.stalledSeconds > STALLED_SECONDS) {
+                ChannelFuture ignored = stream.ctx.close();
+            }
+        }
+        encoded.clear();
+    }
+
+    /**
+     * Sends the given heartbeats. If the reader has not received the complete list of brokers yet, sends the heartbeats
+     * of all brokers instead.
+     */
+    private void writeHeartbeats(Stream stream, List<List<Object>> updates) {
+        List<List<Object>> brokers = stream.hasAllBrokers ? updates : heartbeatFeed.all();
+        stream.hasAllBrokers = true;
+        if (!brokers.isEmpty()) {
+            write(stream, frame("event: seen\ndata: ", JsonBodies.encode(Map.of("brokers", brokers))));
+        }
+    }
+
+    /** Sends the next batch of events, unless the previous batch is still in flight. */
+    private void send(Stream stream) {
+        if (stream.writing) {
+            return;
+        }
+        List<Event> batch = eventLog.after(stream.lastSentSeq, BATCH_SIZE);
+        for (Event event : batch) {
+            boolean restarted = stream.lastSentSeq > 0
+                    && (stream.lastSentSeq < eventLog.first() - 1 || stream.lastSentSeq >= event.seq());
+            long missed =
+                    event.seq() - (restarted ? eventLog.first() : Math.max(stream.lastSentSeq + 1, eventLog.first()));
+            if (missed > 0 || restarted) {
+                write(stream, text("event: gap\ndata: {\"missed\":" + missed + "}\n\n"));
+            }
+            write(stream, encoded(event));
+            stream.lastSentSeq = event.seq();
+        }
+        stream.writing = true;
+        stream.ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(result -> {
+            stream.writing = false;
+            if (result.isSuccess() && batch.size() == BATCH_SIZE) {
+                send(stream);
+            }
+        });
+    }
+
+    private byte[] encoded(Event event) {
+        byte[] cached = encoded.get(event.seq());
+        if (cached != null) {
+            return cached;
+        }
+        byte[] frame = frame("event: event\nid: " + event.seq() + "\ndata: ", event.json());
+        if (encoded.size() < ENCODED_MAX) {
+            encoded.put(event.seq(), frame);
+        }
+        return frame;
+    }
+
+    private byte[] status() {
+        return frame("event: status\ndata: ", JsonBodies.encode(status.status()));
+    }
+
+    private static byte[] frame(String head, byte[] data) {
+        return ByteBufUtil.getBytes(Unpooled.wrappedBuffer(text(head), data, text("\n\n")));
+    }
+
+    private static byte[] text(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static void write(Stream stream, byte[] bytes) {
+        ChannelFuture ignored = stream.ctx.write(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)));
+    }
+}

@@ -1,0 +1,80 @@
+package io.namesrv.server.admin.api;
+
+import io.namesrv.server.admin.http.AdminRequest;
+import io.namesrv.server.admin.http.AdminResponse;
+import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.observe.metrics.NamesrvMetrics;
+import io.namesrv.server.observe.status.HealthChecks;
+import io.namesrv.server.observe.status.HealthChecks.Check;
+import io.namesrv.server.observe.status.HealthChecks.Weight;
+import io.namesrv.server.route.snapshot.LoadProgress;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The endpoints for liveness and readiness probes, the health report and the metrics. */
+public final class HealthEndpoints {
+    private record Report(String status, List<CheckResult> checks) {}
+
+    private record CheckResult(String name, boolean ok, String detail) {}
+
+    private final HealthChecks health;
+    private final NamesrvMetrics metrics;
+
+    public HealthEndpoints(HealthChecks health, NamesrvMetrics metrics) {
+        this.health = health;
+        this.metrics = metrics;
+    }
+
+    public void addTo(Router router) {
+        for (String path : List.of("/livez", "/live")) {
+            router.add(path, request -> probe(request, Weight.LIVENESS));
+        }
+        for (String path : List.of("/readyz", "/ready")) {
+            router.add(path, request -> probe(request, Weight.READINESS));
+        }
+        for (String path : List.of("/healthz", "/health")) {
+            router.add(path, request -> health());
+        }
+        router.add("/metrics", this::metrics);
+    }
+
+    private AdminResponse metrics(AdminRequest request) {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        String contentType = metrics.scrape(request.headers().get("Accept", ""), body);
+        return AdminResponse.of(contentType, body.toByteArray());
+    }
+
+    private AdminResponse probe(AdminRequest request, Weight weight) {
+        List<Check> checks = health.checkAll();
+        boolean healthy = HealthChecks.isHealthy(checks, weight);
+        HttpResponseStatus status = healthy ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
+        if (!request.has("verbose") && healthy) {
+            return AdminResponse.text(status, "ok");
+        }
+        Optional<LoadProgress> loading = health.loading();
+        if (!request.has("verbose") && weight == Weight.READINESS && loading.isPresent()) {
+            return AdminResponse.json(status, Map.of("loading", loading.get()));
+        }
+        StringBuilder text = new StringBuilder();
+        for (Check check : checks) {
+            if (check.weight().compareTo(weight) <= 0 && (request.has("verbose") || !check.ok())) {
+                text.append("[%s]%s %s\n".formatted(check.ok() ? "+" : "-", check.name(), check.detail()));
+            }
+        }
+        return AdminResponse.text(status, text.append(healthy ? "ok" : "failed").toString());
+    }
+
+    private AdminResponse health() {
+        List<Check> checks = health.checkAll();
+        boolean ready = HealthChecks.isHealthy(checks, Weight.READINESS);
+        boolean healthy = HealthChecks.isHealthy(checks, Weight.DEGRADED);
+        List<CheckResult> results = checks.stream()
+                .map(check -> new CheckResult(check.name(), check.ok(), check.detail()))
+                .toList();
+        Report body = new Report(healthy ? "ok" : ready ? "degraded" : "down", results);
+        return AdminResponse.json(ready ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE, body);
+    }
+}

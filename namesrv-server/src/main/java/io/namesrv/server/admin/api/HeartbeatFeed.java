@@ -1,0 +1,60 @@
+package io.namesrv.server.admin.api;
+
+import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.Registration.Broker;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Returns the brokers that have sent a heartbeat since the last call. Readers of the event stream use this data to
+ * update the time since the last heartbeat of each broker. They do not need to load the whole broker list again. Not
+ * thread-safe.
+ */
+final class HeartbeatFeed {
+    private final RouteTableCache tables;
+    private final MonotonicClock monotonicClock;
+    private Map<Broker, Long> lastSeenByBroker = Map.of();
+
+    /**
+     * Creates a feed.
+     *
+     * @param monotonicClock the clock that timestamps the heartbeats
+     */
+    HeartbeatFeed(RouteTableCache tables, MonotonicClock monotonicClock) {
+        this.tables = tables;
+        this.monotonicClock = monotonicClock;
+    }
+
+    /**
+     * Returns all brokers. Each inner list contains the cluster, name and ID of a broker, and the milliseconds since
+     * its last heartbeat.
+     */
+    List<List<Object>> all() {
+        return toJson(tables.brokers());
+    }
+
+    /**
+     * Returns the brokers that have registered or sent a heartbeat since the last call of this method, in the format of
+     * {@link #all}.
+     */
+    List<List<Object>> drain() {
+        Map<Broker, Long> previous = lastSeenByBroker;
+        Map<Broker, Long> current = new HashMap<>();
+        List<BrokerLiveInfo> brokers = tables.brokers();
+        brokers.forEach(row -> current.put(row.broker(), row.lastSeen()));
+        lastSeenByBroker = current;
+        return toJson(brokers.stream()
+                .filter(row -> row.lastSeen() > previous.getOrDefault(row.broker(), Long.MIN_VALUE))
+                .toList());
+    }
+
+    private List<List<Object>> toJson(List<BrokerLiveInfo> brokers) {
+        long now = monotonicClock.millis();
+        return brokers.stream()
+                .map(row -> List.<Object>of(
+                        row.clusterName(), row.brokerName(), row.brokerId(), Math.max(0, row.silentMillis(now))))
+                .toList();
+    }
+}

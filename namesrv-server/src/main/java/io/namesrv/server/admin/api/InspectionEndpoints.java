@@ -1,0 +1,156 @@
+package io.namesrv.server.admin.api;
+
+import io.namesrv.core.PauseAwareClock;
+import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.netty.HostPort;
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.admin.http.AdminException;
+import io.namesrv.server.admin.http.AdminRequest;
+import io.namesrv.server.admin.http.AdminResponse;
+import io.namesrv.server.admin.http.HttpEndpoint;
+import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.cluster.impact.Impact;
+import io.namesrv.server.cluster.impact.ImpactAnalysis;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.observe.doctor.Inspector;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The endpoints for the standing checks and for the impact of losing brokers. */
+public final class InspectionEndpoints {
+    private static final int NAMES_MAX = 10_000;
+
+    /** The default interval at which RocketMQ's clients refresh their routes. */
+    private static final long CLIENT_REFRESH_MILLIS = 30_000;
+
+    /**
+     * The maximum time until all clients have routes without the brokers, in milliseconds.
+     *
+     * @param stopped the time if the connections of the brokers close
+     * @param failed the time if the brokers' machine or the network fails, so that the brokers expire
+     */
+    private record NoticeTimes(long stopped, long failed) {}
+
+    private final Inspector inspector;
+    private final RouteInfoManager routes;
+    private final DynamicConfig config;
+
+    public InspectionEndpoints(Inspector inspector, RouteInfoManager routes, DynamicConfig config) {
+        this.inspector = inspector;
+        this.routes = routes;
+        this.config = config;
+    }
+
+    public void addTo(Router router) {
+        router.addAsync("/api/v1/checks", orBusy(request -> inspector.withReport(AdminResponse::json)))
+                .addAsync("/api/v1/impact", orBusy(this::impact));
+    }
+
+    private static HttpEndpoint orBusy(HttpEndpoint endpoint) {
+        return request -> {
+            try {
+                return endpoint.handle(request);
+            } catch (RejectedExecutionException e) {
+                throw new AdminException(
+                        HttpResponseStatus.SERVICE_UNAVAILABLE, "busy", String.valueOf(e.getMessage()), "retry later");
+            }
+        };
+    }
+
+    private CompletableFuture<AdminResponse> impact(AdminRequest request) throws AdminException {
+        // An unencoded semicolon starts a new parameter, so broker=a;b would silently omit b.
+        if (!request.hasOnly("broker", "zone", "limit")) {
+            throw AdminException.badRequest(
+                    "unknown parameter (expected: broker, zone or limit; separate names by commas)");
+        }
+        int limit = request.number("limit", Impact.DEFAULT_LIMIT, 1, NAMES_MAX);
+        List<BrokerLiveInfo> brokers = routes.brokers();
+        Set<BrokerLiveInfo> selected = new HashSet<>();
+        selected.addAll(select(request, "broker", brokers, InspectionEndpoints::namesOf));
+        selected.addAll(select(request, "zone", brokers, broker -> List.of(broker.zoneName())));
+        if (selected.isEmpty()) {
+            throw AdminException.badRequest("broker or zone is required");
+        }
+        Set<String> members = selected.stream()
+                .map(broker -> broker.brokerName() + "/" + broker.brokerId())
+                .collect(Collectors.toSet());
+        return inspector.withLayout(layout -> {
+            ImpactAnalysis analysis = new ImpactAnalysis(
+                    layout,
+                    (group, id) -> members.contains(group + "/" + id),
+                    config.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
+            Map<String, Object> json = analysis.run(limit).toJson();
+            json.put("noticeMs", noticeTimes(selected, brokers.size()));
+            return AdminResponse.json(json);
+        });
+    }
+
+    /**
+     * Returns the brokers that a repeatable parameter selects. Each value is tried as one name, then as a list.
+     *
+     * @throws AdminException if a name matches no broker, because a typing error must not hide a loss
+     */
+    private static List<BrokerLiveInfo> select(
+            AdminRequest request,
+            String parameter,
+            List<BrokerLiveInfo> brokers,
+            Function<BrokerLiveInfo, List<String>> names)
+            throws AdminException {
+        Map<String, List<BrokerLiveInfo>> byName = new HashMap<>();
+        for (BrokerLiveInfo broker : brokers) {
+            names.apply(broker)
+                    .forEach(name -> byName.computeIfAbsent(name, first -> new ArrayList<>())
+                            .add(broker));
+        }
+        List<BrokerLiveInfo> selected = new ArrayList<>();
+        for (String value : request.query().parameters().getOrDefault(parameter, List.of())) {
+            for (String name : byName.containsKey(value)
+                    ? List.of(value)
+                    : List.of(value.strip().split("\\s*[,;]\\s*"))) {
+                List<BrokerLiveInfo> matches = byName.get(name);
+                if (matches == null || name.isEmpty()) {
+                    throw AdminException.notFound(
+                            "broker_not_found",
+                            parameter + " \"" + UntrustedText.sanitizeForLog(name) + "\" matches no registered broker",
+                            "see /api/v1/brokers for all brokers");
+                }
+                selected.addAll(matches);
+            }
+        }
+        return selected;
+    }
+
+    private static List<String> namesOf(BrokerLiveInfo broker) {
+        String address = broker.brokerAddr();
+        return List.of(
+                broker.brokerName(),
+                broker.brokerName() + "/" + broker.brokerId(),
+                address,
+                HostPort.parse(address).map(InetSocketAddress::getHostString).orElse(address));
+    }
+
+    private NoticeTimes noticeTimes(Set<BrokerLiveInfo> selected, int allBrokers) {
+        long timeout =
+                selected.stream().mapToLong(BrokerLiveInfo::timeoutMillis).max().orElseThrow();
+        long scanInterval =
+                config.get(ConfigKeys.SCAN_NOT_ACTIVE_BROKER_INTERVAL).toMillis();
+        // With several misses, a broker is hidden from routes one scan before it is removed.
+        long delay = Math.max(1, config.get(ConfigKeys.EVICTION_MISSES) - 1) * scanInterval;
+        if (config.get(ConfigKeys.EVICTION_BRAKE) && selected.size() > allBrokers / 2) {
+            delay += PauseAwareClock.GRACE_MILLIS;
+        }
+        return new NoticeTimes(CLIENT_REFRESH_MILLIS, timeout + delay + CLIENT_REFRESH_MILLIS);
+    }
+}

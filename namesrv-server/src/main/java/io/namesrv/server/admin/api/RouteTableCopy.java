@@ -1,0 +1,72 @@
+package io.namesrv.server.admin.api;
+
+import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.data.RouteListing;
+import io.namesrv.core.data.TopicState;
+import io.namesrv.core.route.RouteInfoManager;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+
+/**
+ * One state of the route tables, prepared for the lists of the HTTP API.
+ *
+ * @param brokers all brokers, ordered by cluster, name and ID
+ * @param clusters the names of the broker groups by cluster, ordered by name
+ * @param topics all topics, ordered by name
+ */
+record RouteTableCopy(
+        long version,
+        List<BrokerLiveInfo> brokers,
+        Map<String, SortedSet<String>> clusters,
+        List<TopicListItem> topics,
+        TopicCounts topicCounts) {
+    static final RouteTableCopy EMPTY = new RouteTableCopy(
+            Long.MIN_VALUE, List.of(), Map.of(), List.of(), new TopicCounts(List.of(), Map.of(), Set.of()));
+
+    static List<BrokerLiveInfo> sorted(List<BrokerLiveInfo> brokers) {
+        return brokers.stream()
+                .sorted(Comparator.comparing(BrokerLiveInfo::clusterName)
+                        .thenComparing(BrokerLiveInfo::brokerName)
+                        .thenComparing(BrokerLiveInfo::brokerId))
+                .toList();
+    }
+
+    /** Returns the current state. Only the changed topics are read, because sorting 100,000 topics again is slow. */
+    RouteTableCopy refreshed(RouteInfoManager routes) {
+        RouteListing listing = routes.listing(version);
+        if (listing.version() == version) { // heartbeats change the brokers, but not the version
+            return new RouteTableCopy(version, sorted(listing.brokers()), clusters, topics, topicCounts);
+        }
+        List<TopicListItem> merged = merge(listing.changedTopics());
+        if (merged.size() != listing.topicCount()) { // topics were deleted
+            return EMPTY.refreshed(routes);
+        }
+        ClusterInfo groups = listing.clusters();
+        TopicCounts counts = new TopicCounts(merged, groups.brokerAddrTable(), listing.writeWithheld());
+        return new RouteTableCopy(
+                listing.version(), sorted(listing.brokers()), groups.clusterAddrTable(), merged, counts);
+    }
+
+    private List<TopicListItem> merge(List<TopicState> changed) {
+        List<TopicListItem> merged = new ArrayList<>(topics);
+        for (TopicState state : changed) {
+            TopicListItem topic = TopicListItem.of(state);
+            int index = Collections.binarySearch(topics, topic, TopicListItem.BY_NAME);
+            if (index >= 0) {
+                merged.set(index, topic);
+            } else {
+                merged.add(topic);
+            }
+        }
+        if (merged.size() > topics.size()) {
+            merged.sort(TopicListItem.BY_NAME); // fast, because the list is almost sorted
+        }
+        return Collections.unmodifiableList(merged);
+    }
+}

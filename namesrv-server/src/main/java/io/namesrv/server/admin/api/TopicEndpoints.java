@@ -1,0 +1,263 @@
+package io.namesrv.server.admin.api;
+
+import io.namesrv.core.data.PermName;
+import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.TopicKind;
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicRouteData;
+import io.namesrv.core.data.TopicState;
+import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.admin.http.AdminException;
+import io.namesrv.server.admin.http.AdminRequest;
+import io.namesrv.server.admin.http.AdminResponse;
+import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.request.query.RouteChangeMonitor;
+import io.namesrv.server.request.query.RouteQueryService;
+import io.namesrv.server.route.change.VersionTimestamps;
+import io.namesrv.server.route.view.AddressView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The endpoints for topics and their routes. */
+public final class TopicEndpoints {
+    private static final int SIMILAR_MAX = 5;
+    private static final int WAIT_SECONDS = 30;
+    private static final int WAIT_SECONDS_MAX = 300;
+
+    private static final Map<String, Comparator<TopicListItem>> ORDERS = Map.of(
+            "topic", TopicListItem.BY_NAME,
+            "brokers", Comparator.comparing(topic -> topic.state().queues().size()),
+            "changedAt", Comparator.comparing(topic -> topic.state().version()));
+
+    private record Summary(
+            String topic,
+            int brokers,
+            int writeQueues,
+            int readQueues,
+            String perm,
+            String kind,
+            long version,
+            Optional<Instant> changedAt) {}
+
+    /** A topic for which clients get a route. */
+    record Route(
+            String topic,
+            String version,
+            Optional<Instant> changedAt,
+            String kind,
+            List<Queues> queues,
+            List<Group> brokers,
+            Optional<String> orderConf,
+            Wire wire) {}
+
+    record Queues(
+            String broker,
+            int write,
+            int read,
+            int perm,
+            @Nullable Integer declaredPerm,
+            int sysFlag) {}
+
+    record Group(String cluster, String name, Map<Long, String> addrs) {}
+
+    record Wire(int code, int bytes) {}
+
+    /** A random text that is part of each ETag, so that ETags change after a restart even if version numbers repeat. */
+    private final String epoch = Long.toHexString(ThreadLocalRandom.current().nextLong());
+
+    private final RouteInfoManager routes;
+    private final RouteTableCache tables;
+    private final KVConfigManager kvConfig;
+    private final RouteQueryService routeQueryService;
+    private final VersionTimestamps versionTimestamps;
+    private final RouteChangeMonitor routeMonitor;
+
+    public TopicEndpoints(
+            RouteInfoManager routes,
+            RouteTableCache tables,
+            KVConfigManager kvConfig,
+            RouteQueryService routeQueryService,
+            VersionTimestamps versionTimestamps,
+            RouteChangeMonitor routeMonitor) {
+        this.routes = routes;
+        this.tables = tables;
+        this.kvConfig = kvConfig;
+        this.routeQueryService = routeQueryService;
+        this.versionTimestamps = versionTimestamps;
+        this.routeMonitor = routeMonitor;
+    }
+
+    public void addTo(Router router) {
+        router.add("/api/v1/topics", this::topics)
+                .add("/api/v1/topics/*", this::topic)
+                .addAsync("/api/v1/topics/*/wait", this::awaitRoute);
+    }
+
+    private AdminResponse topics(AdminRequest request) throws AdminException {
+        RouteTableCopy copy = tables.copy();
+        String tag = "\"" + epoch + "-" + copy.version() + "\"";
+        if (request.matchesEtag(tag)) {
+            return AdminResponse.notModified().with("ETag", tag);
+        }
+        Optional<TopicKind> kind = request.choice("kind", List.of(TopicKind.values()), TopicKind::label);
+        List<TopicListItem> matching = matching(request, copy.topics());
+        Map<TopicKind, Integer> counts = matching.stream()
+                .collect(Collectors.groupingBy(TopicListItem::kind, Collectors.summingInt(topic -> 1)));
+        Map<String, Integer> kinds = new LinkedHashMap<>();
+        for (TopicKind topicKind : TopicKind.values()) {
+            kinds.put(topicKind.label(), counts.getOrDefault(topicKind, 0));
+        }
+        List<TopicListItem> selected = kind.isEmpty()
+                ? matching
+                : matching.stream().filter(topic -> topic.kind() == kind.get()).toList();
+        return Pagination.page(
+                        request, Pagination.sorted(request, selected, ORDERS), this::toSummary, Map.of("kinds", kinds))
+                .with("ETag", tag);
+    }
+
+    /**
+     * Returns the topics that match the parameters {@code q} and {@code broker}. Must be fast, because the console
+     * sends a request for every key press in the search field.
+     */
+    private static List<TopicListItem> matching(AdminRequest request, List<TopicListItem> topics) {
+        String namePart = request.parameter("q").orElse("").toLowerCase(Locale.ROOT);
+        Optional<String> broker = request.parameter("broker");
+        if (namePart.isEmpty() && broker.isEmpty()) {
+            return topics;
+        }
+        return topics.stream()
+                .filter(topic -> topic.lowerName().contains(namePart))
+                .filter(topic -> broker.isEmpty() || topic.isOn(broker.get()))
+                .toList();
+    }
+
+    private Summary toSummary(TopicListItem listed) {
+        TopicState topic = listed.state();
+        int writeQueues = 0;
+        int readQueues = 0;
+        for (TopicQueueEntry queue : topic.queues()) {
+            writeQueues += queue.declared().writeQueueNums();
+            readQueues += queue.declared().readQueueNums();
+        }
+        return new Summary(
+                topic.topic(),
+                topic.queues().size(),
+                writeQueues,
+                readQueues,
+                publishedPerm(topic.topic()),
+                listed.kind().label(),
+                topic.version(),
+                versionTimestamps.of(topic.version()));
+    }
+
+    /**
+     * Returns the permissions that clients get for at least one broker of a topic: {@code R}, {@code W}, both or none.
+     * The result can differ from the registered permissions, for example after the write permission of a broker was
+     * removed.
+     */
+    private String publishedPerm(String topic) {
+        int perm = routes.pickupTopicRouteData(topic, false).stream()
+                .flatMap(route -> route.queueDatas().stream())
+                .mapToInt(QueueData::perm)
+                .reduce(0, (first, second) -> first | second);
+        return ((perm & PermName.READ) == 0 ? "" : "R") + ((perm & PermName.WRITE) == 0 ? "" : "W");
+    }
+
+    /**
+     * Responds as soon as the topic has a route. If the parameter {@code version} is set, responds as soon as the route
+     * has a different version.
+     */
+    private CompletableFuture<AdminResponse> awaitRoute(AdminRequest request) throws AdminException {
+        String name = request.path().get(3);
+        int seconds = request.number("timeout", WAIT_SECONDS, 1, WAIT_SECONDS_MAX);
+        Optional<String> knownVersion = request.parameter("version");
+        Supplier<AddressView> view = ViewParameters.parse(request, routeQueryService.addressViews());
+        CompletableFuture<Void> wait = routeMonitor.await(
+                List.of(name),
+                () -> findRoute(name, view.get())
+                        .filter(topic -> !Optional.of(topic.version()).equals(knownVersion))
+                        .isPresent(),
+                Duration.ofSeconds(seconds));
+        CompletableFuture<AdminResponse> response = wait.thenApplyAsync(
+                ended -> findRoute(name, view.get())
+                        .map(AdminResponse::json)
+                        .orElseGet(() -> AdminResponse.error(notFound(name))),
+                request.eventLoop());
+        // The response is cancelled when the caller disconnects.
+        var ignored = response.whenComplete((result, failure) -> wait.cancel(false));
+        return response;
+    }
+
+    private AdminResponse topic(AdminRequest request) throws AdminException {
+        String name = request.path().get(3);
+        Supplier<AddressView> view = ViewParameters.parse(request, routeQueryService.addressViews());
+        return findRoute(name, view.get()).map(AdminResponse::json).orElseThrow(() -> notFound(name));
+    }
+
+    private AdminException notFound(String name) {
+        return AdminException.notFound("topic_not_found", "no route for this topic", similar(name));
+    }
+
+    private Optional<Route> findRoute(String name, AddressView view) {
+        return toJson(name, routeQueryService.preview(name, Optional.empty(), view));
+    }
+
+    /** Describes a topic; empty if clients get no route for it. */
+    Optional<Route> toJson(String name, RouteQueryService.Preview response) {
+        return response.route()
+                .map(route -> new Route(
+                        name,
+                        response.version(),
+                        versionTimestamps.of(response.topicVersion()),
+                        TopicKind.of(name).label(),
+                        queues(route, routes.topic(name).map(TopicState::queues).orElse(List.of())),
+                        route.brokerDatas().stream()
+                                .map(group -> new Group(group.cluster(), group.brokerName(), group.brokerAddrs()))
+                                .toList(),
+                        kvConfig.getKVConfig(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, name),
+                        new Wire(response.code(), response.bytes())));
+    }
+
+    private static List<Queues> queues(TopicRouteData route, List<TopicQueueEntry> registered) {
+        Map<String, Integer> declaredPerms = new HashMap<>();
+        registered.forEach(
+                queue -> declaredPerms.put(queue.brokerName(), queue.declared().perm()));
+        return route.queueDatas().stream()
+                .map(queue -> new Queues(
+                        queue.brokerName(),
+                        queue.writeQueueNums(),
+                        queue.readQueueNums(),
+                        queue.perm(),
+                        declaredPerms.get(queue.brokerName()),
+                        queue.topicSysFlag()))
+                .toList();
+    }
+
+    /**
+     * Returns a hint that lists topics with similar names. Names are similar if one name contains the other, ignoring
+     * case.
+     */
+    private String similar(String name) {
+        String lowerName = name.toLowerCase(Locale.ROOT);
+        List<String> names = tables.copy().topics().stream()
+                .filter(topic -> topic.lowerName().contains(lowerName)
+                        || (topic.name().length() > 2 && lowerName.contains(topic.lowerName())))
+                .map(TopicListItem::name)
+                .limit(SIMILAR_MAX)
+                .toList();
+        return names.isEmpty() ? "no topic has a similar name" : "similar names: " + String.join(", ", names);
+    }
+}

@@ -1,0 +1,33 @@
+package io.namesrv.server.admin.api;
+
+import io.namesrv.core.data.TopicKind;
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicState;
+import java.util.Comparator;
+import java.util.Locale;
+
+/**
+ * A topic in the topic list, with precomputed values for fast searching.
+ *
+ * @param lowerName the topic name in lower case
+ */
+record TopicListItem(TopicState state, String lowerName, TopicKind kind) {
+    static final Comparator<TopicListItem> BY_NAME = Comparator.comparing(TopicListItem::name);
+
+    static TopicListItem of(TopicState state) {
+        return new TopicListItem(state, state.topic().toLowerCase(Locale.ROOT), TopicKind.of(state.topic()));
+    }
+
+    String name() {
+        return state.topic();
+    }
+
+    boolean isOn(String brokerName) {
+        for (TopicQueueEntry queue : state.queues()) {
+            if (queue.brokerName().equals(brokerName)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,34 @@
+package io.namesrv.server.admin.api;
+
+import io.namesrv.server.admin.http.AdminException;
+import io.namesrv.server.admin.http.AdminRequest;
+import io.namesrv.server.route.view.AddressView;
+import io.namesrv.server.route.view.AddressViews;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.util.function.Supplier;
+
+/** Reads the parameters {@code view} and {@code client}, which select an address view by name or by source address. */
+final class ViewParameters {
+    private ViewParameters() {}
+
+    /** Returns a supplier of the selected view, because the views can change while a request waits. */
+    static Supplier<AddressView> parse(AdminRequest request, AddressViews views) throws AdminException {
+        String name = request.parameter("view").orElse("");
+        String client = request.parameter("client").orElse("").strip();
+        if (client.isEmpty()) {
+            if (!name.isEmpty() && views.named(name).isEmpty()) {
+                throw AdminException.badRequest("view: expected one of " + String.join(", ", views.names()));
+            }
+            return () -> views.named(name).orElse(AddressView.NONE);
+        }
+        if (!name.isEmpty()) {
+            throw AdminException.badRequest("expected view or client, not both");
+        }
+        InetAddress address = NetUtil.createInetAddressFromIpAddressString(client);
+        if (address == null) {
+            throw AdminException.badRequest("client: expected an IP address");
+        }
+        return () -> views.select(address, 0);
+    }
+}

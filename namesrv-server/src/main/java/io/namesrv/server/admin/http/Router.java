@@ -1,0 +1,94 @@
+package io.namesrv.server.admin.http;
+
+import io.netty.handler.codec.http.HttpMethod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Maps paths and methods to endpoints. */
+public final class Router {
+    /** The wildcard that matches any non-empty path segment. */
+    static final String ANY = "*";
+
+    /**
+     * An endpoint with its path and method.
+     *
+     * @param method the HTTP method; an endpoint for GET also accepts HEAD
+     * @param unauthenticated whether callers can use the endpoint without a token
+     */
+    public record Entry(List<String> pattern, HttpMethod method, boolean unauthenticated, HttpEndpoint endpoint) {
+        private boolean matches(List<String> path) {
+            if (path.size() != pattern.size()) {
+                return false;
+            }
+            for (int i = 0; i < path.size(); i++) {
+                boolean matches = pattern.get(i).equals(ANY)
+                        ? !path.get(i).isEmpty()
+                        : pattern.get(i).equals(path.get(i));
+                if (!matches) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        /** Returns whether the endpoint can change the state of the server. */
+        boolean isWrite() {
+            return !method.equals(HttpMethod.GET);
+        }
+
+        boolean accepts(HttpMethod requested) {
+            return method.equals(requested) || (!isWrite() && requested.equals(HttpMethod.HEAD));
+        }
+
+        /** Returns the accepted methods for the {@code Allow} header. */
+        String allowed() {
+            return isWrite() ? method.name() : "GET, HEAD";
+        }
+    }
+
+    private final List<Entry> entries = new ArrayList<>();
+
+    /** Adds a synchronous GET endpoint for a pattern such as {@code /api/v1/topics/*}. */
+    public Router add(String pattern, HttpEndpoint.Sync endpoint) {
+        return addAsync(pattern, toAsync(endpoint));
+    }
+
+    /** Adds an asynchronous GET endpoint. */
+    public Router addAsync(String pattern, HttpEndpoint endpoint) {
+        return add(HttpMethod.GET, pattern, endpoint);
+    }
+
+    /** Adds an endpoint for the given method. */
+    public Router add(HttpMethod method, String pattern, HttpEndpoint endpoint) {
+        entries.add(new Entry(segments(pattern), method, false, endpoint));
+        return this;
+    }
+
+    /** Adds a synchronous GET endpoint that needs no token. */
+    public Router addUnauthenticated(String pattern, HttpEndpoint.Sync endpoint) {
+        entries.add(new Entry(segments(pattern), HttpMethod.GET, true, toAsync(endpoint)));
+        return this;
+    }
+
+    private static List<String> segments(String pattern) {
+        return List.of(pattern.substring(1).split("/", -1));
+    }
+
+    private static HttpEndpoint toAsync(HttpEndpoint.Sync endpoint) {
+        return request -> CompletableFuture.completedFuture(endpoint.handle(request));
+    }
+
+    /** Returns the endpoints of a path, one for each method. */
+    public List<Entry> find(List<String> path) {
+        return entries.stream().filter(entry -> entry.matches(path)).toList();
+    }
+
+    /** Returns all methods and paths in alphabetical order, for example {@code GET /api/v1/topics/*}. */
+    public List<String> describe() {
+        return entries.stream()
+                .map(entry -> entry.method() + " /" + String.join("/", entry.pattern()))
+                .sorted()
+                .toList();
+    }
+}

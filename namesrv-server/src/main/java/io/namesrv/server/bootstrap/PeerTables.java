@@ -1,8 +1,0 @@
-package io.namesrv.server.bootstrap;
-
-import io.namesrv.core.data.RouteSnapshot;
-import io.namesrv.core.data.TopicQueueMappingInfo;
-import java.util.List;
-
-/** The route tables of a peer. */
-record PeerTables(PeerState state, List<RouteSnapshot.Topic> topics, List<TopicQueueMappingInfo> mappings) {}

@@ -1,8 +1,0 @@
-/**
- * The standing checks, which find risks in the cluster before they cause a failure. Each check implements {@code
- * StandingCheck}. {@link io.namesrv.server.check.Inspector} runs the checks and impact analyses on its own thread.
- */
-@NullMarked
-package io.namesrv.server.check;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,72 @@
+package io.namesrv.server.cli.command;
+
+import io.namesrv.server.cli.output.Terminal;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
+
+/** A command that queries an admin server and prints the result, once or repeatedly ({@code --watch}). */
+abstract class AdminCommand implements Callable<Integer> {
+    private final CliContext cliContext;
+
+    @Mixin
+    private final AdminOptions options = new AdminOptions();
+
+    AdminCommand(CliContext cliContext) {
+        this.cliContext = cliContext;
+    }
+
+    /**
+     * Queries the server and prints the result.
+     *
+     * @return the exit code
+     */
+    abstract int show(AdminClient client) throws CliException;
+
+    /** Returns whether the command only needs the health checks, which the metrics server also provides. */
+    boolean isProbe() {
+        return false;
+    }
+
+    final Terminal terminal() {
+        return cliContext.terminal();
+    }
+
+    final CliContext context() {
+        return cliContext;
+    }
+
+    final boolean json() {
+        return options.json();
+    }
+
+    @Override
+    public final Integer call() throws CliException {
+        Optional<Integer> seconds = options.watchInterval();
+        AdminClient client = options.client(cliContext, isProbe());
+        return seconds.isEmpty() ? show(client) : repeat(client, Duration.ofSeconds(seconds.get()));
+    }
+
+    /**
+     * Repeats the query until standard output is closed. An error does not end the command, so that operators can watch
+     * a restart.
+     */
+    private int repeat(AdminClient client, Duration interval) {
+        int exitCode;
+        boolean outputOpen;
+        do {
+            if (!json()) {
+                terminal().clearScreen();
+            }
+            try {
+                exitCode = show(client);
+            } catch (CliException e) {
+                terminal().error(String.valueOf(e.getMessage()));
+                exitCode = e.exitCode();
+            }
+            outputOpen = terminal().flush();
+        } while (outputOpen && cliContext.sleeper().sleep(interval));
+        return exitCode;
+    }
+}

@@ -1,0 +1,111 @@
+package io.namesrv.server.cli.command;
+
+import io.namesrv.remoting.netty.HostPort;
+import io.namesrv.server.admin.AdminService;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.NamesrvConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that select the admin server and the output format of a command. */
+final class AdminOptions {
+    private static final Pattern HOST_PORT = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+):([0-9]{1,5})");
+    private static final String TOKEN_VARIABLE = "NAMESRV_ADMIN_TOKEN";
+    private static final int DEFAULT_PORT = 19_876;
+
+    @Option(
+            names = "--admin",
+            paramLabel = "HOST:PORT",
+            description = "admin server to query (default port: " + DEFAULT_PORT
+                    + "; default: the one of the name server on this machine)")
+    private Optional<String> admin = Optional.empty();
+
+    @Option(
+            names = {"-c", "--configFile"},
+            paramLabel = "FILE",
+            description = "configuration file of the name server on this machine, to find its adminPort and adminToken")
+    private @Nullable Path configFile; // picocli completes file names only for the type Path, not for Optional<Path>
+
+    @Option(
+            names = "--token",
+            paramLabel = "TOKEN",
+            description = "adminToken of the name server; the environment variable NAMESRV_ADMIN_TOKEN is safer")
+    private Optional<String> token = Optional.empty();
+
+    @Option(names = "--json", description = "print the JSON responses unchanged")
+    private boolean json;
+
+    @Option(
+            names = "--watch",
+            paramLabel = "SECONDS",
+            arity = "0..1",
+            preprocessor = WatchPreprocessor.class,
+            description = "repeat every SECONDS (without a number: " + WatchPreprocessor.DEFAULT_SECONDS + ")")
+    private Optional<Integer> watch = Optional.empty();
+
+    boolean json() {
+        return json;
+    }
+
+    Optional<Integer> watchInterval() throws CliException {
+        if (watch.isPresent() && (watch.get() < 1 || watch.get() > 86_400)) {
+            throw new CliException(ExitCode.FAILURE, "--watch: " + watch.get() + " (expected: 1..86400)");
+        }
+        return watch;
+    }
+
+    /**
+     * Creates a client for the selected admin server.
+     *
+     * @param probe whether the client can use the metrics server if the admin server is disabled
+     */
+    AdminClient client(CliContext cliContext, boolean probe) throws CliException {
+        Optional<String> explicitToken = token.or(
+                        () -> Optional.ofNullable(cliContext.environment().get(TOKEN_VARIABLE)))
+                .filter(text -> !text.isBlank());
+        if (admin.isPresent()) {
+            return new AdminClient(requireHostPort(HostPort.withDefaultPort(admin.get(), DEFAULT_PORT)), explicitToken);
+        }
+        Optional<NamesrvConfig> localConfig = LocalDaemon.settings(cliContext, Optional.ofNullable(configFile));
+        if (localConfig.isEmpty()) {
+            return new AdminClient("127.0.0.1:" + DEFAULT_PORT, explicitToken);
+        }
+        NamesrvConfig settings = localConfig.get();
+        if (settings.get(ConfigKeys.ADMIN_PORT) > 0) {
+            return new AdminClient(
+                    HostPort.ofLocalServer(
+                            settings.get(ConfigKeys.ADMIN_BIND_ADDRESS), settings.get(ConfigKeys.ADMIN_PORT)),
+                    explicitToken.or(() -> readToken(settings)));
+        }
+        if (probe && settings.get(ConfigKeys.METRICS_PORT) > 0) {
+            return new AdminClient(
+                    HostPort.ofLocalServer(
+                            settings.get(ConfigKeys.METRICS_BIND_ADDRESS), settings.get(ConfigKeys.METRICS_PORT)),
+                    Optional.empty());
+        }
+        throw new CliException(
+                ExitCode.UNREACHABLE, "adminPort is 0: the admin server is disabled (use --admin for another server)");
+    }
+
+    /** Returns the token of the server on this machine; empty if this user cannot read its file. */
+    private static Optional<String> readToken(NamesrvConfig settings) {
+        try {
+            return AdminService.token(settings);
+        } catch (IOException ignored) {
+            return Optional.empty(); // health checks need no token; the server rejects the other requests
+        }
+    }
+
+    private static String requireHostPort(String address) throws CliException {
+        Matcher parts = HOST_PORT.matcher(address);
+        if (!parts.matches() || Integer.parseInt(parts.group(2)) > 65_535) {
+            throw new CliException(ExitCode.FAILURE, "--admin: " + address + " (expected: HOST:PORT)");
+        }
+        return address;
+    }
+}

@@ -1,0 +1,71 @@
+package io.namesrv.server.cli.command;
+
+import com.alibaba.fastjson2.JSONArray;
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.server.cli.output.AnsiStyle;
+import io.namesrv.server.cli.output.StyledText;
+import io.namesrv.server.config.ConfigValidator.Finding;
+import io.namesrv.server.preflight.PreflightCheck;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The command {@code check-config}: reports whether the name server could start with the current settings. */
+@Command(
+        name = "check-config",
+        description = "check settings, files and ports as a start would, without changing anything; print one line per"
+                + " finding; exit code 65 if there are errors")
+public final class CheckConfigCommand implements Callable<Integer> {
+    private final CliContext cliContext;
+
+    @Option(
+            names = {"-c", "--configFile"},
+            paramLabel = "FILE",
+            description = "configuration file (default: conf/namesrv.properties in the installation directory)")
+    private @Nullable Path configFile; // picocli completes file names only for the type Path, not for Optional<Path>
+
+    @Option(names = "--json", description = "print the findings as JSON")
+    private boolean json;
+
+    public CheckConfigCommand(CliContext cliContext) {
+        this.cliContext = cliContext;
+    }
+
+    @Override
+    public Integer call() {
+        List<Finding> findings = PreflightCheck.check(
+                cliContext.properties(), cliContext.environment(), Optional.ofNullable(configFile));
+        if (json) {
+            printJson(findings);
+        } else {
+            findings.forEach(this::print);
+            if (findings.isEmpty()) {
+                cliContext.terminal().line(new StyledText("ok", AnsiStyle.GOOD));
+            }
+        }
+        return PreflightCheck.errors(findings).isEmpty() ? ExitCode.SUCCESS : ExitCode.INVALID_CONFIG;
+    }
+
+    private void print(Finding finding) {
+        AnsiStyle style = switch (finding.level()) {
+            case ERROR -> AnsiStyle.BAD;
+            case WARNING -> AnsiStyle.WARNING;
+            case NOTE -> AnsiStyle.FAINT;
+        };
+        cliContext
+                .terminal()
+                .line(new StyledText(finding.level().label() + ":", style), StyledText.of(" " + finding.text()));
+    }
+
+    private void printJson(List<Finding> findings) {
+        JSONArray items = new JSONArray();
+        for (Finding finding : findings) {
+            items.add(JSONObject.of("level", finding.level().label(), "text", finding.text()));
+        }
+        cliContext.terminal().json(JSONObject.of("findings", items).toString());
+    }
+}

@@ -1,0 +1,32 @@
+package io.namesrv.server.cli.command;
+
+import io.namesrv.server.process.CdsArchiveBuilder;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+
+/** The command {@code class-archive}: creates the class data archive, which shortens the start of the name server. */
+@Command(
+        name = "class-archive",
+        description =
+                "create the class data archive, which shortens starts; repeat this after you update Java or move the"
+                        + " folder")
+public final class ClassArchiveCommand implements Callable<Integer> {
+    private final CliContext cliContext;
+
+    public ClassArchiveCommand(CliContext cliContext) {
+        this.cliContext = cliContext;
+    }
+
+    @Override
+    public Integer call() throws CliException, InterruptedException {
+        try {
+            CdsArchiveBuilder archive = CdsArchiveBuilder.ofThisDistribution();
+            archive.build();
+            cliContext.terminal().printRaw(archive.archiveFile() + "\n");
+            return ExitCode.SUCCESS;
+        } catch (IOException e) {
+            throw new CliException(ExitCode.FAILURE, "cannot create the class data archive: " + e.getMessage(), e);
+        }
+    }
+}

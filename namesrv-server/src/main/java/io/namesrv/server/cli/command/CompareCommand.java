@@ -1,0 +1,177 @@
+package io.namesrv.server.cli.command;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONWriter.Feature;
+import io.namesrv.core.Plurals;
+import io.namesrv.remoting.netty.HostPort;
+import io.namesrv.server.cli.output.ComparisonPrinter;
+import io.namesrv.server.cluster.compare.ComparisonJson;
+import io.namesrv.server.cluster.compare.ComparisonResult;
+import io.namesrv.server.cluster.compare.ServerComparator;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.route.view.AddressView;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code compare}: reports differences between name servers. */
+@Command(
+        name = "compare",
+        description = "compare the clusters, brokers, topic routes, order configurations and settings of name servers,"
+                + " this project's and Apache's",
+        footer = "Exit codes: 0 equal; 1 different, or a server rejected a request or did not respond; 69 no server"
+                + " responds.")
+public final class CompareCommand implements Callable<Integer> {
+    private static final String DEFAULT_LOCAL_ADDRESS = "127.0.0.1:9876";
+
+    private static final int MAX_WATCH_SECONDS = 3_600;
+
+    @Parameters(
+            paramLabel = "HOST:PORT",
+            arity = "1..*",
+            description =
+                    "name servers (default port: 9876); a single one is compared with the name server on this machine")
+    private List<String> servers = List.of();
+
+    @Option(
+            names = {"-c", "--configFile"},
+            paramLabel = "FILE",
+            description = "configuration file of the name server on this machine, to find its listenPort")
+    private @Nullable Path configFile; // picocli completes file names only for the type Path, not for Optional<Path>
+
+    @Option(names = "--with", paramLabel = "HOST:PORT", description = "another name server; can be repeated")
+    private List<String> others = List.of();
+
+    @Option(
+            names = "--namespace",
+            paramLabel = "NAMESPACE",
+            split = ";",
+            description = "also compare the key/value settings of this namespace; can be repeated")
+    private List<String> namespaces = List.of();
+
+    @Option(
+            names = "--view",
+            paramLabel = "NAME",
+            description = "compare the addresses of this address view instead of the registered ones")
+    private String view = AddressView.NONE.name();
+
+    @Option(
+            names = "--watch",
+            paramLabel = "SECONDS",
+            arity = "0..1",
+            defaultValue = "0",
+            preprocessor = WatchPreprocessor.class,
+            description = "repeat every SECONDS until the servers agree (without a number: "
+                    + WatchPreprocessor.DEFAULT_SECONDS + ")")
+    private int watch;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            defaultValue = "600",
+            description = "stop --watch after SECONDS (default: ${DEFAULT-VALUE})")
+    private int timeout;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "print at most N differences (default: ${DEFAULT-VALUE}); --json prints all")
+    private int limit;
+
+    @Mixin
+    private final RemotingClientOptions remotingOptions = new RemotingClientOptions();
+
+    private final CliContext cliContext;
+
+    public CompareCommand(CliContext cliContext) {
+        this.cliContext = cliContext;
+    }
+
+    @Override
+    public Integer call() throws CliException, InterruptedException {
+        try (ServerComparator serverComparator = createComparator()) {
+            ComparisonResult comparison = compareUntilEqual(serverComparator);
+            if (remotingOptions.json()) {
+                cliContext.terminal().json(JSON.toJSONString(ComparisonJson.of(comparison), Feature.WriteNulls));
+            } else {
+                ComparisonPrinter.print(comparison, limit, cliContext.terminal());
+            }
+            return exitCode(comparison);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CliException(ExitCode.FAILURE, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private ServerComparator createComparator() throws IOException, CliException {
+        if (watch < 0 || watch > MAX_WATCH_SECONDS || timeout < 1 || limit < 1) {
+            throw new IllegalArgumentException(
+                    "expected: --watch 0.." + MAX_WATCH_SECONDS + "; --timeout and --limit 1 or more");
+        }
+        List<String> addresses = new ArrayList<>(servers);
+        addresses.addAll(others);
+        if (RemotingClientOptions.parseAddresses(addresses).size() == 1) {
+            addresses.add(0, localAddress());
+            if (RemotingClientOptions.parseAddresses(addresses).size() == 1) {
+                throw new CliException(
+                        ExitCode.FAILURE,
+                        addresses.get(0) + " is the name server on this machine: add the address of another one");
+            }
+        }
+        return new ServerComparator(
+                RemotingClientOptions.parseAddresses(addresses),
+                remotingOptions
+                        .compareOptions(cliContext)
+                        .withView(view)
+                        .withNamespaces(new LinkedHashSet<>(namespaces)),
+                remotingOptions.tls(),
+                cliContext.clock());
+    }
+
+    /** Returns the address of the name server on this machine. */
+    private String localAddress() throws CliException {
+        return LocalDaemon.settings(cliContext, Optional.ofNullable(configFile))
+                .map(config ->
+                        HostPort.ofLocalServer(config.get(ConfigKeys.BIND_ADDRESS), config.get(ConfigKeys.LISTEN_PORT)))
+                .orElse(DEFAULT_LOCAL_ADDRESS);
+    }
+
+    private ComparisonResult compareUntilEqual(ServerComparator serverComparator) throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeout);
+        Duration interval = Duration.ofSeconds(watch);
+        while (true) {
+            ComparisonResult comparison =
+                    serverComparator.compare(RemotingClientOptions.progress(cliContext.terminal()));
+            Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
+            if (watch == 0 || comparison.equal() || remaining.compareTo(interval) < 0) {
+                return comparison;
+            }
+            int differences = comparison.differences().size();
+            cliContext
+                    .terminal()
+                    .error(Plurals.count(differences, "difference") + ", comparing again in " + watch + " s: "
+                            + comparison.differences().get(0).text());
+            if (!cliContext.sleeper().sleep(interval)) {
+                return comparison;
+            }
+        }
+    }
+
+    private static int exitCode(ComparisonResult comparison) {
+        if (!comparison.reached()) {
+            return ExitCode.UNREACHABLE;
+        }
+        return comparison.equal() ? ExitCode.SUCCESS : ExitCode.FAILURE;
+    }
+}

@@ -1,0 +1,167 @@
+package io.namesrv.server.cli.command;
+
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.server.cli.output.JsonFields;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Reads the event stream of the admin server (server-sent events). After a lost connection, for example when the name
+ * server restarts, the reader reconnects and continues after the last received event. Not thread-safe.
+ */
+final class EventStreamReader {
+    /** The maximum time without received data. The server sends at least a comment every 15 seconds. */
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(45);
+
+    private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(10);
+    private static final int MAX_LINE_LENGTH = 1 << 20;
+
+    private final AdminClient client;
+    private final CliContext cliContext;
+    private final Consumer<JSONObject> listener;
+    private String lastEventId = "0";
+    private boolean outputOpen = true;
+
+    // the fields of the message that is being received
+    private String event = "";
+    private String id = "";
+    private final StringBuilder data = new StringBuilder();
+
+    EventStreamReader(AdminClient client, CliContext cliContext, Consumer<JSONObject> reader) {
+        this.client = client;
+        this.cliContext = cliContext;
+        this.listener = reader;
+    }
+
+    /**
+     * Passes new events to the listener until standard output is closed.
+     *
+     * @param after the sequence number of the last event that the listener already has
+     * @return the exit code
+     * @throws CliException if the first connection fails, or the server rejects the request
+     */
+    int readEvents(long after) throws CliException {
+        lastEventId = Long.toString(after);
+        outputOpen = cliContext.terminal().flush();
+        Duration delay = MIN_RETRY_DELAY;
+        for (boolean first = true; outputOpen; first = false) {
+            String previousEventId = lastEventId;
+            try {
+                readConnection(first);
+            } catch (CliException e) {
+                if (first || e.exitCode() != ExitCode.UNREACHABLE) {
+                    throw e;
+                }
+            } catch (IOException e) {
+                cliContext.terminal().error("event stream interrupted (" + e.getMessage() + "), reconnecting");
+            }
+            delay = lastEventId.equals(previousEventId) ? nextRetryDelay(delay) : MIN_RETRY_DELAY;
+            if (outputOpen && !cliContext.sleeper().sleep(delay)) {
+                break;
+            }
+        }
+        return ExitCode.SUCCESS;
+    }
+
+    private static Duration nextRetryDelay(Duration delay) {
+        Duration doubled = delay.multipliedBy(2);
+        return doubled.compareTo(MAX_RETRY_DELAY) < 0 ? doubled : MAX_RETRY_DELAY;
+    }
+
+    /**
+     * Reads events from one connection and prints them. Returns when standard output is closed. Throws an
+     * {@link IOException} when the connection ends.
+     */
+    private void readConnection(boolean first) throws CliException, IOException {
+        HttpURLConnection connection = client.open(
+                "/api/v1/stream", READ_TIMEOUT, Map.of("Accept", "text/event-stream", "Last-Event-ID", lastEventId));
+        try {
+            int status = connection.getResponseCode();
+            if (status >= 500 && !first) {
+                throw new IOException("HTTP status " + status);
+            }
+            if (status != HttpURLConnection.HTTP_OK) {
+                throw new CliException(ExitCode.FAILURE, "cannot read the event stream: HTTP status " + status);
+            }
+            try (InputStream in = connection.getInputStream();
+                    BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
+                while (outputOpen) {
+                    onLine(readLine(lines));
+                }
+            }
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    private static String readLine(BufferedReader in) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int c = in.read(); c != '\n'; c = in.read()) {
+            if (c < 0) {
+                throw new IOException("connection closed by the server");
+            }
+            if (line.length() == MAX_LINE_LENGTH) {
+                throw new IOException("line exceeds " + MAX_LINE_LENGTH + " characters");
+            }
+            if (c != '\r') {
+                line.append((char) c);
+            }
+        }
+        return line.toString();
+    }
+
+    /** Processes a line. An empty line ends a message; a line that starts with a colon is a comment. */
+    private void onLine(String line) throws IOException {
+        if (line.isEmpty()) {
+            dispatch();
+            event = "";
+            id = "";
+            data.setLength(0);
+            return;
+        }
+        int colon = line.indexOf(':');
+        String name = colon < 0 ? line : line.substring(0, colon);
+        String value = colon < 0 ? "" : line.substring(colon + 1);
+        value = value.startsWith(" ") ? value.substring(1) : value;
+        switch (name) {
+            case "event" -> event = value;
+            case "id" -> id = value;
+            case "data" -> {
+                if (data.length() + value.length() > MAX_LINE_LENGTH) {
+                    throw new IOException("event exceeds " + MAX_LINE_LENGTH + " characters");
+                }
+                data.append(data.isEmpty() ? "" : "\n").append(value);
+            }
+            default -> {
+                // a comment, which only keeps the connection alive
+            }
+        }
+    }
+
+    private void dispatch() {
+        if (event.equals("event")) {
+            Optional<JSONObject> parsedEvent = JsonFields.parseObject(data.toString());
+            parsedEvent.ifPresent(listener);
+            if (id.matches("[0-9]{1,19}")) {
+                lastEventId = id;
+            }
+        } else if (event.equals("gap")) {
+            Optional<JSONObject> gap = JsonFields.parseObject(data.toString());
+            if (gap.isEmpty() || gap.get().getLongValue("missed", 1) > 0) {
+                cliContext.terminal().error("some events are missing: the server no longer has them");
+            }
+        } else {
+            return;
+        }
+        outputOpen = cliContext.terminal().flush();
+    }
+}

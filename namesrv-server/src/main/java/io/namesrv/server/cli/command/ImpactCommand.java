@@ -1,0 +1,56 @@
+package io.namesrv.server.cli.command;
+
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.server.cli.output.ImpactPrinter;
+import io.namesrv.server.cli.output.JsonFields;
+import io.namesrv.server.cluster.impact.Impact;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code impact}: shows what clients lose if brokers stop. */
+@Command(name = "impact", description = "show what clients lose if brokers stop; exit code 1 if they lose anything")
+public final class ImpactCommand extends AdminCommand {
+    @Parameters(
+            paramLabel = "BROKER",
+            description = "a group (broker-a), a member (broker-a/0), an address (10.0.0.1:10911) or a host")
+    private List<String> brokers = List.of();
+
+    @Option(names = "--zone", paramLabel = "ZONE", description = "all brokers of a zone; can be repeated")
+    private List<String> zones = List.of();
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "show at most N names in each list (default: ${DEFAULT-VALUE})")
+    private int limit = Impact.DEFAULT_LIMIT;
+
+    public ImpactCommand(CliContext cliContext) {
+        super(cliContext);
+    }
+
+    @Override
+    int show(AdminClient client) throws CliException {
+        if (brokers.isEmpty() && zones.isEmpty()) {
+            throw new CliException(ExitCode.FAILURE, "expected a BROKER or --zone, see mqnamesrv impact --help");
+        }
+        StringBuilder path = new StringBuilder("/api/v1/impact?limit=" + limit);
+        brokers.forEach(broker -> path.append("&broker=").append(AdminClient.urlEncode(broker)));
+        zones.forEach(zone -> path.append("&zone=").append(AdminClient.urlEncode(zone)));
+        String body = client.getOrThrow(path.toString());
+        JSONObject impact = client.parseObject(body);
+        if (json()) {
+            terminal().json(body);
+        } else {
+            String members =
+                    JsonFields.joined(JsonFields.array(impact, "brokers")).text();
+            ImpactPrinter.lines("Without " + members + ":", impact).forEach(terminal()::line);
+            JSONObject notice = JsonFields.object(impact, "noticeMs");
+            String stopped = JsonFields.millis(notice, "stopped").text();
+            String failed = JsonFields.millis(notice, "failed").text();
+            terminal().line("Clients notice a stop within " + stopped + ", a failed machine within " + failed + ".");
+        }
+        return JsonFields.flag(impact, "loss") ? ExitCode.FAILURE : ExitCode.SUCCESS;
+    }
+}

@@ -1,0 +1,79 @@
+package io.namesrv.server.cli.output;
+
+import io.namesrv.core.Plurals;
+import io.namesrv.server.cluster.compare.ComparisonResult;
+import io.namesrv.server.cluster.compare.Difference;
+import io.namesrv.server.cluster.compare.ServerSummary;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Prints the result of a comparison as text. */
+public final class ComparisonPrinter {
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    private ComparisonPrinter() {}
+
+    /** @param limit the maximum number of differences to print */
+    public static void print(ComparisonResult comparison, int limit, Terminal terminal) {
+        Table servers = new Table("SERVER", ">CLUSTERS", ">BROKERS", ">TOPICS", ">MEDIAN MS", ">SLOWEST MS");
+        comparison.servers().forEach(server -> add(server, servers));
+        ComparisonResult.Union all = comparison.union();
+        servers.row("together", all.clusters(), all.brokers(), all.topics(), "", "");
+        servers.printTo(terminal);
+        terminal.line("");
+        comparison.differences().stream()
+                .limit(limit)
+                .map(Difference::text)
+                .map(HumanReadable::failure)
+                .forEach(terminal::line);
+        int remaining = comparison.differences().size() - limit;
+        if (remaining > 0) {
+            terminal.line(remaining + " more, use --limit to show them");
+        }
+        if (comparison.omitted() > 0) {
+            terminal.line("further differences omitted (more than "
+                    + comparison.differences().size() + " distinct causes)");
+        }
+        comparison.notes().stream()
+                .limit(limit)
+                .map(note -> "note: " + HumanReadable.failure(note.text()))
+                .forEach(terminal::line);
+        terminal.line(
+                verdict(comparison),
+                StyledText.of(": " + Plurals.count(comparison.topics(), "topic") + " compared in "
+                        + comparison.took().toMillis() + " ms"));
+    }
+
+    private static StyledText verdict(ComparisonResult comparison) {
+        int differences = comparison.differences().size();
+        return comparison.equal()
+                ? new StyledText("equal", AnsiStyle.GOOD)
+                : new StyledText(Plurals.count(differences, "difference"), AnsiStyle.BAD);
+    }
+
+    private static void add(ServerSummary server, Table table) {
+        if (!server.responded()) {
+            table.row(
+                    server.server(),
+                    StyledText.NONE,
+                    StyledText.NONE,
+                    StyledText.NONE,
+                    StyledText.NONE,
+                    StyledText.NONE);
+            return;
+        }
+        table.row(
+                server.server(),
+                server.clusters(),
+                server.brokers(),
+                server.topics().isPresent() ? server.topics().getAsInt() : StyledText.NONE,
+                millis(server.median()),
+                millis(server.slowest()));
+    }
+
+    private static StyledText millis(Optional<Duration> time) {
+        return time.map(took -> StyledText.of(String.format(Locale.ROOT, "%.1f", took.toNanos() / NANOS_PER_MILLI)))
+                .orElse(StyledText.NONE);
+    }
+}

@@ -1,0 +1,175 @@
+package io.namesrv.server.cli.output;
+
+import io.namesrv.core.Plurals;
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.cluster.drain.DrainResult;
+import io.namesrv.server.cluster.drain.DrainResult.Change;
+import io.namesrv.server.cluster.drain.DrainResult.Outcome;
+import io.namesrv.server.cluster.impact.NameSample.Names;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the result of a drain to text and JSON. */
+public final class DrainResultPrinter {
+    /**
+     * The time after which all producers have refreshed their routes. Producers refresh their routes every 30 s. The
+     * time is twice this interval, so that a producer can miss one refresh.
+     */
+    public static final Duration ROUTE_REFRESH_TIME = Duration.ofSeconds(60);
+
+    private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm:ss");
+
+    private static final String DRAIN_NOTE =
+            "Note: With Apache's name servers, and with this project's without permWipeSticky, the broker becomes"
+                    + " writable again at its next registration with a change (a topic created or changed), and at its"
+                    + " first registration after a restart or a lost connection. Then repeat the command.";
+    private static final String UNDO_NOTE =
+            "Note: Apache's name servers can only make all topics of a broker readable and writable (permission 6),"
+                    + " even read-only topics. A restart of the broker corrects this. Affected if they are Apache's: ";
+
+    private DrainResultPrinter() {}
+
+    public static List<String> lines(DrainResult result, Instant now) {
+        String broker = UntrustedText.sanitizeForLog(result.broker());
+        List<String> lines = new ArrayList<>();
+        for (Outcome server : result.servers()) {
+            lines.add(describeOutcome(result, server));
+        }
+        for (Outcome server : result.servers()) {
+            describeRoutes(result, server).ifPresent(lines::add);
+            if (server.opened().total() > 0) {
+                lines.add(server.server() + ": read-only at the broker, but writable in the routes of "
+                        + describeTopics(server.opened()));
+            }
+        }
+        if (!result.everywhere()) {
+            long successful = result.servers().stream()
+                    .filter(server -> server.touched().isPresent())
+                    .count();
+            lines.add("PARTIAL: " + successful + " of " + result.servers().size()
+                    + " name servers; clients of the others "
+                    + (result.undo() ? "do not write to " : "continue to write to ") + broker
+                    + ". Repeat the command.");
+        }
+        if (result.reached() && !result.known()) {
+            lines.add("No name server knows a broker " + broker + ", check the name.");
+        }
+        String storing = addresses(result, server -> server.stored() && !server.registered());
+        if (!storing.isEmpty()) {
+            lines.add("The name " + broker
+                    + " is stored (permWipeSticky): if a broker with this name registers, producers"
+                    + " cannot use it. To remove the name, run: mqnamesrv drain " + broker + " --undo --on \"" + storing
+                    + "\"");
+        }
+        if (!result.known()) {
+            return lines;
+        }
+        result.lastSuccess().ifPresent(last -> {
+            Instant refreshedAt = last.plus(ROUTE_REFRESH_TIME);
+            long remainingSeconds = Math.max(
+                    0, Duration.between(now, refreshedAt).plusMillis(999).toSeconds());
+            lines.add("All producers will have refreshed their routes at "
+                    + TIME_FORMAT.withZone(ZoneId.systemDefault()).format(refreshedAt) + ", in " + remainingSeconds
+                    + " s.");
+            if (result.undo()) {
+                String opening = addresses(result, server -> server.change() == Change.ALL_TOPICS_OPENED);
+                if (!opening.isEmpty()) {
+                    lines.add(UNDO_NOTE + opening);
+                }
+            } else if (!result.servers().stream().allMatch(Outcome::stored)) {
+                lines.add(DRAIN_NOTE);
+            }
+        });
+        return lines;
+    }
+
+    private static String addresses(DrainResult result, Predicate<Outcome> condition) {
+        return result.servers().stream().filter(condition).map(Outcome::server).collect(Collectors.joining(";"));
+    }
+
+    private static String describeOutcome(DrainResult result, Outcome server) {
+        if (server.touched().isEmpty()) {
+            return server.server() + ": " + HumanReadable.failure(server.failure());
+        }
+        long touched = server.touched().get();
+        String action = result.undo() ? " restored" : " removed";
+        String suffix = server.registered() ? "" : " (the broker is not registered)";
+        if (server.change() == Change.NOT_NEEDED) {
+            return server.server() + ": write permission unchanged, nothing to restore" + suffix;
+        }
+        return server.server() + ": write permission" + action + ", " + Plurals.count(touched, "topic") + suffix;
+    }
+
+    private static Optional<String> describeRoutes(DrainResult result, Outcome server) {
+        if (!server.reached()) {
+            return Optional.empty();
+        }
+        if (!server.unseen().isEmpty()) {
+            return Optional.of(
+                    server.server() + ": not all routes could be checked: " + HumanReadable.failure(server.unseen()));
+        }
+        if (!result.undo() && server.writable().total() == 0) {
+            return Optional.empty();
+        }
+        if (server.writable().total() == 0 && server.touched().orElse(0L) > 0) {
+            // For example, the routes of a bootstrap peer do not show the permissions from before the drain.
+            return Optional.of(server.server() + ": broker is not writable yet: its master must first register at this"
+                    + " name server with writable topics");
+        }
+        return Optional.of(
+                server.server() + ": broker is writable in the routes of " + describeTopics(server.writable()));
+    }
+
+    private static String describeTopics(Names topics) {
+        String examples = topics.items().isEmpty() ? "" : ": " + String.join(", ", topics.items());
+        String ellipsis = topics.total() > topics.items().size() ? ", ..." : "";
+        return Plurals.count(topics.total(), "topic") + examples + ellipsis;
+    }
+
+    public static Map<String, @Nullable Object> json(DrainResult result) {
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("broker", UntrustedText.sanitizeForLog(result.broker()));
+        json.put("undo", result.undo());
+        json.put("everywhere", result.everywhere());
+        json.put("known", result.known());
+        json.put("well", result.isSuccessful());
+        json.put(
+                "noticedAt",
+                result.lastSuccess()
+                        .map(last -> last.plus(ROUTE_REFRESH_TIME)
+                                .truncatedTo(ChronoUnit.MILLIS)
+                                .toString())
+                        .orElse(null));
+        json.put(
+                "servers",
+                result.servers().stream().map(DrainResultPrinter::serverJson).toList());
+        return json;
+    }
+
+    private static Map<String, @Nullable Object> serverJson(Outcome server) {
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("server", server.server());
+        json.put("topics", server.touched().orElse(null));
+        json.put("failure", server.failure().isEmpty() ? null : server.failure());
+        json.put("registered", server.registered());
+        json.put("stored", server.stored());
+        json.put("writable", server.writable().total());
+        json.put("examples", server.writable().items());
+        json.put("change", server.change().name().toLowerCase(Locale.ROOT));
+        json.put("opened", server.opened().toJson());
+        json.put("unseen", server.unseen().isEmpty() ? null : server.unseen());
+        return json;
+    }
+}

@@ -1,0 +1,72 @@
+package io.namesrv.server.cli.output;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** A table with aligned columns, separated by two spaces. Lines have no trailing spaces. */
+public final class Table {
+    private static final String GAP = "  ";
+
+    private final List<StyledText> head;
+    private final List<Boolean> rightAligned = new ArrayList<>();
+    private final List<List<StyledText>> rows = new ArrayList<>();
+
+    /**
+     * Creates an empty table.
+     *
+     * @param columns the column names; a name that starts with {@code >} makes the column right-aligned
+     */
+    public Table(String... columns) {
+        List<StyledText> names = new ArrayList<>();
+        for (String column : columns) {
+            boolean right = column.startsWith(">");
+            rightAligned.add(right);
+            names.add(new StyledText(right ? column.substring(1) : column, AnsiStyle.HEADING));
+        }
+        head = List.copyOf(names);
+    }
+
+    /** Adds a row. Each value is a {@link StyledText} or any object that is printed as plain text. */
+    public Table row(Object... values) {
+        if (values.length != head.size()) {
+            throw new IllegalArgumentException(values.length + " cells for " + head.size() + " columns");
+        }
+        List<StyledText> row = new ArrayList<>();
+        for (Object value : values) {
+            row.add(value instanceof StyledText styledText ? styledText : StyledText.of(value));
+        }
+        rows.add(row);
+        return this;
+    }
+
+    public void printTo(Terminal terminal) {
+        int[] widths = new int[head.size()];
+        measure(head, widths);
+        rows.forEach(row -> measure(row, widths));
+        print(terminal, head, widths);
+        rows.forEach(row -> print(terminal, row, widths));
+    }
+
+    private static void measure(List<StyledText> row, int[] widths) {
+        for (int i = 0; i < widths.length; i++) {
+            widths[i] = Math.max(widths[i], row.get(i).width());
+        }
+    }
+
+    private void print(Terminal terminal, List<StyledText> row, int[] widths) {
+        List<StyledText> line = new ArrayList<>();
+        int padding = 0;
+        for (int i = 0; i < widths.length; i++) {
+            StyledText styledText = row.get(i);
+            int fill = widths[i] - styledText.width();
+            padding += rightAligned.get(i) ? fill : 0;
+            if (!styledText.text().isEmpty()) {
+                line.add(StyledText.of(" ".repeat(padding)));
+                line.add(styledText);
+                padding = 0;
+            }
+            padding += (rightAligned.get(i) ? 0 : fill) + GAP.length();
+        }
+        terminal.line(line.toArray(StyledText[]::new));
+    }
+}

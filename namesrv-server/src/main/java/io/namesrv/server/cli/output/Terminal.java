@@ -1,0 +1,137 @@
+package io.namesrv.server.cli.output;
+
+import java.io.BufferedOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Scanner;
+
+/**
+ * Writes the output of the commands to standard output and standard error. Text from peers passes through {@link
+ * StyledText}, which escapes control characters. Colours are used only on a terminal.
+ */
+public final class Terminal {
+    /** The environment variable that {@code bin/mqnamesrv} sets if standard output is a terminal. */
+    static final String TERMINAL_VARIABLE = "NAMESRV_TERMINAL";
+
+    /** The environment variable that {@code bin/mqnamesrv} sets if all three standard streams are terminals. */
+    private static final String INTERACTIVE_VARIABLE = "NAMESRV_INTERACTIVE";
+
+    /**
+     * The size of the output buffer. The buffer is large enough to write a whole screen at once, so that repeated
+     * output does not flicker.
+     */
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
+
+    private final InputStream in;
+    private final PrintStream out;
+    private final PrintStream err;
+    private final boolean terminal;
+    private final boolean interactive;
+    private final boolean colours;
+
+    /**
+     * Creates a terminal.
+     *
+     * @param environment the environment variables, which show whether the output is a terminal and supports colours
+     */
+    public Terminal(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment) {
+        this.in = in;
+        this.out = out;
+        this.err = err;
+        this.terminal = !environment.getOrDefault(TERMINAL_VARIABLE, "").isEmpty();
+        this.interactive = !environment.getOrDefault(INTERACTIVE_VARIABLE, "").isEmpty();
+        this.colours = terminal
+                && environment.getOrDefault("NO_COLOR", "").isEmpty()
+                && !environment.getOrDefault("TERM", "").equals("dumb");
+    }
+
+    /** Creates a terminal for the standard streams of this process. The output is UTF-8, regardless of the locale. */
+    public static Terminal ofProcess(Map<String, String> environment) {
+        return new Terminal(
+                System.in,
+                new PrintStream(
+                        new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER_BYTES),
+                        false,
+                        StandardCharsets.UTF_8),
+                new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8),
+                environment);
+    }
+
+    /** Returns whether an operator can answer questions. */
+    public boolean isInteractive() {
+        return interactive;
+    }
+
+    /** Asks a question on standard error, and returns whether the operator answers yes. */
+    public boolean confirm(String question) {
+        err.append(TerminalText.escape(question)).append(" [y/N] ").flush();
+        Scanner input = new Scanner(in, StandardCharsets.UTF_8);
+        return input.hasNextLine() && input.nextLine().strip().matches("(?i)y|yes");
+    }
+
+    public boolean hasColours() {
+        return colours;
+    }
+
+    /** Prints the given parts as one line. */
+    public void line(StyledText... cells) {
+        StringBuilder line = new StringBuilder();
+        for (StyledText styledText : cells) {
+            line.append(colours ? styledText.style().apply(styledText.text()) : styledText.text());
+        }
+        out.append(line).append('\n');
+    }
+
+    public void line(String text) {
+        line(StyledText.of(text));
+    }
+
+    /**
+     * Prints a JSON text. If the output is a terminal, control characters are escaped. Otherwise the text is not
+     * changed.
+     */
+    public void json(String body) {
+        String text = terminal ? TerminalText.escapeJson(body) : body;
+        out.append(text).append(text.endsWith("\n") ? "" : "\n");
+    }
+
+    /** Prints a trusted text without escaping or adding a line break. */
+    public void printRaw(String text) {
+        out.append(text);
+    }
+
+    /** Prints a line to standard error, after flushing standard output. */
+    public void error(String text) {
+        out.flush();
+        String escaped = TerminalText.escape(text);
+        err.append(escaped).append('\n');
+        err.flush();
+    }
+
+    /** Clears the screen; does nothing if the output is not a terminal. */
+    public void clearScreen() {
+        if (terminal) {
+            out.append(CLEAR_SCREEN);
+        }
+    }
+
+    /**
+     * Flushes standard output.
+     *
+     * @return false if writing has failed, for example because the reader of a pipe has exited
+     */
+    public boolean flush() {
+        return !out.checkError(); // checkError() also flushes
+    }
+
+    public PrintWriter outWriter() {
+        return new PrintWriter(out, false, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,81 @@
+package io.namesrv.server.cli.output;
+
+import io.namesrv.remoting.protocol.UntrustedText;
+
+/** Makes text from peers safe for a terminal and calculates its width. */
+public final class TerminalText {
+    /** The maximum length of a text, in characters. */
+    static final int MAX_LENGTH = 2048;
+
+    /**
+     * The ranges of characters that are two columns wide: ideographs, kana, hangul and emoji. Each range consists of
+     * its first and its last code point.
+     */
+    private static final int[] WIDE_RANGES = {
+        0x1100, 0x115F, 0x2E80, 0x303E, 0x3041, 0x33FF, 0x3400, 0x4DBF, 0x4E00, 0x9FFF, 0xA000, 0xA4CF, 0xA960, 0xA97C,
+        0xAC00, 0xD7A3, 0xF900, 0xFAFF, 0xFE30, 0xFE6F, 0xFF00, 0xFF60, 0xFFE0, 0xFFE6, 0x1F300, 0x1F64F, 0x1F680,
+        0x1F6FF, 0x1F900, 0x1F9FF, 0x20000, 0x3FFFD
+    };
+
+    private TerminalText() {}
+
+    /**
+     * Escapes characters that move the cursor, change colours or reverse the reading direction. The escaped form is
+     * {@code \}{@code uXXXX}. Truncates the text to {@link #MAX_LENGTH} characters.
+     */
+    static String escape(String text) {
+        String escaped = UntrustedText.sanitize(text, MAX_LENGTH);
+        if (escaped.chars().noneMatch(TerminalText::isFormat)) {
+            return escaped;
+        }
+        StringBuilder out = new StringBuilder(escaped.length() + 16);
+        escaped.chars().forEach(c -> {
+            if (isFormat(c)) {
+                out.append(String.format("\\u%04X", c));
+            } else {
+                out.append((char) c);
+            }
+        });
+        return out.toString();
+    }
+
+    /**
+     * Returns whether a character is an invisible format character. Some format characters reverse the reading
+     * direction.
+     */
+    private static boolean isFormat(int c) {
+        return Character.getType(c) == Character.FORMAT;
+    }
+
+    /** Escapes control characters in a JSON text without changing its value. */
+    public static String escapeJson(String body) {
+        StringBuilder out = new StringBuilder(body.length());
+        body.chars().forEach(c -> {
+            boolean control = (Character.isISOControl(c) && c != '\n') || c == '\u2028' || c == '\u2029';
+            if (control || isFormat(c)) {
+                out.append(String.format("\\u%04x", c));
+            } else {
+                out.append((char) c);
+            }
+        });
+        return out.toString();
+    }
+
+    /** Returns the width in columns: two for wide characters, none for combining marks. */
+    static int width(String text) {
+        return text.codePoints().map(TerminalText::width).sum();
+    }
+
+    private static int width(int point) {
+        int type = Character.getType(point);
+        if (type == Character.NON_SPACING_MARK || type == Character.ENCLOSING_MARK) {
+            return 0;
+        }
+        for (int i = 0; i < WIDE_RANGES.length; i += 2) {
+            if (point >= WIDE_RANGES[i] && point <= WIDE_RANGES[i + 1]) {
+                return 2;
+            }
+        }
+        return 1;
+    }
+}

@@ -1,0 +1,73 @@
+package io.namesrv.server.cluster.bootstrap;
+
+import io.namesrv.remoting.netty.HostPort;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.NamesrvConfig;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntSupplier;
+
+/** The names of the peers, and their addresses without the address of this server. */
+public final class PeerAddresses {
+    /** Returns the addresses of a host, like {@link InetAddress#getAllByName}. */
+    @FunctionalInterface
+    public interface Resolver {
+        InetAddress[] resolve(String host) throws UnknownHostException;
+    }
+
+    private final NamesrvConfig config;
+    private final IntSupplier port;
+    private final Resolver resolver;
+
+    /**
+     * Creates the list from {@code bootstrapPeers}, or else from {@code comparePeers}.
+     *
+     * @param port supplies the port of this server
+     */
+    public PeerAddresses(NamesrvConfig config, IntSupplier port, Resolver resolver) {
+        this.config = config;
+        this.port = port;
+        this.resolver = resolver;
+    }
+
+    /** Returns {@code host:port} of the peers as configured; empty if the server must not contact peers. */
+    List<String> names() {
+        if (config.get(ConfigKeys.BOOTSTRAP_TIMEOUT_SECONDS).isZero()) {
+            return List.of();
+        }
+        List<String> names = config.get(ConfigKeys.BOOTSTRAP_PEERS);
+        return names.isEmpty() ? config.get(ConfigKeys.COMPARE_PEERS) : names;
+    }
+
+    /**
+     * Returns {@code host:port} for each address of a name. Blocks for the lookup. A name with only one address stays
+     * as it is, because a TLS proxy may select the server by its name.
+     */
+    List<String> resolve(String name) throws IOException {
+        InetSocketAddress server = HostPort.parse(name).orElseThrow(() -> new IOException("invalid address"));
+        InetAddress[] addresses = resolver.resolve(server.getHostString());
+        List<String> peers = new ArrayList<>();
+        for (InetAddress address : addresses) {
+            if (server.getPort() != port.getAsInt() || !listensOn(address)) {
+                peers.add(
+                        addresses.length == 1
+                                ? name
+                                : NetUtil.toSocketAddressString(new InetSocketAddress(address, server.getPort())));
+            }
+        }
+        return peers;
+    }
+
+    private boolean listensOn(InetAddress address) throws IOException {
+        InetAddress bound = InetAddress.getByName(config.get(ConfigKeys.BIND_ADDRESS));
+        return bound.isAnyLocalAddress()
+                ? address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null
+                : bound.equals(address);
+    }
+}

@@ -1,0 +1,122 @@
+package io.namesrv.server.cluster.bootstrap;
+
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.process.JobScheduler;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Contacts the peers, and detects that only they have brokers. Clients of this server would then get no routes, so it
+ * must not be ready. The peers are polled while no broker has registered here, so that the result is already known when
+ * the loaded brokers expire. Thread-safe.
+ */
+public final class Peers implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Peers.class);
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    private final NamesrvConfig config;
+    private final PeerAddresses addresses;
+    private final Supplier<Optional<SslContext>> tls;
+    private final RouteInfoManager routes;
+    private final TableHistory history;
+    private final JobScheduler scheduler = new JobScheduler("namesrv-peer-poll");
+
+    /** The addresses of the peers that had brokers in the last survey. */
+    private volatile List<String> withBrokers = List.of();
+
+    /** Whether this server had brokers when the tables could last be read without waiting. */
+    private volatile boolean hasBrokers;
+
+    /** Accessed only by the polling thread. */
+    private boolean warned;
+
+    public Peers(
+            NamesrvConfig config,
+            PeerAddresses addresses,
+            Supplier<Optional<SslContext>> tls,
+            RouteInfoManager routes,
+            TableHistory history) {
+        this.config = config;
+        this.addresses = addresses;
+        this.tls = tls;
+        this.routes = routes;
+        this.history = history;
+    }
+
+    /** Starts to poll. Must be called after the bootstrap. */
+    public void start() {
+        if (isEnabled()) {
+            hasBrokers = routes.sizes().brokers() > 0;
+            scheduler.scheduleWithFixedDelay(POLL_INTERVAL, "peer poll", this::poll);
+        }
+    }
+
+    public boolean isEnabled() {
+        return !addresses.names().isEmpty();
+    }
+
+    /** Returns the peers that have brokers if this server has none, and otherwise an empty list. Does not block. */
+    public List<String> aheadOfThisServer() {
+        routes.tryStats().ifPresent(stats -> hasBrokers = stats.sizes().brokers() > 0);
+        return hasBrokers ? List.of() : withBrokers;
+    }
+
+    /**
+     * Starts a survey; empty if there are no peers.
+     *
+     * @throws IOException if the account for the peers cannot be read
+     */
+    Optional<PeerSurvey> survey() throws IOException {
+        return isEnabled() ? Optional.of(new PeerSurvey(config, addresses, tls)) : Optional.empty();
+    }
+
+    void record(PeerSurvey.Result result) {
+        withBrokers = result.candidates().stream()
+                .filter(candidate -> hasLiveBrokers(candidate.state()))
+                .map(candidate -> candidate.peer().address())
+                .sorted()
+                .toList();
+    }
+
+    /** A peer's outdated snapshot can contain brokers whose end this server has seen. */
+    private boolean hasLiveBrokers(PeerState peer) {
+        return peer.hasConfirmedBrokers() || !peer.provisional().stream().allMatch(history::wasRemoved);
+    }
+
+    private void poll() {
+        if (routes.brokers().stream().anyMatch(row -> !row.isProvisional())) {
+            withBrokers = List.of();
+        } else {
+            try (PeerSurvey survey = new PeerSurvey(config, addresses, tls)) {
+                record(survey.await(PeerSurvey.TIMEOUT, PeerSurvey.TIMEOUT));
+            } catch (IOException e) {
+                log.debug("cannot read the account for bootstrap peers reason={}", e.getMessage());
+            }
+        }
+        logTransition(aheadOfThisServer());
+    }
+
+    private void logTransition(List<String> ahead) {
+        if (!ahead.isEmpty() && !warned) {
+            log.warn(
+                    "not ready, only peers have brokers, add this server to namesrvAddr of the brokers peers={}",
+                    String.join(";", ahead));
+        } else if (ahead.isEmpty() && warned) {
+            log.info("ready again, this server has brokers or its peers have none");
+        }
+        warned = !ahead.isEmpty();
+    }
+
+    @Override
+    public void close() {
+        scheduler.close();
+    }
+}

@@ -1,0 +1,83 @@
+package io.namesrv.server.cluster.compare;
+
+import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.ClusterInfo;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The result of a comparison.
+ *
+ * @param at the start time
+ * @param took the duration
+ * @param servers the servers in the order of the arguments
+ * @param union the numbers of clusters, brokers and topics that at least one server has
+ * @param topics the number of topics whose routes were compared
+ * @param differences the differences sorted by kind; empty if all servers agree
+ * @param notes differences without an effect on clients or without a remedy, and settings that could not be compared;
+ *     sorted by kind
+ * @param omitted how often a difference was found but not reported, because the maximum number of differences was
+ *     reached
+ * @param differingGroups the broker groups that differ, keyed by group name and then by server address
+ */
+public record ComparisonResult(
+        Instant at,
+        Duration took,
+        List<ServerSummary> servers,
+        Union union,
+        int topics,
+        List<Difference> differences,
+        List<Difference> notes,
+        long omitted,
+        Map<String, Map<String, BrokerData>> differingGroups) {
+    /**
+     * The numbers of clusters, brokers and topics that at least one server has.
+     *
+     * @param brokers the number of distinct pairs of broker name and broker id
+     */
+    public record Union(int clusters, int brokers, int topics) {
+        static Union of(Collection<ClusterInfo> clusterInfos, int topics) {
+            Set<String> clusters = new HashSet<>();
+            Map<String, Set<Long>> brokers = new HashMap<>();
+            for (ClusterInfo info : clusterInfos) {
+                clusters.addAll(info.clusterAddrTable().keySet());
+                info.brokerAddrTable()
+                        .forEach((name, group) -> brokers.computeIfAbsent(name, first -> new HashSet<>())
+                                .addAll(group.brokerAddrs().keySet()));
+            }
+            return new Union(
+                    clusters.size(),
+                    brokers.values().stream().mapToInt(Set::size).sum(),
+                    topics);
+        }
+    }
+
+    public ComparisonResult {
+        servers = List.copyOf(servers);
+        differences = List.copyOf(differences);
+        notes = List.copyOf(notes);
+    }
+
+    /** Returns whether all servers responded and returned the same data. */
+    public boolean equal() {
+        return differences.isEmpty();
+    }
+
+    /** Returns whether at least one server responded, even if only with an error. */
+    public boolean reached() {
+        return servers.stream().anyMatch(ServerSummary::reached);
+    }
+
+    /** Returns the number of differences between two servers. */
+    public long differencesBetween(String one, String other) {
+        return differences.stream()
+                .filter(difference -> difference.isBetween(one, other))
+                .count();
+    }
+}

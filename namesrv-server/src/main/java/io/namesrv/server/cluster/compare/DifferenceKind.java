@@ -1,0 +1,68 @@
+package io.namesrv.server.cluster.compare;
+
+/** The kinds of differences between name servers. */
+public enum DifferenceKind {
+    /** A server did not respond, or its data is incomplete. */
+    UNANSWERED,
+    /** Some servers do not have a cluster and its brokers. */
+    CLUSTER,
+    /** Some servers do not have all members of a broker group. */
+    BROKER,
+    /** A broker has different addresses at different servers. */
+    BROKER_ADDRESS,
+    /** A broker group belongs to different clusters at different servers. */
+    BROKER_CLUSTER,
+    /** Some servers have no route for a topic, although its brokers are registered there. */
+    TOPIC,
+    /** Some routes do not contain the queues of a broker, although the broker is registered. */
+    TOPIC_QUEUES,
+    /** The number of queues differs. */
+    QUEUES,
+    /** Permissions differ, for example because the write permission was removed at one server only. */
+    PERM,
+    /** System flags of topics differ. */
+    SYS_FLAG,
+    /**
+     * Routes contain different members of a broker group, for example because only some servers use an acting master.
+     */
+    ROUTE_BROKERS,
+    /** Mappings of static topics differ. */
+    MAPPING,
+    /** Filter servers of brokers differ. */
+    FILTER_SERVERS,
+    /**
+     * Only some servers include the order configuration in routes, although the key/value setting is the same at all
+     * servers.
+     */
+    ORDER_CONF,
+    /** Routes list the same broker groups in different orders. */
+    ROUTE_ORDER,
+    /** Only some servers include a topic in their topic list, although its route is the same at all servers. */
+    TOPIC_LIST,
+    /** A key/value setting or a whole namespace differs. */
+    KV,
+    /** The name servers have different values for a setting that affects their responses. */
+    SETTING,
+    /** Permissions differ only in the inherit flag, which only brokers use. */
+    INHERIT_FLAG,
+    /** The order of broker groups differs only where the names do not determine Apache's order. */
+    UNDETERMINED_ORDER,
+    /** A server did not return its settings, for example because only operators can read them. */
+    SETTINGS_UNKNOWN;
+
+    /**
+     * Returns whether this kind is only a note. The servers count as equal, because clients get the same responses as
+     * far as the comparison can tell, or because Apache's servers can differ from each other in the same way.
+     */
+    boolean isNote() {
+        return this == INHERIT_FLAG || this == UNDETERMINED_ORDER || this == SETTINGS_UNKNOWN;
+    }
+
+    /**
+     * Returns whether this kind means that an entry is missing at some servers. {@link Difference#text} then names only
+     * the servers without the entry.
+     */
+    boolean isMissingEntry() {
+        return this == CLUSTER || this == BROKER || this == TOPIC || this == TOPIC_QUEUES;
+    }
+}

@@ -1,0 +1,120 @@
+package io.namesrv.server.cluster.compare;
+
+import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.kv.KVConfigManager;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * The clusters, brokers, topic lists and key/value settings of all servers.
+ *
+ * @param responding the servers that returned their clusters
+ * @param unreachable the reason why a server did not respond, by server address. The other maps of this record do
+ *     not contain these servers.
+ * @param clusters the clusters and brokers of each server, by server address
+ * @param listing the topics of all servers, and which servers list each topic
+ * @param topicCounts the number of topics of each server, by server address; servers that did not return their topic
+ *     list are missing
+ * @param settings the key/value settings, grouped by namespace and then by server address
+ * @param missingData a difference for each part of the data that a server did not return
+ */
+public record ServerInventories(
+        List<ServerProbe> responding,
+        Map<String, String> unreachable,
+        Map<String, ClusterInfo> clusters,
+        TopicPresence listing,
+        Map<String, Integer> topicCounts,
+        SortedMap<String, Map<String, SortedMap<String, String>>> settings,
+        List<DifferenceKey> missingData) {
+
+    /** Queries all servers in parallel and waits for their responses. */
+    public static ServerInventories query(List<ServerProbe> servers, CompareOptions options) {
+        Map<String, String> unreachable = new LinkedHashMap<>();
+        Map<String, ClusterInfo> clusters = queryAll(servers, ServerProbe::clusterInfo, unreachable);
+        List<ServerProbe> responding = servers.stream()
+                .filter(server -> clusters.containsKey(server.address()))
+                .toList();
+        List<DifferenceKey> missingData = new ArrayList<>();
+        unreachable.forEach((server, reason) ->
+                missingData.add(new DifferenceKey(DifferenceKind.UNANSWERED, "any data", Map.of(server, reason))));
+        Map<String, List<String>> topics =
+                queryPart(responding, ServerProbe::topicList, DifferenceKind.UNANSWERED, "its topic list", missingData);
+        Map<String, Integer> topicCounts = new LinkedHashMap<>();
+        topics.forEach((server, list) -> topicCounts.put(server, list.size()));
+        SortedMap<String, Map<String, SortedMap<String, String>>> settings = new TreeMap<>();
+        for (String namespace : options.namespaces()) {
+            settings.put(
+                    namespace,
+                    queryPart(
+                            responding,
+                            server -> server.settings(namespace),
+                            DifferenceKind.UNANSWERED,
+                            "its settings in namespace " + namespace,
+                            missingData));
+        }
+        return new ServerInventories(
+                responding, unreachable, clusters, new TopicPresence(topics), topicCounts, settings, missingData);
+    }
+
+    /**
+     * Queries a part of the data at all servers. For each server that does not return it, adds a difference to {@code
+     * missingData}.
+     *
+     * @param kind the kind of these differences
+     */
+    static <T> Map<String, T> queryPart(
+            List<ServerProbe> servers,
+            Function<ServerProbe, CompletableFuture<ServerReply<T>>> request,
+            DifferenceKind kind,
+            String subject,
+            List<DifferenceKey> missingData) {
+        Map<String, String> failures = new LinkedHashMap<>();
+        Map<String, T> values = queryAll(servers, request, failures);
+        failures.forEach((server, reason) -> missingData.add(new DifferenceKey(kind, subject, Map.of(server, reason))));
+        return values;
+    }
+
+    /**
+     * Returns the responses in the order of the servers. For each server without a response, adds the reason to {@code
+     * failures}.
+     */
+    public static <T> Map<String, T> queryAll(
+            List<ServerProbe> servers,
+            Function<ServerProbe, CompletableFuture<ServerReply<T>>> request,
+            Map<String, String> failures) {
+        Map<String, CompletableFuture<ServerReply<T>>> pending = new LinkedHashMap<>();
+        servers.forEach(server -> pending.put(server.address(), request.apply(server)));
+        Map<String, T> values = new LinkedHashMap<>();
+        pending.forEach((server, response) -> {
+            ServerReply<T> reply = response.join();
+            reply.value()
+                    .ifPresentOrElse(value -> values.put(server, value), () -> failures.put(server, reply.failure()));
+        });
+        return values;
+    }
+
+    /** Returns the topics that the options select, or else all topics of the servers. */
+    public Collection<String> topics(CompareOptions options) {
+        return options.topics().isEmpty() ? listing.topics() : options.topics();
+    }
+
+    /** Returns the order configurations, grouped by server address and then by topic. */
+    public Map<String, SortedMap<String, String>> orderConfs() {
+        return settings.getOrDefault(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, Map.of());
+    }
+
+    /** Returns all differences between the servers in this data. */
+    List<DifferenceKey> differences(BrokerComparator brokers) {
+        List<DifferenceKey> differences = new ArrayList<>(missingData);
+        differences.addAll(brokers.differences());
+        settings.forEach((namespace, tables) -> differences.addAll(KVComparator.compare(namespace, tables)));
+        return differences;
+    }
+}

@@ -1,0 +1,140 @@
+package io.namesrv.server.cluster.drain;
+
+import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.cluster.compare.CompareOptions;
+import io.namesrv.server.cluster.compare.Difference;
+import io.namesrv.server.cluster.compare.FetchedRoutes;
+import io.namesrv.server.cluster.compare.ProgressListener;
+import io.namesrv.server.cluster.compare.RouteFetcher;
+import io.namesrv.server.cluster.compare.ServerComparator;
+import io.namesrv.server.cluster.compare.ServerInventories;
+import io.namesrv.server.cluster.compare.ServerProbe;
+import io.namesrv.server.cluster.impact.Impact;
+import io.namesrv.server.cluster.impact.NameSample;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Removes or restores the write permission of a broker at all name servers. Then queries the routes of each server to
+ * check whether the broker is still writable.
+ */
+public final class BrokerDrain implements AutoCloseable {
+    private final CompareOptions options;
+    private final Clock clock;
+    private final List<ServerProbe> servers;
+
+    /**
+     * Prepares the change without connecting to the servers.
+     *
+     * @param addresses {@code host:port} of each server
+     * @param tls supplies the TLS context for each new connection; empty for a connection without TLS
+     * @throws IllegalArgumentException if there are no addresses or too many, or if an address is invalid
+     */
+    public BrokerDrain(
+            Collection<String> addresses, CompareOptions options, Supplier<Optional<SslContext>> tls, Clock clock) {
+        this.options = options;
+        this.clock = clock;
+        List<String> distinct = addresses.stream().distinct().toList();
+        if (distinct.isEmpty() || distinct.size() > ServerComparator.MAX_SERVERS) {
+            throw new IllegalArgumentException(
+                    "name servers: " + distinct.size() + " (expected: 1.." + ServerComparator.MAX_SERVERS + ")");
+        }
+        this.servers = ServerProbe.of(distinct, options, tls);
+    }
+
+    /**
+     * Calculates what clients lose without a broker group, from the routes of the first server that knows the group.
+     * Returns an empty value if no server knows the group.
+     *
+     * @throws IOException if the topics or some routes cannot be read
+     */
+    public Optional<Impact> impact(String broker, ProgressListener progress) throws IOException, InterruptedException {
+        ServerInventories inventories = ServerInventories.query(servers, options);
+        for (ServerProbe server : inventories.responding()) {
+            ClusterInfo clusters = inventories.clusters().get(server.address());
+            if (clusters != null && clusters.brokerAddrTable().containsKey(broker)) {
+                FetchedRoutes routes = new FetchedRoutes();
+                RouteFetcher.fetch(
+                        List.of(server),
+                        inventories.topics(options),
+                        options.concurrency(),
+                        progress,
+                        (topic, responses) -> responses.values().forEach(response -> routes.add(topic, response)));
+                String failure = DrainState.whyUnverified(server, inventories, options);
+                if (!failure.isEmpty()) {
+                    throw new IOException(failure);
+                }
+                SortedMap<String, String> orderConfs =
+                        inventories.orderConfs().getOrDefault(server.address(), Collections.emptySortedMap());
+                return Optional.of(routes.impact(broker, clusters, orderConfs));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Changes the permission at all servers in parallel, then checks the routes. Blocks until all routes are checked.
+     *
+     * @param undo whether to restore the write permission instead of removing it
+     */
+    public DrainResult run(String broker, boolean undo, ProgressListener progress) throws InterruptedException {
+        servers.forEach(ServerProbe::reset);
+        DrainRequests requests = new DrainRequests(broker, servers);
+        if (undo) {
+            requests.restore();
+            if (!requests.remaining().isEmpty()) {
+                // Request 327 changes all topics, so all of them decide whether it is needed.
+                requests.addWhereDrained(DrainState.query(servers, options.withTopics(List.of()), broker, progress));
+            }
+        } else {
+            requests.wipe();
+        }
+        Optional<Instant> lastSuccess = requests.anySucceeded() ? Optional.of(clock.instant()) : Optional.empty();
+        Map<String, DrainState> states = DrainState.query(servers, options, broker, progress);
+        Set<String> declaredReadOnly =
+                requests.declared(states).map(BrokerPermissions::readOnly).orElse(Set.of());
+        List<DrainResult.Outcome> outcomes = new ArrayList<>();
+        for (ServerProbe server : servers) {
+            String address = server.address();
+            DrainState state = Objects.requireNonNull(states.get(address));
+            Set<String> writable = state.permissions().writable();
+            outcomes.add(new DrainResult.Outcome(
+                    address,
+                    requests.touched(address),
+                    requests.change(address),
+                    requests.failure(address),
+                    server.reached(),
+                    !state.members().isEmpty(),
+                    state.stored(),
+                    sample(writable.stream()),
+                    sample(writable.stream().filter(declaredReadOnly::contains)),
+                    state.unverified()));
+        }
+        return new DrainResult(broker, undo, outcomes, lastSuccess);
+    }
+
+    private static NameSample.Names sample(Stream<String> topics) {
+        NameSample sample = new NameSample(Difference.MAX_EXAMPLES);
+        topics.map(UntrustedText::sanitizeForLog).forEach(sample::add);
+        return sample.names();
+    }
+
+    @Override
+    public void close() {
+        servers.forEach(ServerProbe::close);
+    }
+}

@@ -1,0 +1,88 @@
+package io.namesrv.server.cluster.drain;
+
+import io.namesrv.server.cluster.impact.NameSample.Names;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of removing or restoring the write permission of a broker.
+ *
+ * @param broker the name of the broker group
+ * @param undo whether the permission was restored
+ * @param servers the servers in the order of the arguments
+ * @param lastSuccess the time at which all requests were complete; empty if every request failed
+ */
+public record DrainResult(String broker, boolean undo, List<Outcome> servers, Optional<Instant> lastSuccess) {
+    public DrainResult {
+        servers = List.copyOf(servers);
+    }
+
+    /** How the command changed the permissions at a server. */
+    public enum Change {
+        /** The server removed the write permission, or restored the permissions that the broker declared. */
+        AS_REQUESTED,
+        /** The server got no request to add the write permission, because its routes showed no drain. */
+        NOT_NEEDED,
+        /** The server got the plain request 327, with which Apache's servers make all topics writable. */
+        ALL_TOPICS_OPENED
+    }
+
+    /**
+     * The result at one server.
+     *
+     * @param touched the number of changed topics; empty if the server rejected the request or did not respond
+     * @param failure why the request failed; empty if it was successful
+     * @param reached whether the server responded to any request, even if only with an error
+     * @param registered whether the broker is registered at the server
+     * @param stored whether the server has stored the removal permanently, because {@code permWipeSticky} is true
+     * @param writable the topics whose routes show the broker as writable after the change
+     * @param opened the writable topics that the broker is known to declare read-only
+     * @param unseen the reason why some routes could not be checked; empty if all routes were checked
+     */
+    public record Outcome(
+            String server,
+            Optional<Long> touched,
+            Change change,
+            String failure,
+            boolean reached,
+            boolean registered,
+            boolean stored,
+            Names writable,
+            Names opened,
+            String unseen) {}
+
+    /** Returns whether all servers changed the permission. */
+    public boolean everywhere() {
+        return servers.stream().allMatch(server -> server.touched().isPresent());
+    }
+
+    /** Returns whether at least one server responded. */
+    public boolean reached() {
+        return servers.stream().anyMatch(Outcome::reached);
+    }
+
+    /** Returns whether at least one server knows the broker or its topics. */
+    public boolean known() {
+        return servers.stream()
+                .anyMatch(server -> server.registered() || server.touched().orElse(0L) > 0);
+    }
+
+    /**
+     * Returns whether the broker may still be writable: a route shows it as writable, or some routes were not checked.
+     */
+    public boolean maybeWritable() {
+        return servers.stream()
+                .anyMatch(server ->
+                        server.writable().total() > 0 || !server.unseen().isEmpty());
+    }
+
+    /**
+     * Returns whether all servers changed the permission and at least one server knows the broker. After a removal of
+     * the write permission, the result is false if any route still shows the broker as writable or could not be
+     * checked.
+     */
+    public boolean isSuccessful() {
+        return everywhere() && known() && (undo || !maybeWritable());
+    }
+}

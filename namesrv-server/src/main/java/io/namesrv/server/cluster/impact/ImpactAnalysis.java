@@ -1,0 +1,154 @@
+package io.namesrv.server.cluster.impact;
+
+import io.namesrv.core.data.MasterAddress;
+import io.namesrv.core.data.PermName;
+import io.namesrv.core.data.TopicQueueEntry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+
+/**
+ * Compares the queues that clients can use now with the queues that remain if some brokers stop. Producers need the
+ * master of a group, because an acting master is read-only. Consumers can read from any member.
+ */
+public final class ImpactAnalysis {
+    /** The running members of a group. */
+    private enum Members {
+        NONE,
+        SLAVES,
+        MASTER;
+
+        static Members of(Set<Long> ids) {
+            if (ids.isEmpty()) {
+                return NONE;
+            }
+            return ids.contains(MasterAddress.ID) ? MASTER : SLAVES;
+        }
+    }
+
+    private record Group(Members before, Members after, boolean withheld) {}
+
+    private record Losses(List<Placement> unwritable, List<Placement> unreadable, List<Placement> reduced) {}
+
+    private static final Group REMOVED = new Group(Members.NONE, Members.NONE, false);
+
+    private final ClusterLayout layout;
+    private final boolean orderConfsApply;
+    private final Map<String, Group> groups = new HashMap<>();
+    private final List<String> stoppedBrokers = new ArrayList<>();
+
+    /**
+     * Prepares an analysis.
+     *
+     * @param stops selects the brokers that stop, by group name and broker ID
+     * @param orderConfsApply whether routes contain order configurations ({@code orderMessageEnable})
+     */
+    public ImpactAnalysis(ClusterLayout layout, BiPredicate<String, Long> stops, boolean orderConfsApply) {
+        this.layout = layout;
+        this.orderConfsApply = orderConfsApply;
+        layout.groups().forEach((name, group) -> {
+            Set<Long> remaining = new HashSet<>();
+            for (long id : group.brokerAddrs().keySet()) {
+                if (stops.test(name, id)) {
+                    stoppedBrokers.add(name + "/" + id);
+                } else {
+                    remaining.add(id);
+                }
+            }
+            groups.put(
+                    name,
+                    new Group(
+                            Members.of(group.brokerAddrs().keySet()), Members.of(remaining), layout.isWithheld(name)));
+        });
+    }
+
+    /** Calculates the impact, with at most {@code limit} names in each list of losses. */
+    public Impact run(int limit) {
+        Losses losses = new Losses(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        layout.placements().forEach(placement -> addLosses(placement, losses));
+        NameSample orderConfs = new NameSample(limit);
+        layout.pinned().keySet().stream()
+                .filter(topic ->
+                        layout.orderConf(topic).queues().keySet().stream().anyMatch(this::isAffected))
+                .forEach(orderConfs::add);
+        NameSample masterless = new NameSample(limit);
+        groups.forEach((name, group) -> {
+            if (group.before() == Members.MASTER && group.after() == Members.SLAVES) {
+                masterless.add(name);
+            }
+        });
+        return new Impact(
+                List.copyOf(stoppedBrokers),
+                topicsOf(losses.unwritable(), limit),
+                topicsOf(losses.unreadable(), limit),
+                topicsOf(losses.reduced(), limit),
+                orderConfs.names(),
+                masterless.names(),
+                orderConfsApply);
+    }
+
+    private static NameSample.Names topicsOf(List<Placement> placements, int limit) {
+        NameSample sample = new NameSample(limit);
+        placements.forEach(placement -> {
+            for (int i = 0; i < placement.topics().size(); i++) {
+                sample.add(placement.topics().get(i));
+            }
+        });
+        return sample.names();
+    }
+
+    private boolean isAffected(String name) {
+        Group group = groups.getOrDefault(name, REMOVED);
+        return group.before() != group.after();
+    }
+
+    private void addLosses(Placement placement, Losses losses) {
+        Map<String, Integer> ordered = orderConfsApply && placement.pinned()
+                ? layout.orderConf(placement.topics().get(0)).queues()
+                : Map.of();
+        long writableBefore = 0;
+        long writableAfter = 0;
+        long readableBefore = 0;
+        long readableAfter = 0;
+        List<TopicQueueEntry> queues = placement.queues();
+        for (int i = 0; i < queues.size(); i++) {
+            TopicQueueEntry queue = queues.get(i);
+            Group group = groups.getOrDefault(queue.brokerName(), REMOVED);
+            // Producers use exactly the queues of an order configuration, and ignore the permission.
+            int writable =
+                    ordered.isEmpty() ? writableQueues(queue, group) : ordered.getOrDefault(queue.brokerName(), 0);
+            int readable = readableQueues(queue);
+            writableBefore += group.before() == Members.MASTER ? writable : 0;
+            writableAfter += group.after() == Members.MASTER ? writable : 0;
+            readableBefore += group.before() != Members.NONE ? readable : 0;
+            readableAfter += group.after() != Members.NONE ? readable : 0;
+        }
+        boolean losesWrites = writableBefore > 0 && writableAfter == 0;
+        boolean losesReads = readableBefore > 0 && readableAfter == 0;
+        boolean losesMost = 2 * writableAfter < writableBefore || 2 * readableAfter < readableBefore;
+        if (losesWrites) {
+            losses.unwritable().add(placement);
+        }
+        if (losesReads) {
+            losses.unreadable().add(placement);
+        }
+        if (losesMost && !losesWrites && !losesReads) {
+            losses.reduced().add(placement);
+        }
+    }
+
+    private static int writableQueues(TopicQueueEntry queue, Group group) {
+        boolean allowed = (queue.perm() & PermName.WRITE) != 0 && !group.withheld();
+        return allowed ? Math.max(0, queue.declared().writeQueueNums()) : 0;
+    }
+
+    private static int readableQueues(TopicQueueEntry queue) {
+        return (queue.perm() & PermName.READ) != 0
+                ? Math.max(0, queue.declared().readQueueNums())
+                : 0;
+    }
+}

@@ -1,5 +1,0 @@
-/** Background jobs: the scanner for expired brokers, its watchdog, and the monitors of memory and process pauses. */
-@NullMarked
-package io.namesrv.server.monitor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,121 @@
+package io.namesrv.server.observe.doctor;
+
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.server.cluster.impact.Sample;
+import io.namesrv.server.config.CheckName;
+import io.namesrv.server.observe.doctor.Cluster.Share;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds broker groups that lack the topics of their cluster. Reports a group that has only a subset of the topics that
+ * two other groups share. If the operator gives each group different topics, only empty groups are reported.
+ */
+final class BrokerWithoutTopicsCheck extends StandingCheck {
+
+    BrokerWithoutTopicsCheck() {
+        super(
+                CheckName.BROKER_WITHOUT_TOPICS,
+                "The broker gets no messages of these topics. A new broker does not copy topics from the"
+                        + " other brokers. If the topic has attributes such as message.type, add them with -a.");
+    }
+
+    @Override
+    void inspect(Inspection inspection, Findings findings) {
+        inspection.requireBrokers(findings);
+        for (Cluster cluster : inspection.clusters()) {
+            List<Share> all = findings.hasSilences() ? withoutSilenced(cluster.shares(), findings) : cluster.shares();
+            Map<String, BitSet> sharesByGroup = sharesByGroup(all);
+            Set<BitSet> seen = new HashSet<>();
+            List<BitSet> models = sharesByGroup.values().stream()
+                    .filter(shares -> !seen.add(shares))
+                    .distinct()
+                    .sorted(Comparator.comparing(BitSet::cardinality).reversed())
+                    .toList();
+            for (String group : cluster.groups().keySet()) {
+                BitSet own = sharesByGroup.getOrDefault(group, new BitSet());
+                List<Share> expected = models.stream()
+                        .filter(model -> !model.equals(own) && own.stream().allMatch(model::get))
+                        .findFirst()
+                        .map(model -> model.stream().mapToObj(all::get).toList())
+                        .orElse(inspection.layout().hasTopics(group) ? List.of() : all);
+                if (!expected.isEmpty()) {
+                    findings.addAll(
+                            List.of(group), name -> describe(name, cluster, expected, inspection.mqadmin(), findings));
+                }
+            }
+        }
+    }
+
+    private static List<Share> withoutSilenced(List<Share> shares, Findings findings) {
+        List<Share> remaining = new ArrayList<>(shares.size());
+        for (Share share : shares) {
+            for (String topic : share.placement().topics()) {
+                if (!findings.isSilenced(topic)) {
+                    remaining.add(share);
+                    break;
+                }
+            }
+        }
+        return remaining;
+    }
+
+    /**
+     * Returns the indexes of the shares that each group has. Ignores topics that only one group has, because
+     * {@link TopicOnOneBrokerCheck} covers them.
+     */
+    private static Map<String, BitSet> sharesByGroup(List<Share> shares) {
+        Map<String, BitSet> byGroup = new HashMap<>();
+        for (int i = 0; i < shares.size(); i++) {
+            List<TopicQueueEntry> queues = shares.get(i).queues();
+            if (queues.size() > 1) {
+                mark(i, queues, byGroup);
+            }
+        }
+        return byGroup;
+    }
+
+    private static void mark(int shareIndex, List<TopicQueueEntry> queues, Map<String, BitSet> byGroup) {
+        for (int i = 0; i < queues.size(); i++) {
+            byGroup.computeIfAbsent(queues.get(i).brokerName(), first -> new BitSet())
+                    .set(shareIndex);
+        }
+    }
+
+    private static boolean hasGroup(List<TopicQueueEntry> queues, String group) {
+        for (int i = 0; i < queues.size(); i++) {
+            if (queues.get(i).brokerName().equals(group)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Finding describe(
+            String group, Cluster cluster, List<Share> expected, Mqadmin mqadmin, Findings findings) {
+        Sample<Share> missing = new Sample<>(Findings.LIMIT);
+        for (Share share : expected) {
+            if (hasGroup(share.queues(), group)) {
+                continue;
+            }
+            for (String topic : share.placement().topics()) {
+                if (!findings.isSilenced(topic)) {
+                    missing.add(topic, share);
+                }
+            }
+        }
+        List<String> commands = new ArrayList<>();
+        missing.first()
+                .forEach((topic, share) -> commands.addAll(mqadmin.updateTopic(topic, share.model())
+                        .with("-b", cluster.masterOf(group))
+                        .ifSafe()));
+        String cause = "lacks " + missing.total() + " of the topics of cluster " + cluster.name();
+        return new Finding(group, cause, List.copyOf(missing.first().keySet()), commands);
+    }
+}

@@ -1,0 +1,80 @@
+package io.namesrv.server.observe.doctor;
+
+import io.namesrv.server.cluster.impact.Sample;
+import io.namesrv.server.config.CheckName;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Collects the findings of one check. Counts all findings, but creates only the first ones in alphabetical order. */
+final class Findings {
+    /** The maximum number of findings in a result, and of names and commands in a finding. */
+    static final int LIMIT = 100;
+
+    private final CheckName check;
+    private final Set<String> silencedNames = new HashSet<>();
+    private final List<String> silencedPrefixes = new ArrayList<>();
+    private final Sample<Function<String, Finding>> describers = new Sample<>(LIMIT);
+    private Optional<String> skipped = Optional.empty();
+    private long silenced;
+
+    /** @param silences the entries of {@code checksSilenced} */
+    Findings(CheckName check, List<String> silences) {
+        this.check = check;
+        for (String silence : silences) {
+            String[] parts = silence.split(":", 2);
+            if (!parts[0].equals(check.label())) {
+                continue;
+            }
+            String pattern = parts.length == 1 ? "*" : parts[1].strip();
+            if (pattern.endsWith("*")) {
+                silencedPrefixes.add(pattern.substring(0, pattern.length() - 1));
+            } else {
+                silencedNames.add(pattern);
+            }
+        }
+    }
+
+    boolean hasSilences() {
+        return !silencedNames.isEmpty() || !silencedPrefixes.isEmpty();
+    }
+
+    boolean isSilenced(String object) {
+        for (String prefix : silencedPrefixes) {
+            if (object.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return silencedNames.contains(object);
+    }
+
+    void add(Finding finding) {
+        addAll(List.of(finding.object()), object -> finding);
+    }
+
+    /** Adds a finding for each object. A check must not add the same object twice. */
+    void addAll(List<String> objects, Function<String, Finding> describer) {
+        for (String object : objects) {
+            if (isSilenced(object)) {
+                silenced++;
+            } else {
+                describers.add(object, describer);
+            }
+        }
+    }
+
+    /** Records why the check cannot inspect everything. */
+    void skip(String reason) {
+        skipped = Optional.of(reason);
+    }
+
+    CheckResult toResult(String advice) {
+        List<Finding> findings = describers.first().entrySet().stream()
+                .map(entry -> entry.getValue().apply(entry.getKey()))
+                .toList();
+        return new CheckResult(check.label(), advice, skipped, describers.total(), silenced, findings);
+    }
+}

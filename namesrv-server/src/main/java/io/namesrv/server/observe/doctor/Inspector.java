@@ -1,0 +1,129 @@
+package io.namesrv.server.observe.doctor;
+
+import io.namesrv.server.cluster.impact.ClusterLayout;
+import io.namesrv.server.config.CheckName;
+import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.observe.status.ServerPhase;
+import io.namesrv.server.process.JobScheduler;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Runs the checks and other analyses of the layout on one thread, so that they delay neither route queries nor other
+ * HTTP requests. Thread-safe.
+ */
+public final class Inspector implements AutoCloseable {
+    /** Brokers register every 30 seconds, so the first run after a start finds complete tables. */
+    private static final Duration INTERVAL = Duration.ofSeconds(30);
+
+    /**
+     * A report is reused for {@code REUSE_FACTOR} times as long as the checks took, unless the layout or the settings
+     * change. {@link #MAX_REUSE} limits this time.
+     */
+    private static final int REUSE_FACTOR = 9;
+
+    private static final Duration MAX_REUSE = Duration.ofSeconds(5);
+    private static final int MAX_PENDING = 32;
+
+    private final StandingChecks checks;
+    private final DynamicConfig config;
+    private final ServerPhase phase;
+    private final JobScheduler scheduler;
+    private final Clock clock;
+    private final Semaphore permits = new Semaphore(MAX_PENDING);
+    private volatile Optional<CheckReport> latest = Optional.empty();
+
+    /** The {@link System#nanoTime} until which the latest report is reused. Confined to the scheduler's thread. */
+    private long reuseUntil;
+
+    private List<Object> latestInput = List.of();
+
+    public Inspector(
+            StandingChecks checks, DynamicConfig config, ServerPhase phase, JobScheduler scheduler, Clock clock) {
+        this.checks = checks;
+        this.config = config;
+        this.phase = phase;
+        this.scheduler = scheduler;
+        this.clock = clock;
+    }
+
+    /** Starts the periodic runs. */
+    public void start() {
+        scheduler.scheduleWithFixedDelay(INTERVAL, "standing checks", this::currentReport);
+    }
+
+    /**
+     * Applies {@code converter} to a report on the inspector's thread. Runs the checks first, unless a recent report
+     * can be reused.
+     *
+     * @throws RejectedExecutionException if the server is not ready, or too many requests are pending
+     */
+    public <T> CompletableFuture<T> withReport(Function<CheckReport, T> converter) {
+        return submit(() -> converter.apply(currentReport()));
+    }
+
+    /** Like {@link #withReport}, but analyzes the current layout. */
+    public <T> CompletableFuture<T> withLayout(Function<ClusterLayout, T> analysis) {
+        return submit(() -> analysis.apply(checks.layout()));
+    }
+
+    /** Returns the number of findings of each check in the latest run; 0 before the first run. Does not block. */
+    public Map<String, Long> findingCounts() {
+        Map<String, Long> counts = new HashMap<>();
+        Stream.of(CheckName.values()).forEach(name -> counts.put(name.label(), 0L));
+        latest.ifPresent(report -> report.checks().forEach(check -> counts.put(check.name(), check.total())));
+        return counts;
+    }
+
+    @Override
+    public void close() {
+        scheduler.close();
+    }
+
+    private <T> CompletableFuture<T> submit(Supplier<T> task) {
+        if (!phase.servesRoutes()) {
+            throw new RejectedExecutionException("the name server is starting or stopping");
+        }
+        if (!permits.tryAcquire()) {
+            throw new RejectedExecutionException(MAX_PENDING + " analyses are already waiting");
+        }
+        // A task whose future was cancelled does not run, but still releases its permit.
+        return CompletableFuture.supplyAsync(task, job -> {
+            boolean accepted = scheduler.submit("analysis", () -> {
+                permits.release();
+                job.run();
+            });
+            if (!accepted) {
+                throw new RejectedExecutionException("the name server is stopping");
+            }
+        });
+    }
+
+    private CheckReport currentReport() {
+        long start = System.nanoTime();
+        List<Object> input = List.of(checks.version(), config.current());
+        if (!input.equals(latestInput) || start - reuseUntil > 0) {
+            Instant now = clock.instant();
+            List<CheckResult> results =
+                    checks.run(config.current(), phase.state().port(), now);
+            long total = results.stream().mapToLong(CheckResult::total).sum();
+            long end = System.nanoTime();
+            latestInput = input;
+            reuseUntil = end + Math.min(REUSE_FACTOR * (end - start), MAX_REUSE.toNanos());
+            latest = Optional.of(new CheckReport(now, TimeUnit.NANOSECONDS.toMillis(end - start), total, results));
+        }
+        return latest.orElseThrow();
+    }
+}

@@ -1,0 +1,93 @@
+package io.namesrv.server.observe.doctor;
+
+import io.namesrv.core.data.QueueData;
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.cluster.impact.ClusterLayout;
+import io.namesrv.server.cluster.impact.OrderConf;
+import io.namesrv.server.cluster.impact.Placement;
+import io.namesrv.server.config.CheckName;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Finds order configurations that cannot be parsed, or that name queues that are not in the route of their topic. */
+final class OrderConfCheck extends StandingCheck {
+
+    OrderConfCheck() {
+        super(
+                CheckName.ORDER_CONF_BROKEN,
+                "With orderMessageEnable, producers and proxies fail for the topic. If the broker is only"
+                        + " down, start it and do not run the command: a changed configuration changes the queue of"
+                        + " a message key.");
+    }
+
+    @Override
+    void inspect(Inspection inspection, Findings findings) {
+        ClusterLayout layout = inspection.layout();
+        for (String topic : layout.orderTopics()) {
+            OrderConf conf = layout.orderConf(topic);
+            Map<String, QueueData> route = new TreeMap<>();
+            Placement placement = layout.pinned().get(topic);
+            if (placement != null) {
+                placement.queues().forEach(queue -> route.put(queue.brokerName(), queue.declared()));
+            }
+            // An operator can store the configuration before creating the topic.
+            Predicate<String> exists = route.isEmpty()
+                    ? layout.groups()::containsKey
+                    : group -> conf.queues().getOrDefault(group, 0) <= queueCount(route.get(group));
+            List<String> missing = conf.queues().keySet().stream()
+                    .filter(exists.negate())
+                    .map(UntrustedText::sanitizeForLog)
+                    .toList();
+            if (!conf.valid() || !missing.isEmpty()) {
+                findings.addAll(List.of(topic), name -> describe(name, conf, route, missing, inspection.mqadmin()));
+            }
+        }
+    }
+
+    /** Returns the number of queues for which a broker accepts messages, or -1 if the broker lacks the topic. */
+    private static int queueCount(@Nullable QueueData queues) {
+        return queues == null ? -1 : Math.max(queues.readQueueNums(), queues.writeQueueNums());
+    }
+
+    private static Finding describe(
+            String topic, OrderConf conf, Map<String, QueueData> route, List<String> missing, Mqadmin mqadmin) {
+        String cause = conf.valid()
+                ? "the order configuration names a broker or queues that are not in the route"
+                : "the order configuration does not have the form name:number;name:number";
+        if (route.isEmpty()) {
+            // There is no command, because the only broker of the topic may just be restarting.
+            return new Finding(
+                    topic, cause + "; if the topic was deleted, use updateOrderConf -m delete", missing, List.of());
+        }
+        Mqadmin.Command update =
+                mqadmin.command("updateOrderConf").with("-t", topic).with("-m", "put");
+        return new Finding(
+                topic, cause, missing, update.with("-v", correct(conf, route)).ifSafe());
+    }
+
+    /**
+     * Returns a corrected order configuration, with the entries in their original order. Appends the missing groups of
+     * the route in two cases: no entry names a group of the route, or an entry is malformed and could mean any group.
+     */
+    private static String correct(OrderConf conf, Map<String, QueueData> route) {
+        Map<String, Integer> entries = new LinkedHashMap<>();
+        conf.queues().forEach((group, number) -> {
+            QueueData queues = route.get(group);
+            if (queues != null) {
+                boolean usable = number <= queueCount(queues) && (number > 0 || conf.valid());
+                entries.put(group, usable ? number : queues.writeQueueNums());
+            }
+        });
+        if (entries.isEmpty() || (!conf.valid() && conf.queues().containsValue(0))) {
+            route.forEach((group, queues) -> entries.putIfAbsent(group, queues.writeQueueNums()));
+        }
+        return entries.entrySet().stream()
+                .map(entry -> entry.getKey() + ":" + entry.getValue())
+                .collect(Collectors.joining(";"));
+    }
+}

@@ -1,0 +1,60 @@
+package io.namesrv.server.observe.doctor;
+
+import io.namesrv.core.data.BrokerData;
+import io.namesrv.server.cluster.compare.ComparisonResult;
+import io.namesrv.server.cluster.compare.PeerComparisonJob;
+import io.namesrv.server.cluster.compare.ServerSummary;
+import io.namesrv.server.config.CheckName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Finds broker groups whose members differ between name servers. */
+final class PeerBrokersCheck extends PeerCheck {
+
+    PeerBrokersCheck(PeerComparisonJob comparisons) {
+        super(
+                comparisons,
+                CheckName.PEER_BROKERS_DIFFER,
+                "Clients get different routes from different name servers. Check that namesrvAddr of the"
+                        + " broker lists all name servers, and that the broker can reach them. Commands are shown if"
+                        + " nsaddrList, nsaddrFile or nsaddrDns is set. Do not run them for brokers that poll this list.");
+    }
+
+    @Override
+    void inspect(ComparisonResult comparison, Inspection inspection, Findings findings) {
+        List<String> servers = comparison.servers().stream()
+                .filter(ServerSummary::responded)
+                .map(ServerSummary::server)
+                .toList();
+        comparison.differingGroups().forEach((name, byServer) -> {
+            List<String> descriptions = new ArrayList<>();
+            Map<String, Integer> serverCounts = new TreeMap<>();
+            for (String server : servers) {
+                BrokerData group = byServer.get(server);
+                if (group == null) {
+                    descriptions.add("missing at " + server);
+                } else {
+                    descriptions.add(group.brokerAddrs() + " in cluster " + group.cluster() + " at " + server);
+                    group.brokerAddrs().values().forEach(address -> serverCounts.merge(address, 1, Integer::sum));
+                }
+            }
+            serverCounts.values().removeIf(count -> count == servers.size());
+            List<String> brokers = List.copyOf(serverCounts.keySet());
+            findings.add(
+                    new Finding(name, String.join("; ", descriptions), brokers, fix(brokers, inspection.mqadmin())));
+        });
+    }
+
+    private static List<String> fix(List<String> brokers, Mqadmin mqadmin) {
+        if (!mqadmin.served()) {
+            return List.of(); // the address at which brokers reach this name server is unknown
+        }
+        Mqadmin.Command update =
+                mqadmin.command("updateBrokerConfig").with("-k", "namesrvAddr").with("-v", mqadmin.allAddresses());
+        return brokers.stream()
+                .flatMap(broker -> update.with("-b", broker).ifSafe().stream())
+                .toList();
+    }
+}

@@ -1,0 +1,53 @@
+package io.namesrv.server.observe.doctor;
+
+import io.namesrv.server.cluster.compare.ComparisonResult;
+import io.namesrv.server.cluster.compare.Difference;
+import io.namesrv.server.cluster.compare.DifferenceKind;
+import io.namesrv.server.cluster.compare.PeerComparisonJob;
+import io.namesrv.server.config.CheckName;
+import io.namesrv.server.config.ConfigKey;
+import io.namesrv.server.config.ConfigKeys;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/** Finds settings that change responses and differ between name servers. */
+final class PeerSettingsCheck extends PeerCheck {
+
+    PeerSettingsCheck(PeerComparisonJob comparisons) {
+        super(
+                comparisons,
+                CheckName.PEER_SETTINGS_DIFFER,
+                "Clients get different responses from different name servers. The command sets the most"
+                        + " frequent value, or the value of this name server in a tie. If there is no command,"
+                        + " change the configuration file and restart.");
+    }
+
+    @Override
+    void inspect(ComparisonResult comparison, Inspection inspection, Findings findings) {
+        comparison.notes().stream()
+                .filter(note -> note.kind() == DifferenceKind.SETTINGS_UNKNOWN)
+                .findFirst()
+                .ifPresent(note -> findings.skip(note.text()));
+        for (Difference difference : comparison.differences()) {
+            difference.setting().ifPresent(setting -> findings.add(describe(setting, difference)));
+        }
+    }
+
+    private static Finding describe(String setting, Difference difference) {
+        Map<String, String> values = difference.valuesByServer();
+        // This name server is the first one, and max returns the first of several equal elements.
+        String usual = Collections.max(
+                values.values(), Comparator.comparing(value -> Collections.frequency(values.values(), value)));
+        List<String> others = values.keySet().stream()
+                .filter(server -> !usual.equals(values.get(server)))
+                .toList();
+        Mqadmin.Command update = Mqadmin.commandAt(String.join(";", others), "updateNamesrvConfig")
+                .with("-k", setting)
+                .with("-v", usual);
+        boolean updatable =
+                ConfigKeys.find(setting).filter(ConfigKey::isUpdatable).isPresent();
+        return new Finding(setting, difference.groupedValues(), others, updatable ? update.ifSafe() : List.of());
+    }
+}

@@ -1,0 +1,37 @@
+package io.namesrv.server.observe.doctor;
+
+import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.server.config.CheckName;
+import io.namesrv.server.config.ConfigKeys;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds one kind of risk. All checks run on the same thread. */
+abstract class StandingCheck {
+    private static final Logger log = LoggerFactory.getLogger(StandingCheck.class);
+
+    private final LogRateLimiter failures = new LogRateLimiter(1, Duration.ofMinutes(10));
+    private final CheckName name;
+    private final String advice;
+
+    /** @param advice why the findings of this check matter and what to do, in complete sentences */
+    StandingCheck(CheckName name, String advice) {
+        this.name = name;
+        this.advice = advice;
+    }
+
+    /** Reports each object that has the problem. */
+    abstract void inspect(Inspection inspection, Findings findings);
+
+    final CheckResult run(Inspection inspection) {
+        Findings findings = new Findings(name, inspection.config().get(ConfigKeys.CHECKS_SILENCED));
+        try {
+            inspect(inspection, findings);
+        } catch (RuntimeException e) {
+            failures.error(log, "check failed name={} reason={}", name.label(), e.toString());
+            findings.skip("the check failed, see namesrv.log");
+        }
+        return findings.toResult(advice);
+    }
+}

@@ -1,0 +1,49 @@
+package io.namesrv.server.observe.doctor;
+
+import io.namesrv.core.data.QueueData;
+import io.namesrv.server.config.CheckName;
+import java.util.List;
+
+/** Finds topics that only one broker group has, although their cluster has more groups. */
+final class TopicOnOneBrokerCheck extends StandingCheck {
+
+    TopicOnOneBrokerCheck() {
+        super(
+                CheckName.TOPIC_ON_ONE_BROKER,
+                "The topic fails with its broker. Automatically created topics often end up like this."
+                        + " More queues change the queue of a message key, so silence topics that need a strict"
+                        + " order. If the topic has attributes such as message.type, add them with -a.");
+    }
+
+    @Override
+    void inspect(Inspection inspection, Findings findings) {
+        inspection.requireBrokers(findings);
+        for (Cluster cluster : inspection.clusters()) {
+            cluster.shares().forEach(share -> {
+                if (share.placement().queues().size() == 1
+                        && hasOtherGroup(cluster, share.model().brokerName())) {
+                    findings.addAll(
+                            share.placement().topics(),
+                            topic -> describe(topic, share.model(), cluster, inspection.mqadmin()));
+                }
+            });
+        }
+    }
+
+    private static boolean hasOtherGroup(Cluster cluster, String group) {
+        return cluster.groups().size() > (cluster.groups().containsKey(group) ? 1 : 0);
+    }
+
+    private static Finding describe(String topic, QueueData queues, Cluster cluster, Mqadmin mqadmin) {
+        Mqadmin.Command update = mqadmin.updateTopic(topic, queues);
+        List<String> commands = cluster.allInService()
+                ? update.with("-c", cluster.name()).ifSafe()
+                : cluster.groups().keySet().stream()
+                        .filter(group -> !group.equals(queues.brokerName()))
+                        .flatMap(group -> update.with("-b", cluster.masterOf(group)).ifSafe().stream())
+                        .toList();
+        String cause = "is only on " + queues.brokerName() + ", although cluster " + cluster.name()
+                + " has more broker groups";
+        return new Finding(topic, cause, List.of(queues.brokerName()), commands);
+    }
+}

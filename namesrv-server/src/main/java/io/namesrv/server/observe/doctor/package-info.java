@@ -1,0 +1,8 @@
+/**
+ * The standing checks, which find risks in the cluster before they cause a failure. Each check implements {@code
+ * StandingCheck}. {@link io.namesrv.server.observe.doctor.Inspector} runs the checks and impact analyses on its own thread.
+ */
+@NullMarked
+package io.namesrv.server.observe.doctor;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,115 @@
+package io.namesrv.server.observe.metrics;
+
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
+import io.prometheus.metrics.expositionformats.ExpositionFormats;
+import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The registry of all metrics of a server. Each name gets the prefix {@code rocketmq_namesrv_}. The functions that
+ * supply values are called at each scrape, on any thread, and must not block.
+ *
+ * <p>The JVM metrics are registered at the first scrape, because loading their MXBeans would delay the startup.
+ */
+public final class NamesrvMetrics {
+    static final String PREFIX = "rocketmq_namesrv_";
+    static final double MILLIS_PER_SECOND = 1e3;
+    static final double NANOS_PER_SECOND = 1e9;
+
+    private final PrometheusRegistry registry = new PrometheusRegistry();
+    private boolean jvmRegistered;
+
+    public void gauge(String name, String help, DoubleSupplier value) {
+        GaugeWithCallback.builder()
+                .name(PREFIX + name)
+                .help(help)
+                .callback(series -> series.call(value.getAsDouble()))
+                .register(registry);
+    }
+
+    /** Registers a gauge with one series per label value. */
+    public void gauge(String name, String help, String label, Supplier<Map<String, ? extends Number>> values) {
+        GaugeWithCallback.builder()
+                .name(PREFIX + name)
+                .help(help)
+                .labelNames(label)
+                .callback(series -> values.get().forEach((value, number) -> series.call(number.doubleValue(), value)))
+                .register(registry);
+    }
+
+    public void counter(String name, String help, LongSupplier value) {
+        CounterWithCallback.builder()
+                .name(PREFIX + name)
+                .help(help)
+                .callback(series -> series.call((double) value.getAsLong()))
+                .register(registry);
+    }
+
+    /** Registers a counter with one series per label value. */
+    public void counter(String name, String help, String label, Supplier<Map<String, ? extends Number>> values) {
+        CounterWithCallback.builder()
+                .name(PREFIX + name)
+                .help(help)
+                .labelNames(label)
+                .callback(series -> values.get().forEach((value, number) -> series.call(number.doubleValue(), value)))
+                .register(registry);
+    }
+
+    /** Registers a counter that the caller increments. */
+    public Counter newCounter(String name, String help, String... labels) {
+        return Counter.builder()
+                .withoutExemplars()
+                .name(PREFIX + name)
+                .help(help)
+                .labelNames(labels)
+                .register(registry);
+    }
+
+    /** Registers a counter with one series for each reason, and returns the function that counts a reason. */
+    <E extends Enum<E>> Consumer<E> newCounterByReason(String name, String help, E[] reasons) {
+        Counter counter = newCounter(name, help, "reason");
+        Function<E, String> label = reason -> reason.name().toLowerCase(Locale.ROOT);
+        Stream.of(reasons).map(label).forEach(counter::initLabelValues);
+        return reason -> counter.labelValues(label.apply(reason)).inc();
+    }
+
+    PrometheusRegistry registry() {
+        return registry;
+    }
+
+    /**
+     * Writes all metrics in the format that the {@code Accept} header of the scraper requests.
+     *
+     * @return the content type of the written text
+     */
+    public String scrape(String accept, ByteArrayOutputStream out) {
+        registerJvmMetrics();
+        ExpositionFormatWriter writer = ExpositionFormats.init().findWriter(accept.toLowerCase(Locale.ROOT));
+        try {
+            writer.write(out, registry.scrape());
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot write the metrics to memory", e);
+        }
+        return writer.getContentType();
+    }
+
+    private synchronized void registerJvmMetrics() {
+        if (!jvmRegistered) {
+            jvmRegistered = true;
+            JvmMetrics.builder().register(registry);
+        }
+    }
+}

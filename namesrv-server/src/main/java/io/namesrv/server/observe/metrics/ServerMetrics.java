@@ -1,0 +1,98 @@
+package io.namesrv.server.observe.metrics;
+
+import static io.namesrv.server.observe.metrics.NamesrvMetrics.MILLIS_PER_SECOND;
+import static io.namesrv.server.observe.metrics.NamesrvMetrics.NANOS_PER_SECOND;
+import static io.namesrv.server.observe.metrics.NamesrvMetrics.PREFIX;
+
+import io.namesrv.server.cluster.compare.PeerComparisonJob;
+import io.namesrv.server.cluster.compare.PeerComparisonJob.Peer;
+import io.namesrv.server.logging.DroppedLogEvents;
+import io.namesrv.server.observe.status.ReadinessState;
+import io.namesrv.server.process.BuildInfo;
+import io.namesrv.server.route.liveness.ScannerWatchdog;
+import io.namesrv.server.route.snapshot.RouteSnapshotManager;
+import io.prometheus.metrics.core.metrics.Info;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The metrics about the process and its background jobs. */
+public final class ServerMetrics {
+    private ServerMetrics() {}
+
+    public static void registerProcess(NamesrvMetrics metrics, ReadinessState readiness, ScannerWatchdog watchdog) {
+        Map<String, String> build = BuildInfo.properties();
+        Info.builder()
+                .name(PREFIX + "build_info")
+                .help("Version and commit of the server, and its Java version")
+                .labelNames("version", "commit", "java")
+                .register(metrics.registry())
+                .addLabelValues(build.get("version"), build.get("commit"), build.get("java"));
+        long startMillis = Clock.systemUTC().millis();
+        metrics.gauge("up", "Always 1", () -> 1);
+        metrics.gauge("start_time_seconds", "Unix time of the start", () -> startMillis / MILLIS_PER_SECOND);
+        metrics.gauge(
+                "ready", "1 if the port is open and the server is not stopping", () -> readiness.isReady() ? 1 : 0);
+        metrics.gauge(
+                "scan_age_seconds",
+                "Time since the last scan for expired brokers",
+                () -> watchdog.ageMillis() / MILLIS_PER_SECOND);
+        metrics.counter(
+                "log_events_dropped_total",
+                "Log events below WARN that were dropped because the disk was too slow",
+                DroppedLogEvents::count);
+    }
+
+    public static void registerSnapshots(NamesrvMetrics metrics, RouteSnapshotManager snapshots) {
+        metrics.gauge("snapshot_enabled", "1 if route snapshots are enabled", () -> snapshots.isEnabled() ? 1 : 0);
+        metrics.gauge(
+                "snapshot_last_success_seconds",
+                "Unix time of the last snapshot write, or 0",
+                () -> snapshots.status().lastSuccess() / MILLIS_PER_SECOND);
+        metrics.counter("snapshot_errors_total", "Failed snapshot writes", snapshots.status()::errors);
+        metrics.gauge(
+                "snapshot_write_seconds",
+                "Duration of the last full snapshot write, or 0",
+                () -> snapshots.status().writeNanos() / NANOS_PER_SECOND);
+        metrics.gauge(
+                "snapshot_load_seconds",
+                "Duration of loading the snapshot at startup, or 0",
+                () -> snapshots.loadNanos() / NANOS_PER_SECOND);
+        metrics.gauge(
+                "snapshot_bytes",
+                "Size of the last full snapshot and the changes since, in bytes",
+                snapshots.status()::bytes);
+    }
+
+    /** Registers the metrics about comparisons with the name servers in {@code comparePeers}. */
+    public static void registerComparison(NamesrvMetrics metrics, PeerComparisonJob job) {
+        metrics.gauge(
+                "compare_differences",
+                "Differences between a peer and this name server",
+                "peer",
+                () -> byPeer(job, Peer::differences));
+        metrics.gauge(
+                "compare_last_success_seconds",
+                "Unix time of the last comparison in which the peer responded, or 0",
+                "peer",
+                () -> byPeer(job, peer -> Optional.of(lastSuccessSeconds(peer))));
+        metrics.counter(
+                "compare_failures_total",
+                "Comparisons without a response from the peer or from this name server",
+                "peer",
+                () -> byPeer(job, peer -> Optional.of(peer.failures())));
+    }
+
+    private static double lastSuccessSeconds(Peer peer) {
+        return peer.lastSuccess().orElse(Instant.EPOCH).toEpochMilli() / MILLIS_PER_SECOND;
+    }
+
+    private static Map<String, Number> byPeer(PeerComparisonJob job, Function<Peer, Optional<? extends Number>> value) {
+        Map<String, Number> values = new HashMap<>();
+        job.peers().forEach((address, peer) -> value.apply(peer).ifPresent(number -> values.put(address, number)));
+        return values;
+    }
+}

@@ -1,0 +1,39 @@
+package io.namesrv.server.observe.status;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * A value that is read at most every 250 ms, so that frequent requests of operators do not slow down brokers and
+ * clients. Thread-safe.
+ */
+public final class CachedValue<T> {
+    static final Duration MAX_AGE = Duration.ofMillis(250);
+
+    private final UnaryOperator<T> refresh;
+    private final LongSupplier nanoTime;
+    private T value;
+    private long readAt;
+
+    /**
+     * Creates a cache whose initial value has already expired.
+     *
+     * @param refresh receives the expired value and returns the current one
+     */
+    public CachedValue(T initial, UnaryOperator<T> refresh, LongSupplier nanoTime) {
+        this.value = initial;
+        this.refresh = refresh;
+        this.nanoTime = nanoTime;
+        this.readAt = nanoTime.getAsLong() - MAX_AGE.toNanos();
+    }
+
+    public synchronized T get() {
+        long now = nanoTime.getAsLong();
+        if (now - readAt >= MAX_AGE.toNanos()) {
+            value = refresh.apply(value);
+            readAt = now;
+        }
+        return value;
+    }
+}

@@ -1,5 +1,0 @@
-/** Requests of operators: key/value configuration, settings, write permissions and topics. */
-@NullMarked
-package io.namesrv.server.operation;
-
-import org.jspecify.annotations.NullMarked;

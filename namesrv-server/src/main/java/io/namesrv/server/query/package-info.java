@@ -1,5 +1,0 @@
-/** Route and cluster queries of clients: responses, their cache, and watchers that wait for route changes. */
-@NullMarked
-package io.namesrv.server.query;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Requests of brokers: registration, heartbeat and removal. The classes decode and validate these requests, and apply
- * them to the route tables.
- */
-@NullMarked
-package io.namesrv.server.registration;
-
-import org.jspecify.annotations.NullMarked;

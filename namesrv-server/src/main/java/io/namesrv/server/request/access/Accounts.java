@@ -1,0 +1,101 @@
+package io.namesrv.server.request.access;
+
+import io.namesrv.remoting.protocol.RequestHeader;
+import io.namesrv.remoting.protocol.RequestSignature;
+import java.net.InetSocketAddress;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javax.crypto.SecretKey;
+
+/**
+ * The content of an accounts file. Immutable.
+ *
+ * @param byAccessKey the accounts that sign requests, by access key
+ * @param trusted the peers that need no signature
+ */
+record Accounts(Map<String, Account> byAccessKey, List<Trusted> trusted) {
+
+    /**
+     * An account that signs requests.
+     *
+     * @param keys the secret keys with which this account can sign; several if the secret is an unquoted number, which
+     *     programs read in different ways
+     * @param trustedAddresses the addresses from which the access key is accepted without a signature
+     */
+    record Account(
+            String accessKey,
+            List<SecretKey> keys,
+            List<AddressPattern> trustedAddresses,
+            Set<AccessPermission> permissions) {
+        boolean hasSigned(RequestHeader request) {
+            for (SecretKey key : keys) {
+                if (RequestSignature.verify(request, key)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        /** Returns a text that does not contain the secret keys. */
+        @Override
+        public String toString() {
+            return accessKey + permissions;
+        }
+    }
+
+    /**
+     * Peers that need no signature because of their address, their certificate, or both.
+     *
+     * @param certificate the name that the certificate must contain, ignoring case; empty if no certificate is
+     *     required. {@code *.example.com} matches all names that end with {@code .example.com}.
+     */
+    record Trusted(List<AddressPattern> addresses, String certificate, Set<AccessPermission> permissions) {
+        boolean matches(InetSocketAddress address, List<String> certificateNames) {
+            return Accounts.matches(addresses, address)
+                    && (certificate.isEmpty() || certificateNames.stream().anyMatch(this::matchesName));
+        }
+
+        private boolean matchesName(String name) {
+            if (!certificate.startsWith("*")) {
+                return name.equalsIgnoreCase(certificate);
+            }
+            int length = certificate.length() - 1;
+            return name.regionMatches(true, name.length() - length, certificate, 1, length);
+        }
+    }
+
+    /** Returns whether at least one trusted peer is identified by its certificate. */
+    boolean requireCertificates() {
+        return trusted.stream().anyMatch(peer -> !peer.certificate().isEmpty());
+    }
+
+    Optional<Account> find(String accessKey) {
+        return Optional.ofNullable(byAccessKey.get(accessKey));
+    }
+
+    /** Returns the permissions that a peer has if it does not sign its requests. */
+    Set<AccessPermission> permissionsWithoutSignature(InetSocketAddress address, List<String> certificateNames) {
+        Set<AccessPermission> permissions = EnumSet.noneOf(AccessPermission.class);
+        for (Trusted peer : trusted) {
+            if (peer.matches(address, certificateNames)) {
+                permissions.addAll(peer.permissions());
+            }
+        }
+        return permissions;
+    }
+
+    static boolean matches(List<AddressPattern> patterns, InetSocketAddress address) {
+        return !patterns.isEmpty()
+                && !address.isUnresolved()
+                && patterns.stream().anyMatch(pattern -> pattern.matches(address.getAddress()));
+    }
+
+    /** Returns a text that does not contain the secret keys. */
+    @Override
+    public String toString() {
+        return byAccessKey.size() + " accounts, " + trusted.size() + " trusted peers";
+    }
+}

@@ -1,0 +1,42 @@
+package io.namesrv.server.request.access;
+
+import io.namesrv.remoting.CidrSet;
+import java.net.InetSocketAddress;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * The networks from which each type of request is allowed. An empty list allows all addresses. Loopback addresses are
+ * always allowed.
+ *
+ * @param clients the networks from which clients can send queries; queries are also allowed from the networks in {@code
+ *     brokers} and {@code admins}
+ * @param brokers the networks from which brokers can register
+ * @param admins the networks from which operators can make changes
+ */
+public record AddressAllowlists(CidrSet clients, CidrSet brokers, CidrSet admins) {
+    /** Allows all requests from all addresses. */
+    public static final AddressAllowlists OPEN = new AddressAllowlists(CidrSet.NONE, CidrSet.NONE, CidrSet.NONE);
+
+    boolean isOpen() {
+        return clients.isEmpty() && brokers.isEmpty() && admins.isEmpty();
+    }
+
+    /** Returns the permissions that these lists allow for an address. */
+    Set<AccessPermission> of(InetSocketAddress address) {
+        if (isOpen() || (!address.isUnresolved() && address.getAddress().isLoopbackAddress())) {
+            return EnumSet.allOf(AccessPermission.class);
+        }
+        Set<AccessPermission> permissions = EnumSet.noneOf(AccessPermission.class);
+        if (brokers.isEmpty() || brokers.contains(address)) {
+            permissions.add(AccessPermission.REGISTER);
+        }
+        if (admins.isEmpty() || admins.contains(address)) {
+            permissions.add(AccessPermission.ADMIN);
+        }
+        if (clients.isEmpty() || clients.contains(address) || brokers.contains(address) || admins.contains(address)) {
+            permissions.add(AccessPermission.READ);
+        }
+        return permissions;
+    }
+}

@@ -1,0 +1,146 @@
+package io.namesrv.server.request.access;
+
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * An address pattern in the syntax of {@code plain_acl.yml}: {@code 10.0.0.5}, {@code 10.0.0.*}, {@code 10.0.0.1-100}
+ * or {@code 10.0.0.{1,2,5}}. IPv6 addresses can contain the same wildcards, ranges and lists. A network such as {@code
+ * 10.0.0.0/8} is also a pattern.
+ */
+final class AddressPattern {
+    private static final String WILDCARD = "*";
+    private static final String EXPECTED = " (expected: an address, or several such as 10.0.0.* or 10.0.0.0/24)";
+
+    /** A range of numbers, both ends included. */
+    private record Range(int first, int last) {
+        boolean contains(int number) {
+            return first <= number && number <= last;
+        }
+    }
+
+    /** The allowed numbers for each of the four or eight parts of an address. */
+    private final List<List<Range>> parts;
+
+    private AddressPattern(List<List<Range>> parts) {
+        this.parts = parts;
+    }
+
+    /**
+     * Parses a list of patterns, separated by commas or semicolons. Returns an empty list if the text is blank.
+     *
+     * @throws IllegalArgumentException if a pattern is invalid
+     */
+    static List<AddressPattern> parse(String text) {
+        List<AddressPattern> patterns = new ArrayList<>();
+        for (String pattern : text.split("[,;](?![^{]*})", -1)) {
+            if (pattern.strip().equals(WILDCARD)) {
+                patterns.add(parseSingle("*.*.*.*"));
+                patterns.add(parseSingle("*:*:*:*:*:*:*:*"));
+            } else if (!pattern.isBlank()) {
+                patterns.add(parseSingle(pattern.strip()));
+            }
+        }
+        return List.copyOf(patterns);
+    }
+
+    private static AddressPattern parseSingle(String text) {
+        int slash = text.indexOf('/');
+        InetAddress address = NetUtil.createInetAddressFromIpAddressString(slash < 0 ? text : text.substring(0, slash));
+        if (address != null) {
+            int bits = 8 * address.getAddress().length;
+            return network(address, slash < 0 ? bits : parsePrefix(text, slash + 1, bits));
+        }
+        boolean ipv4 = text.indexOf(':') < 0;
+        String[] parts = ipv4 ? text.split("\\.", -1) : expandZeros(text).split(":", -1);
+        if (parts.length != (ipv4 ? 4 : 8)) {
+            throw new IllegalArgumentException("invalid address: " + text + EXPECTED);
+        }
+        try {
+            return new AddressPattern(Arrays.stream(parts)
+                    .map(part -> ipv4 ? ranges(part, 10, 0xFF) : ranges(part, 16, 0xFFFF))
+                    .toList());
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("invalid address: " + text + EXPECTED, e);
+        }
+    }
+
+    private static int parsePrefix(String text, int start, int max) {
+        try {
+            int prefix = Integer.parseInt(text, start, text.length(), 10);
+            if (prefix >= 0 && prefix <= max) {
+                return prefix;
+            }
+        } catch (NumberFormatException ignored) {
+            // reported below
+        }
+        throw new IllegalArgumentException("invalid address: " + text + EXPECTED);
+    }
+
+    /** Returns a pattern for all addresses with the same first {@code prefix} bits. */
+    private static AddressPattern network(InetAddress address, int prefix) {
+        int[] parts = parts(address.getAddress());
+        int partBits = parts.length == 4 ? 8 : 16;
+        List<List<Range>> ranges = new ArrayList<>();
+        for (int i = 0; i < parts.length; i++) {
+            int freeBits = Math.min(partBits, Math.max(0, (i + 1) * partBits - prefix));
+            int free = (1 << freeBits) - 1;
+            ranges.add(List.of(new Range(parts[i] & ~free, parts[i] | free)));
+        }
+        return new AddressPattern(List.copyOf(ranges));
+    }
+
+    /** Replaces {@code ::} in an IPv6 address by the omitted zeros. */
+    private static String expandZeros(String text) {
+        String address = text.startsWith("::") ? "0" + text : text;
+        int colons = (int) address.chars().filter(c -> c == ':').count();
+        return address.replace("::", ":" + "0:".repeat(Math.max(0, 8 - colons)));
+    }
+
+    private static List<Range> ranges(String part, int radix, int max) {
+        if (part.equals(WILDCARD)) {
+            return List.of(new Range(0, max));
+        }
+        boolean isList = part.startsWith("{") && part.endsWith("}");
+        return Arrays.stream((isList ? part.substring(1, part.length() - 1) : part).split(",", -1))
+                .map(range -> range(range.strip(), radix, max))
+                .toList();
+    }
+
+    private static Range range(String text, int radix, int max) {
+        int dash = text.indexOf('-');
+        int first = Integer.parseInt(dash < 0 ? text : text.substring(0, dash), radix);
+        int last = dash < 0 ? first : Integer.parseInt(text.substring(dash + 1), radix);
+        if (first < 0 || last > max || first > last) {
+            throw new NumberFormatException(text);
+        }
+        return new Range(first, last);
+    }
+
+    private static int[] parts(byte[] address) {
+        int[] parts = new int[address.length == 4 ? 4 : 8];
+        for (int i = 0; i < parts.length; i++) {
+            parts[i] = address.length == 4
+                    ? address[i] & 0xFF
+                    : (address[2 * i] & 0xFF) << 8 | (address[2 * i + 1] & 0xFF);
+        }
+        return parts;
+    }
+
+    boolean matches(InetAddress address) {
+        int[] addressParts = parts(address.getAddress());
+        if (addressParts.length != parts.size()) {
+            return false;
+        }
+        for (int i = 0; i < addressParts.length; i++) {
+            int part = addressParts[i];
+            if (parts.get(i).stream().noneMatch(range -> range.contains(part))) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

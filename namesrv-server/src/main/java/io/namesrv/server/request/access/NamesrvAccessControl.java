@@ -1,0 +1,231 @@
+package io.namesrv.server.request.access;
+
+import io.namesrv.remoting.AccessControl;
+import io.namesrv.remoting.Connection;
+import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.RejectionPolicy;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RemotingCommandException;
+import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.remoting.protocol.RequestHeader;
+import io.namesrv.remoting.protocol.RequestSignature;
+import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventLog;
+import io.namesrv.server.event.EventType;
+import io.namesrv.server.request.access.Accounts.Account;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Access control for port 9876.
+ *
+ * <p>First, the address of the peer must be allowed ({@link AddressAllowlists}). If there is an accounts file, it must
+ * also grant the required permission to the address, to the certificate, or to the account that has signed the request.
+ * The signature is verified only if the address and the certificate do not already grant the permission.
+ */
+public final class NamesrvAccessControl implements AccessControl {
+    private static final Logger log = LoggerFactory.getLogger(NamesrvAccessControl.class);
+
+    /**
+     * The number of wrong signatures per minute after which the server denies further requests without verifying their
+     * signatures. Wrong signatures are counted separately for each combination of account and address.
+     */
+    private static final int FAILURES_MAX = 10;
+
+    private static final String ADDRESS_DENIED = "access denied: this address may not send requests of this type";
+
+    /**
+     * The remark for a request without a signature. Brokers and tools show it, so that the user knows what to
+     * configure.
+     */
+    private static final String UNSIGNED = "access denied: the request needs the signature of an account";
+
+    /** The remark for a wrong access key or signature. It deliberately does not reveal which of them was wrong. */
+    private static final String DENIED = "access denied: wrong AccessKey or Signature";
+
+    private final LogRateLimiter denials = new LogRateLimiter(20, Duration.ofSeconds(10));
+    private final SignatureFailureLimiter failures = new SignatureFailureLimiter(FAILURES_MAX, System::nanoTime);
+    private final AddressAllowlists lists;
+    private final boolean allAddressesAllowed;
+    private final boolean certificatesVerified;
+    private final EventLog eventLog;
+
+    /** The accounts; null if no authentication is required. */
+    private final @Nullable ReloadingAccounts reloadingAccounts;
+
+    /**
+     * Reads the accounts.
+     *
+     * @param file the accounts file; absent if no authentication is required
+     * @param certificatesVerified whether the TLS handshake verifies client certificates
+     * @throws IOException if the file cannot be read or is invalid
+     */
+    public NamesrvAccessControl(
+            AddressAllowlists lists, Optional<Path> file, boolean certificatesVerified, EventLog eventLog)
+            throws IOException {
+        this.lists = lists;
+        this.allAddressesAllowed = lists.isOpen();
+        this.certificatesVerified = certificatesVerified;
+        this.eventLog = eventLog;
+        this.reloadingAccounts = file.isPresent() ? new ReloadingAccounts(file.get(), certificatesVerified) : null;
+        if (reloadingAccounts == null && lists.admins().isEmpty()) {
+            log.warn("access control is off, any client that can connect can change settings, topics and brokers:"
+                    + " set adminAllowCidrs or aclEnable (docs/security.md)");
+        }
+    }
+
+    /** Returns whether there is an accounts file. If so, {@link #reload} must be called regularly. */
+    public boolean usesAccountsFile() {
+        return reloadingAccounts != null;
+    }
+
+    /** Reloads the accounts file if it has changed. Must be called regularly, by one thread at a time. */
+    public void reload() {
+        if (reloadingAccounts != null) {
+            reloadingAccounts.reload();
+        }
+    }
+
+    private @Nullable Accounts accounts() {
+        return reloadingAccounts == null ? null : reloadingAccounts.current();
+    }
+
+    // ---- addresses
+
+    @Override
+    public void checkAddress(Connection connection, RequestHeader request) throws RemotingCommandException {
+        if (!allAddressesAllowed && !isAllowed(peer(connection).addressPermissions, request)) {
+            logDenial("address not allowed", connection, request.code(), "");
+            throw denial(ADDRESS_DENIED);
+        }
+    }
+
+    /**
+     * Returns whether an address with these permissions may send the request. An address that may register brokers may
+     * also query their group, because a broker that cannot read its group assumes that it is alone.
+     */
+    private static boolean isAllowed(Set<AccessPermission> permissions, RequestHeader request) {
+        return permissions.contains(AccessPermission.requiredFor(request.code()))
+                || (permissions.contains(AccessPermission.REGISTER) && RejectionPolicy.isGroupQuery(request));
+    }
+
+    private PeerAuthState peer(Connection connection) {
+        return PeerAuthState.of(connection, lists, certificatesVerified);
+    }
+
+    @Override
+    public void checkCredentials(Connection connection, RequestHeader request) throws RemotingCommandException {
+        Accounts accounts = accounts();
+        if (accounts == null) {
+            return;
+        }
+        PeerAuthState authState = peer(connection);
+        AccessPermission permission = AccessPermission.requiredFor(request.code());
+        if (authState.permissionsWithoutSignature(accounts, connection).contains(permission)) {
+            return;
+        }
+        Optional<Account> account = authenticate(accounts, authState, connection, request);
+        if (account.isEmpty()) {
+            throw denial(request.extField(RequestSignature.ACCESS_KEY) != null ? DENIED : UNSIGNED);
+        }
+        if (!account.get().permissions().contains(permission)) {
+            logDenial(
+                    "account without permission " + permission,
+                    connection,
+                    request.code(),
+                    account.get().accessKey());
+            throw denial("access denied: the account does not have the permission " + permission);
+        }
+    }
+
+    private static RemotingCommandException denial(String remark) {
+        return new RemotingCommandException(ResponseCode.NO_PERMISSION, remark);
+    }
+
+    // ---- signatures
+
+    /**
+     * Returns the account that sent the request; empty if the account is unknown or its signature is wrong. Requests
+     * from the trusted addresses of an account need no signature.
+     */
+    private Optional<Account> authenticate(
+            Accounts accounts, PeerAuthState authState, Connection connection, RequestHeader request) {
+        String accessKey = request.extField(RequestSignature.ACCESS_KEY);
+        Optional<Account> account = accessKey == null ? Optional.empty() : accounts.find(accessKey);
+        if (accessKey == null || account.isEmpty()) {
+            logDenial(accessKey == null ? "no AccessKey" : "unknown AccessKey", connection, request.code(), accessKey);
+            return Optional.empty();
+        }
+        if (Accounts.matches(account.get().trustedAddresses(), connection.remoteAddress())) {
+            return account;
+        }
+        InetAddress remoteAddress = connection.remoteAddress().getAddress();
+        boolean verifiedBefore = authState.verifiedAccessKey.equals(accessKey);
+        if (!verifiedBefore && failures.isReached(remoteAddress, accessKey)) {
+            logDenial("too many wrong signatures", connection, request.code(), accessKey);
+            return Optional.empty();
+        }
+        if (!account.get().hasSigned(request)) {
+            failures.failed(remoteAddress, accessKey);
+            authState.verifiedAccessKey = "";
+            logDenial("wrong Signature", connection, request.code(), accessKey);
+            return Optional.empty();
+        }
+        if (!verifiedBefore) {
+            authState.verifiedAccessKey = accessKey;
+        }
+        return account;
+    }
+
+    /**
+     * Returns a description of the caller for logs and events. The description contains the address and, if they are
+     * verified, the access key and the certificate name. Example: {@code 10.0.0.5:40122 accessKey=operators}.
+     */
+    public String describeCaller(Connection connection, RemotingCommand request) {
+        StringBuilder caller = new StringBuilder(connection.remote());
+        Accounts accounts = accounts();
+        String accessKey = request.extFields().get(RequestSignature.ACCESS_KEY);
+        if (accounts != null && accessKey != null) {
+            accounts.find(accessKey)
+                    .filter(account -> Accounts.matches(account.trustedAddresses(), connection.remoteAddress())
+                            || account.hasSigned(request))
+                    .ifPresent(account -> caller.append(" accessKey=").append(account.accessKey()));
+        }
+        return caller.append(certificate(connection)).toString();
+    }
+
+    private String certificate(Connection connection) {
+        return peer(connection).certificateNames.stream()
+                .findFirst()
+                .map(name -> " certificate=" + UntrustedText.sanitizeForLog(name))
+                .orElse("");
+    }
+
+    private void logDenial(String reason, Connection connection, int code, @Nullable String accessKey) {
+        int suppressed = denials.tryAcquire();
+        if (suppressed < 0) {
+            return;
+        }
+        String account = accessKey == null || accessKey.isEmpty() ? "-" : UntrustedText.sanitizeForLog(accessKey);
+        String caller = connection.remote() + certificate(connection);
+        log.warn(
+                "access denied, {} code={} accessKey={} from={}{}",
+                reason,
+                RequestCode.name(code),
+                account,
+                caller,
+                LogRateLimiter.suppressedField(suppressed));
+        eventLog.record(EventDetails.of(
+                        EventType.ACCESS_REFUSED, reason + " code=" + RequestCode.name(code) + " accessKey=" + account)
+                .by(caller));
+    }
+}

@@ -1,0 +1,55 @@
+package io.namesrv.server.request.access;
+
+import io.namesrv.server.file.ReloadingFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The current accounts, {@linkplain ReloadingFile reloaded} when their file changes. */
+final class ReloadingAccounts {
+    private static final Logger log = LoggerFactory.getLogger(ReloadingAccounts.class);
+
+    private final Path file;
+    private final boolean certificatesVerified;
+    private final ReloadingFile<Accounts> reloadingFile;
+
+    /**
+     * Reads the accounts.
+     *
+     * @param certificatesVerified whether the TLS handshake verifies client certificates
+     * @throws IOException if the file cannot be read or is invalid
+     */
+    ReloadingAccounts(Path file, boolean certificatesVerified) throws IOException {
+        this.file = file;
+        this.certificatesVerified = certificatesVerified;
+        this.reloadingFile = new ReloadingFile<>("accounts", () -> AccountsFile.content(file), this::parse);
+    }
+
+    Accounts current() {
+        return reloadingFile.current();
+    }
+
+    /** Checks the file and reloads it if necessary. Not thread-safe. */
+    void reload() {
+        reloadingFile.reload();
+    }
+
+    private Accounts parse(byte[] content) throws IOException {
+        Accounts accounts = AccountsFile.parse(file, content);
+        log.info(
+                "accounts loaded file={} accounts={} trustedPeers={}",
+                file,
+                accounts.byAccessKey().size(),
+                accounts.trusted().size());
+        if (accounts.requireCertificates() && !certificatesVerified) {
+            log.warn("the accounts file contains certificate names, but client certificates are not verified: set"
+                    + " tls.server.need.client.auth, tls.server.authClient=true, tls.server.trustCertPath and"
+                    + " tls.test.mode.enable=false");
+        }
+        if (AccountsFile.isWorldReadable(file)) {
+            log.warn("{} {}", file, AccountsFile.WORLD_READABLE_WARNING);
+        }
+        return accounts;
+    }
+}

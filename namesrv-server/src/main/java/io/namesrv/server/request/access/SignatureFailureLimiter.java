@@ -1,0 +1,76 @@
+package io.namesrv.server.request.access;
+
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/**
+ * Limits the number of wrong signatures per minute, so that secret keys cannot be guessed. Wrong signatures are counted
+ * per address and account, so that other accounts behind the same address are not affected. An IPv6 /64 network counts
+ * as one address, because usually one user controls all of it. Thread-safe.
+ */
+final class SignatureFailureLimiter {
+    private static final long INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /**
+     * The maximum number of counters. Without this maximum, callers could fill the memory by using many different
+     * access keys. When the maximum is reached, the limiter counts no further wrong signatures until the next minute.
+     */
+    private static final int COUNTED_MAX = 10_000;
+
+    /**
+     * The network and the access key for which wrong signatures are counted together.
+     *
+     * @param network the IPv4 address, or the first 8 bytes of the IPv6 address
+     */
+    private record Source(long network, String accessKey) {
+        static Source of(InetAddress remoteAddress, String accessKey) {
+            byte[] address = remoteAddress.getAddress();
+            ByteBuffer bytes = ByteBuffer.wrap(address);
+            return new Source(address.length < Long.BYTES ? bytes.getInt() : bytes.getLong(), accessKey);
+        }
+    }
+
+    private final int failuresMax;
+    private final LongSupplier nanoTime;
+    private volatile Map<Source, Integer> failures = new ConcurrentHashMap<>();
+    private volatile long intervalStart;
+
+    /**
+     * Creates a limiter.
+     *
+     * @param failuresMax the number of wrong signatures per minute after which {@link #isReached} returns true
+     * @param nanoTime a clock such as {@link System#nanoTime}
+     */
+    SignatureFailureLimiter(int failuresMax, LongSupplier nanoTime) {
+        this.failuresMax = failuresMax;
+        this.nanoTime = nanoTime;
+        this.intervalStart = nanoTime.getAsLong();
+    }
+
+    /**
+     * Returns whether the limit is reached. If so, the caller must deny the request without verifying its signature.
+     */
+    boolean isReached(InetAddress remoteAddress, String accessKey) {
+        return currentFailures().getOrDefault(Source.of(remoteAddress, accessKey), 0) >= failuresMax;
+    }
+
+    void failed(InetAddress remoteAddress, String accessKey) {
+        Map<Source, Integer> current = currentFailures();
+        if (current.size() < COUNTED_MAX) {
+            current.merge(Source.of(remoteAddress, accessKey), 1, Integer::sum);
+        }
+    }
+
+    private Map<Source, Integer> currentFailures() {
+        long now = nanoTime.getAsLong();
+        if (now - intervalStart >= INTERVAL_NANOS) {
+            intervalStart = now;
+            failures = new ConcurrentHashMap<>();
+        }
+        return failures;
+    }
+}

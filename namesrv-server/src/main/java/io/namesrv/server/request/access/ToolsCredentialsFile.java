@@ -1,0 +1,58 @@
+package io.namesrv.server.request.access;
+
+import io.namesrv.remoting.protocol.Credentials;
+import io.namesrv.server.file.TextFile;
+import io.namesrv.server.file.YamlMap;
+import io.namesrv.server.file.YamlMap.BadYamlException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads the account that signs the requests of the command line, and the requests that the name server itself sends.
+ * The default file is {@code conf/tools.yml}, as with {@code mqadmin}.
+ */
+public final class ToolsCredentialsFile {
+    private static final int BYTES_MAX = 1 << 20;
+    private static final String ACCESS_KEY = "accessKey";
+    private static final String SECRET_KEY = "secretKey";
+    private static final Set<String> KEYS = Set.of(ACCESS_KEY, SECRET_KEY, "securityToken");
+
+    private ToolsCredentialsFile() {}
+
+    /**
+     * Reads the account from {@code conf/tools.yml} in an installation directory. Returns an empty result if there is
+     * no such file.
+     *
+     * @throws IOException if the file cannot be read or is invalid
+     */
+    public static Optional<Credentials> ofHome(Path home) throws IOException {
+        Path file = home.resolve("conf").resolve("tools.yml");
+        return Files.exists(file) ? read(file) : Optional.empty();
+    }
+
+    /**
+     * Reads the account from a file. The result is empty if the file contains neither {@code accessKey} nor {@code
+     * secretKey}.
+     *
+     * @throws IOException if the file cannot be read or is invalid
+     */
+    public static Optional<Credentials> read(Path file) throws IOException {
+        try {
+            YamlMap map = YamlMap.parse(TextFile.read(file, BYTES_MAX).text());
+            map.rejectUnknownKeys(KEYS);
+            if (map.text(ACCESS_KEY).isBlank() && map.text(SECRET_KEY).isBlank()) {
+                return Optional.empty();
+            }
+            map.required(ACCESS_KEY);
+            map.required(SECRET_KEY);
+            return Optional.of(Credentials.of(
+                    map.normalizedText(ACCESS_KEY).strip(),
+                    map.normalizedText(SECRET_KEY).strip()));
+        } catch (BadYamlException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package io.namesrv.server.request.operation;
+
+import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.core.kv.KVUpdateResult;
+import io.namesrv.remoting.Connection;
+import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.protocol.ExtFields;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RemotingCommandException;
+import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventLog;
+import io.namesrv.server.event.EventType;
+import io.namesrv.server.protocol.NameValidator;
+import io.namesrv.server.protocol.RequestHeaders;
+import io.namesrv.server.protocol.RequestHeaders.KVKey;
+import io.namesrv.server.protocol.ResponseBodyEncoder;
+import io.namesrv.server.request.access.NamesrvAccessControl;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles requests for the key/value configuration: put (100), get (101), delete (102) and list (219). The response to
+ * a put or delete request is sent after the change has been written to disk. No request thread is blocked while the
+ * change is written.
+ */
+public final class KVConfigProcessor {
+    private static final Logger log = LoggerFactory.getLogger(KVConfigProcessor.class);
+
+    /** The maximum length of each quoted text if a remark quotes two texts from the client. */
+    private static final int HALF_REMARK = UntrustedText.REMARK_MAX / 2;
+
+    /** The maximum length of a value in a log line or event. */
+    private static final int LOGGED_VALUE_MAX = 80;
+
+    private final LogRateLimiter failures = new LogRateLimiter(10, Duration.ofSeconds(10));
+    private final KVConfigManager kvConfig;
+    private final OrderTopicConfPolicy orderTopicPolicy;
+    private final int valueBytesMax;
+    private final NamesrvAccessControl access;
+    private final EventLog eventLog;
+    private final Optional<String> readOnlyReason;
+
+    /**
+     * Creates a processor.
+     *
+     * @param orderTopicPolicy validates the values of order topics
+     * @param valueBytesMax the maximum size of a value in UTF-8 bytes
+     * @param access identifies the caller for the log
+     * @param readOnlyReason why this server must not change the configuration; empty if changes are allowed. The
+     *     response to a rejected change contains this text as the remark.
+     */
+    public KVConfigProcessor(
+            KVConfigManager kvConfig,
+            OrderTopicConfPolicy orderTopicPolicy,
+            int valueBytesMax,
+            NamesrvAccessControl access,
+            EventLog eventLog,
+            Optional<String> readOnlyReason) {
+        this.kvConfig = kvConfig;
+        this.orderTopicPolicy = orderTopicPolicy;
+        this.valueBytesMax = valueBytesMax;
+        this.access = access;
+        this.eventLog = eventLog;
+        this.readOnlyReason = readOnlyReason;
+    }
+
+    private void requireWritable() throws RemotingCommandException {
+        if (readOnlyReason.isPresent()) {
+            throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, readOnlyReason.get());
+        }
+    }
+
+    public CompletionStage<RemotingCommand> putKVConfig(Connection connection, RemotingCommand request)
+            throws RemotingCommandException {
+        requireWritable();
+        ExtFields fields = request.fields();
+        Optional<String> namespace = fields.optional("namespace");
+        Optional<String> key = fields.optional("key");
+        Optional<String> value = fields.optional("value");
+        if (namespace.isEmpty() || key.isEmpty()) {
+            throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "namespace or key is null");
+        }
+        if (value.isEmpty()) {
+            throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "value is null");
+        }
+        for (String text : List.of(namespace.get(), key.get(), value.get())) {
+            if (!NameValidator.isUnicode(text)) {
+                throw new RemotingCommandException(
+                        ResponseCode.SYSTEM_ERROR, "namespace, key or value contains an unpaired surrogate");
+            }
+        }
+        if (NameValidator.isLonger(value.get(), valueBytesMax)) {
+            throw new RemotingCommandException(
+                    ResponseCode.SYSTEM_ERROR, "the value has more than " + valueBytesMax + " bytes (kvValueMax)");
+        }
+        if (namespace.get().equals(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG)) {
+            orderTopicPolicy.check(key.get(), value.get(), connection.remote());
+        }
+        KVKey kvKey = new KVKey(namespace.get(), key.get());
+        String caller = access.describeCaller(connection, request);
+        return kvConfig.putKVConfig(kvKey.namespace(), kvKey.key(), value.get())
+                .handle((change, failure) -> respond("put", kvKey, value, change, failure, caller));
+    }
+
+    public CompletionStage<RemotingCommand> deleteKVConfig(Connection connection, RemotingCommand request)
+            throws RemotingCommandException {
+        requireWritable();
+        KVKey header = KVKey.from(request.fields());
+        String caller = access.describeCaller(connection, request);
+        return kvConfig.deleteKVConfig(header.namespace(), header.key())
+                .handle((change, failure) -> respond("delete", header, Optional.empty(), change, failure, caller));
+    }
+
+    private RemotingCommand respond(
+            String operation,
+            KVKey key,
+            Optional<String> newValue,
+            @Nullable KVUpdateResult change,
+            @Nullable Throwable failure,
+            String caller) {
+        String location = "namespace=" + UntrustedText.sanitizeForLog(key.namespace()) + " key="
+                + UntrustedText.sanitizeForLog(key.key());
+        if (change == null) {
+            failures.error(
+                    log,
+                    "cannot write key/value configuration operation={} {} from={}",
+                    operation,
+                    location,
+                    caller,
+                    failure);
+            return notWritten(failure);
+        }
+        if (change.exceededLimit().isPresent()) {
+            return RemotingCommand.error(
+                    ResponseCode.SYSTEM_ERROR, change.exceededLimit().get().toString());
+        }
+        String description =
+                operation + " " + location + " before=" + forLog(change.previousValue()) + " after=" + forLog(newValue);
+        log.info("key/value configuration changed operation={} from={}", description, caller);
+        eventLog.record(EventDetails.of(EventType.KV_CHANGED, description).by(caller));
+        return RemotingCommand.success();
+    }
+
+    /** Returns the response to a change that could not be saved. */
+    static RemotingCommand notWritten(@Nullable Throwable failure) {
+        String reason = failure instanceof IOException ? ": " + failure.getMessage() : "";
+        return RemotingCommand.error(
+                ResponseCode.SYSTEM_ERROR, "cannot write the key/value configuration, nothing was changed" + reason);
+    }
+
+    private static String forLog(Optional<String> value) {
+        return value.map(text -> '"' + UntrustedText.sanitize(text, LOGGED_VALUE_MAX) + '"')
+                .orElse("none");
+    }
+
+    public RemotingCommand getKVConfig(Connection connection, RemotingCommand request) throws RemotingCommandException {
+        KVKey header = KVKey.from(request.fields());
+        String value = kvConfig.getKVConfig(header.namespace(), header.key())
+                .orElseThrow(() -> new RemotingCommandException(
+                        ResponseCode.QUERY_NOT_FOUND,
+                        "No config item, Namespace: " + UntrustedText.sanitize(header.namespace(), HALF_REMARK)
+                                + " Key: " + UntrustedText.sanitize(header.key(), HALF_REMARK)));
+        return RemotingCommand.success().withExtField("value", value);
+    }
+
+    public RemotingCommand getKVListByNamespace(Connection connection, RemotingCommand request)
+            throws RemotingCommandException {
+        if (request.fields().bool(RequestHeaders.LIST_NAMESPACES)) {
+            return RemotingCommand.success(ResponseBodyEncoder.kvTable(
+                    kvConfig.all().keySet().stream().collect(Collectors.toMap(name -> name, name -> ""))));
+        }
+        String namespace = request.fields().required("namespace");
+        Map<String, String> table = kvConfig.getKVListByNamespace(namespace)
+                .orElseThrow(() -> new RemotingCommandException(
+                        ResponseCode.QUERY_NOT_FOUND,
+                        "No config item, Namespace: " + UntrustedText.sanitizeForRemark(namespace)));
+        return RemotingCommand.success(ResponseBodyEncoder.kvTable(table));
+    }
+}

@@ -1,0 +1,109 @@
+package io.namesrv.server.request.operation;
+
+import io.namesrv.remoting.AsyncRequestProcessor;
+import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.RequestProcessor;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RemotingCommandException;
+import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventLog;
+import io.namesrv.server.event.EventType;
+import io.namesrv.server.request.access.NamesrvAccessControl;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs rejected administrative requests and records events for them. Each log line and event contains the request, the
+ * caller and the reason. Successful changes are logged by the classes that make them.
+ */
+public final class RejectedChangeAuditor {
+    private static final Logger log = LoggerFactory.getLogger(RejectedChangeAuditor.class);
+
+    /** Header fields that are not logged: signature data, secrets and long values. */
+    private static final Set<String> OMITTED_FIELDS = Set.of("AccessKey", "Signature", "SecurityToken", "value");
+
+    private final LogRateLimiter limiter = new LogRateLimiter(20, Duration.ofSeconds(10));
+    private final NamesrvAccessControl access;
+    private final EventLog eventLog;
+
+    public RejectedChangeAuditor(NamesrvAccessControl access, EventLog eventLog) {
+        this.access = access;
+        this.eventLog = eventLog;
+    }
+
+    /** Returns a processor that calls the given asynchronous processor and records the requests that it rejects. */
+    public AsyncRequestProcessor auditedAsync(AsyncRequestProcessor processor) {
+        return (connection, request) -> {
+            Supplier<String> description = () -> describe(request);
+            Supplier<String> caller = () -> access.describeCaller(connection, request);
+            try {
+                return processor
+                        .process(connection, request)
+                        .whenComplete((response, failure) -> recordRejection(response, description, caller));
+            } catch (RemotingCommandException e) {
+                recordRejection(e.remark(), description, caller);
+                throw e;
+            }
+        };
+    }
+
+    /** Returns a processor that calls the given synchronous processor and records the requests that it rejects. */
+    public RequestProcessor audited(RequestProcessor processor) {
+        return (connection, request) -> {
+            try {
+                return processor.process(connection, request);
+            } catch (RemotingCommandException e) {
+                recordRejection(e.remark(), () -> describe(request), () -> access.describeCaller(connection, request));
+                throw e;
+            }
+        };
+    }
+
+    private static String describe(RemotingCommand request) {
+        TreeMap<String, String> fields = new TreeMap<>(request.extFields());
+        fields.keySet().removeAll(OMITTED_FIELDS);
+        StringBuilder description = new StringBuilder(RequestCode.name(request.code()));
+        fields.forEach((name, value) ->
+                description.append(' ').append(name).append('=').append(value));
+        return description.toString();
+    }
+
+    /**
+     * Records a rejection if the response has an error code. The response is null after an unexpected failure, which
+     * was already logged.
+     */
+    void recordRejection(@Nullable RemotingCommand response, Supplier<String> description, Supplier<String> caller) {
+        if (response != null && response.code() != ResponseCode.SUCCESS) {
+            recordRejection(response.remark().orElse(""), description, caller);
+        }
+    }
+
+    /**
+     * Records a rejection, unless too many were recorded recently. The limit prevents a client that repeats a rejected
+     * request from filling the log. The suppliers are called only if the rejection is logged.
+     */
+    private void recordRejection(String reason, Supplier<String> description, Supplier<String> caller) {
+        int suppressed = limiter.tryAcquire();
+        if (suppressed >= 0) {
+            String details = UntrustedText.sanitizeForLog(description.get());
+            String callerName = caller.get();
+            log.warn(
+                    "change rejected reason=\"{}\" request=\"{}\" from={}{}",
+                    UntrustedText.sanitizeForLog(reason),
+                    details,
+                    callerName,
+                    LogRateLimiter.suppressedField(suppressed));
+            eventLog.record(
+                    EventDetails.of(EventType.CHANGE_REFUSED, details + ": " + UntrustedText.sanitizeForLog(reason))
+                            .by(callerName));
+        }
+    }
+}

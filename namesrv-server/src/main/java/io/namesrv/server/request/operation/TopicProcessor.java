@@ -1,0 +1,162 @@
+package io.namesrv.server.request.operation;
+
+import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.RegisterTopicResult;
+import io.namesrv.core.data.RegisterTopicResult.Done;
+import io.namesrv.core.data.RegisterTopicResult.LimitReached;
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.Connection;
+import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.json.JsonFormatException;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RemotingCommandException;
+import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.protocol.NameValidator;
+import io.namesrv.server.protocol.RequestHeaders.DeleteTopic;
+import io.namesrv.server.protocol.ResponseBodyEncoder;
+import io.namesrv.server.protocol.VersionedBodyCache;
+import io.namesrv.server.request.access.NamesrvAccessControl;
+import io.namesrv.server.request.registration.RegistrationBodyParser;
+import io.namesrv.server.route.change.RouteChangePublisher;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Handles topic lists (206, 224, 311 to 313), and the deletion (216) and registration (217) of single topics. */
+public final class TopicProcessor {
+    private static final Logger log = LoggerFactory.getLogger(TopicProcessor.class);
+
+    private final LogRateLimiter warnings = new LogRateLimiter(20, Duration.ofSeconds(10));
+    private final RouteInfoManager routes;
+    private final DynamicConfig config;
+    private final NameValidator validator;
+    private final RegistrationBodyParser bodyParser;
+    private final RouteChangePublisher publisher;
+    private final NamesrvAccessControl access;
+    private final VersionedBodyCache allTopics;
+
+    public TopicProcessor(
+            RouteInfoManager routes,
+            DynamicConfig config,
+            NameValidator validator,
+            RegistrationBodyParser bodyParser,
+            RouteChangePublisher publisher,
+            NamesrvAccessControl access) {
+        this.routes = routes;
+        this.config = config;
+        this.validator = validator;
+        this.bodyParser = bodyParser;
+        this.publisher = publisher;
+        this.access = access;
+        this.allTopics = new VersionedBodyCache(routes, () -> ResponseBodyEncoder.topicList(routes.allTopicList()));
+    }
+
+    public RemotingCommand getAllTopicList(Connection connection, RemotingCommand request)
+            throws RemotingCommandException {
+        requireEnabled(config.get(ConfigKeys.ENABLE_ALL_TOPIC_LIST));
+        return RemotingCommand.success(allTopics.get());
+    }
+
+    public RemotingCommand getTopicsByCluster(Connection connection, RemotingCommand request)
+            throws RemotingCommandException {
+        String cluster = request.fields().required("cluster");
+        return listTopics(() -> routes.topicsByCluster(cluster));
+    }
+
+    public RemotingCommand getUnitTopicList(Connection connection, RemotingCommand request)
+            throws RemotingCommandException {
+        return listTopics(() -> routes.unitTopics(config.get(ConfigKeys.ROUTE_ORDER)));
+    }
+
+    public RemotingCommand getHasUnitSubTopicList(Connection connection, RemotingCommand request)
+            throws RemotingCommandException {
+        return listTopics(() -> routes.hasUnitSubTopicList(config.get(ConfigKeys.ROUTE_ORDER)));
+    }
+
+    public RemotingCommand getHasUnitSubUnUnitTopicList(Connection connection, RemotingCommand request)
+            throws RemotingCommandException {
+        return listTopics(() -> routes.hasUnitSubUnUnitTopicList(config.get(ConfigKeys.ROUTE_ORDER)));
+    }
+
+    private RemotingCommand listTopics(Supplier<List<String>> topics) throws RemotingCommandException {
+        requireEnabled(config.get(ConfigKeys.ENABLE_TOPIC_LIST));
+        return RemotingCommand.success(ResponseBodyEncoder.topicList(topics.get()));
+    }
+
+    private static void requireEnabled(boolean enabled) throws RemotingCommandException {
+        if (!enabled) {
+            throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "disable");
+        }
+    }
+
+    public RemotingCommand deleteTopic(Connection connection, RemotingCommand request) throws RemotingCommandException {
+        DeleteTopic header = DeleteTopic.from(request.fields());
+        ConnectionId connectionId = new ConnectionId(connection.id());
+        publisher.topicDeleted(
+                header.topic(),
+                header.clusterName()
+                        .map(cluster -> routes.deleteTopic(header.topic(), cluster, connectionId))
+                        .orElseGet(() -> routes.deleteTopic(header.topic(), connectionId)),
+                access.describeCaller(connection, request));
+        return RemotingCommand.success();
+    }
+
+    /**
+     * Registers a topic on the brokers in the request body. Ignores unknown brokers and still returns success, as
+     * NameServer 5.3.3 does.
+     */
+    public RemotingCommand registerTopic(Connection connection, RemotingCommand request)
+            throws RemotingCommandException {
+        String topic = request.fields().required("topic");
+        Optional<String> violation = validator.checkTopic(topic);
+        if (violation.isPresent()) {
+            throw new RemotingCommandException(
+                    ResponseCode.SYSTEM_ERROR, "the custom field <topic> " + violation.get());
+        }
+        List<QueueData> queues = parseQueues(request.bodyBytes());
+        RegisterTopicResult result = routes.registerTopic(topic, queues, new ConnectionId(connection.id()));
+        if (result instanceof LimitReached limitReached) {
+            warn(topic, limitReached, connection);
+            throw new RemotingCommandException(
+                    ResponseCode.SYSTEM_ERROR, "register topic failed, " + limitReached.limit());
+        }
+        publisher.changed(((Done) result).change(), connection.remote());
+        return RemotingCommand.success();
+    }
+
+    private void warn(String topic, LimitReached limitReached, Connection connection) {
+        warnings.warn(
+                log,
+                "register topic rejected reason=\"{}\" topic={} from={}",
+                limitReached.limit(),
+                UntrustedText.sanitizeForLog(topic),
+                connection);
+    }
+
+    private List<QueueData> parseQueues(byte[] body) throws RemotingCommandException {
+        if (body.length == 0) {
+            return List.of();
+        }
+        List<QueueData> queues;
+        try {
+            queues = bodyParser.parseRouteQueues(body);
+        } catch (JsonFormatException e) {
+            throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "the body cannot be read: " + e.getMessage());
+        }
+        for (QueueData queue : queues) {
+            Optional<String> violation = validator.checkQueues(
+                    queue.readQueueNums(), queue.writeQueueNums(), queue.perm(), queue.topicSysFlag());
+            if (violation.isPresent()) {
+                throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "queueDatas: " + violation.get());
+            }
+        }
+        return queues;
+    }
+}

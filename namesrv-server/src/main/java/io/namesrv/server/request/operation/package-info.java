@@ -1,0 +1,5 @@
+/** Requests of operators: key/value configuration, settings, write permissions and topics. */
+@NullMarked
+package io.namesrv.server.request.operation;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,89 @@
+package io.namesrv.server.request.query;
+
+import io.namesrv.remoting.Connection;
+import io.namesrv.remoting.DeferredResponse;
+import io.namesrv.remoting.FastPathHandler;
+import io.namesrv.remoting.RejectionPolicy;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RemotingCommandException;
+import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.protocol.RequestHeaders.RouteWait;
+import io.namesrv.server.route.view.AddressView;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Handles route queries (105). */
+public final class RouteProcessor {
+    private final RouteQueryService queryService;
+    private final RouteWatchers watchers;
+    private final RouteResponseCache cache;
+    private final StartupGate startupGate;
+
+    public RouteProcessor(
+            RouteQueryService queryService, RouteWatchers watchers, RouteResponseCache cache, StartupGate startupGate) {
+        this.queryService = queryService;
+        this.watchers = watchers;
+        this.cache = cache;
+        this.startupGate = startupGate;
+    }
+
+    /** Returns the handler that responds from the cache on the I/O thread. */
+    public FastPathHandler fastPath() {
+        return startupGate.guard(cache);
+    }
+
+    public CompletionStage<RemotingCommand> getRouteInfoByTopic(Connection connection, RemotingCommand request)
+            throws RemotingCommandException {
+        RouteQuery query = RouteQuery.from(request);
+        Supplier<AddressView> view = queryService.addressViews().forRequest(connection, request);
+        ClientRoute route = queryService.current(query.topic(), view.get());
+        if (startupGate.remainingMillis() > 0) {
+            rejectUnlessGroupIsKnown(request, route);
+        }
+        if (route.diffEnabled() && request.fields().has(RouteWatchRequest.FIELD) && !request.isOneway()) {
+            return watchers.watch(
+                    new RouteWatchRequest(request, queryService, view),
+                    connection,
+                    RouteWait.from(request.fields()).timeout());
+        }
+        queryService.addressViews().countResponse(route.view());
+        if (route.isVersionedFor(query)) {
+            Duration maxWait = RouteWait.from(request.fields()).timeout();
+            if (!maxWait.isZero() && route.isUnchangedFor(query) && !request.isOneway()) {
+                Optional<DeferredResponse> deferred = watchers.tryWatch(
+                        query,
+                        route.version(),
+                        connection,
+                        maxWait,
+                        () -> respond(query, queryService.current(query.topic(), view.get())));
+                if (deferred.isPresent()) {
+                    return deferred.get();
+                }
+                // The route may have changed in the meantime.
+                route = queryService.current(query.topic(), view.get());
+            }
+        }
+        return CompletableFuture.completedFuture(respond(query, route));
+    }
+
+    private RemotingCommand respond(RouteQuery query, ClientRoute route) {
+        return route.toResponse(query, variant -> cache.body(route, variant));
+    }
+
+    /**
+     * Rejects a query during the waiting time after the start. A broker that queries its group gets the members that
+     * have registered so far. If no member has registered yet, that query is rejected too, because the broker
+     * would conclude that it is alone.
+     */
+    private static void rejectUnlessGroupIsKnown(RemotingCommand request, ClientRoute route)
+            throws RemotingCommandException {
+        boolean groupQuery = RejectionPolicy.isGroupQuery(request);
+        if (!groupQuery || !route.exists()) {
+            throw new RemotingCommandException(
+                    groupQuery ? ResponseCode.SYSTEM_BUSY : ResponseCode.SYSTEM_ERROR, "name server not ready");
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.namesrv.server.request.query;
+
+import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.TopicRouteData;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Restricts a route to the brokers of one zone. As in NameServer 5.3.3, a broker group without a master belongs to
+ * every zone. The result can be empty.
+ */
+final class ZoneFilter {
+    private ZoneFilter() {}
+
+    static TopicRouteData filter(TopicRouteData route, String zoneName) {
+        Set<String> removedBrokers = new HashSet<>();
+        Map<String, List<String>> filterServers = new HashMap<>(route.filterServerTable());
+        for (BrokerData group : route.brokerDatas()) {
+            if (group.hasMaster() && !group.zoneName().equalsIgnoreCase(zoneName)) {
+                removedBrokers.add(group.brokerName());
+                group.brokerAddrs().values().forEach(filterServers::remove);
+            }
+        }
+        if (removedBrokers.isEmpty()) {
+            return route;
+        }
+        return new TopicRouteData(
+                route.queueDatas().stream()
+                        .filter(queue -> !removedBrokers.contains(queue.brokerName()))
+                        .toList(),
+                route.brokerDatas().stream()
+                        .filter(group -> !removedBrokers.contains(group.brokerName()))
+                        .toList(),
+                Map.copyOf(filterServers),
+                route.topicQueueMappingByBroker());
+    }
+}

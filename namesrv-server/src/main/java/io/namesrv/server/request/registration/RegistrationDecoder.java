@@ -1,0 +1,137 @@
+package io.namesrv.server.request.registration;
+
+import io.namesrv.core.data.Registration;
+import io.namesrv.remoting.GlobalInboundQuota;
+import io.namesrv.remoting.json.JsonFormatException;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RemotingCommandException;
+import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.protocol.NameValidator;
+import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
+import io.namesrv.server.protocol.RequestHeaders.RegisterBroker;
+import io.namesrv.server.request.registration.RegistrationBodyParser.Body;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.zip.CRC32;
+
+/**
+ * Decodes and validates a registration (103). The decoder either returns a complete {@link Registration} or rejects the
+ * request. It does not change the route tables.
+ */
+public final class RegistrationDecoder {
+    /** The version number of release 3.0.11, the first release that sends the topic table in a wrapper object. */
+    private static final int SINCE_WRAPPER = 37;
+
+    private static final long TIMEOUT_MIN_MILLIS = 1_000;
+    private static final long TIMEOUT_MAX_MILLIS = 600_000;
+
+    private final NameValidator validator;
+    private final RegistrationBodyParser bodyParser;
+    private final CompressedRegistrationDecoder compressedDecoder;
+    private final long defaultTimeoutMillis;
+    private final Consumer<RegistrationRejection> rejections;
+
+    /**
+     * Creates a decoder.
+     *
+     * @param defaultTimeoutMillis the heartbeat timeout of brokers that do not specify one
+     * @param rejections called with the reason when this decoder rejects a registration
+     */
+    public RegistrationDecoder(
+            NameValidator validator,
+            RegistrationBodyParser bodyParser,
+            CompressedRegistrationDecoder compressedDecoder,
+            long defaultTimeoutMillis,
+            Consumer<RegistrationRejection> rejections) {
+        this.validator = validator;
+        this.bodyParser = bodyParser;
+        this.compressedDecoder = compressedDecoder;
+        this.defaultTimeoutMillis = defaultTimeoutMillis;
+        this.rejections = rejections;
+    }
+
+    /**
+     * Decodes a request.
+     *
+     * @param reservation the quota reservation, to which the sizes of the inflated body and of the decoded objects are
+     *     added
+     * @throws QuotaExceededException if the quota is used up
+     * @throws RemotingCommandException if the request is rejected
+     */
+    Registration decode(UndecodedRegistration request, GlobalInboundQuota.DecodeReservation reservation)
+            throws RemotingCommandException {
+        RegisterBroker header = request.header();
+        BrokerIdentity broker = header.broker();
+        requireValid("clusterName", validator.checkCluster(broker.clusterName()));
+        requireValid("brokerName", validator.checkBroker(broker.brokerName()));
+        requireValid("brokerAddr", validator.checkAddress(broker.brokerAddr()));
+        requireValid("haServerAddr", validator.checkText(header.haServerAddr()));
+        requireValid("__ZONE_NAME", validator.checkText(header.zoneName()));
+        RemotingCommand command = request.command();
+        if (header.bodyCrc32() != 0 && header.bodyCrc32() != command.readBody(RegistrationDecoder::crc32)) {
+            throw reject(RegistrationRejection.CRC, "crc32 not match");
+        }
+        Body body = command.readBody(content -> decodeBody(header, content, command.version(), reservation));
+        return new Registration(
+                new Registration.Broker(
+                        broker.clusterName(),
+                        broker.brokerName(),
+                        broker.brokerId(),
+                        broker.brokerAddr(),
+                        header.haServerAddr(),
+                        header.actingMaster(),
+                        header.zoneName(),
+                        timeoutMillis(header)),
+                body.table(),
+                body.filterServers());
+    }
+
+    private void requireValid(String field, Optional<String> violation) throws RemotingCommandException {
+        if (violation.isPresent()) {
+            throw reject(RegistrationRejection.INVALID, "the custom field <" + field + "> " + violation.get());
+        }
+    }
+
+    private RemotingCommandException reject(RegistrationRejection reason, String remark) {
+        rejections.accept(reason);
+        return new RemotingCommandException(ResponseCode.SYSTEM_ERROR, remark);
+    }
+
+    /** Computes the checksum as brokers do: CRC-32 with the sign bit cleared, 0 for an empty body. */
+    private static int crc32(ByteBuffer content) {
+        CRC32 crc = new CRC32();
+        crc.update(content);
+        return (int) (crc.getValue() & 0x7FFFFFFF);
+    }
+
+    private Body decodeBody(
+            RegisterBroker header,
+            ByteBuffer content,
+            int callerVersion,
+            GlobalInboundQuota.DecodeReservation reservation)
+            throws RemotingCommandException {
+        try {
+            if (!content.hasRemaining()) {
+                return callerVersion < SINCE_WRAPPER ? Body.UNSTATED : Body.NONE;
+            }
+            if (UndecodedRegistration.looksCompressed(content)) {
+                return compressedDecoder.decode(content, callerVersion, reservation);
+            }
+            return callerVersion < SINCE_WRAPPER
+                    ? bodyParser.parseUnwrapped(content, reservation)
+                    : bodyParser.parseWrapped(content, reservation);
+        } catch (JsonFormatException e) {
+            String hint = header.compressed() ? " (sent as compressed)" : "";
+            throw reject(RegistrationRejection.INVALID, "the body cannot be read" + hint + ": " + e.getMessage());
+        }
+    }
+
+    private long timeoutMillis(RegisterBroker header) {
+        if (header.heartbeatTimeoutMillis().isEmpty()) {
+            return defaultTimeoutMillis;
+        }
+        long requested = header.heartbeatTimeoutMillis().getAsLong();
+        return Math.max(TIMEOUT_MIN_MILLIS, Math.min(TIMEOUT_MAX_MILLIS, requested));
+    }
+}

@@ -1,0 +1,218 @@
+package io.namesrv.server.route.change;
+
+import io.namesrv.core.Plurals;
+import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.MinBrokerIdChange;
+import io.namesrv.core.data.RouteChange;
+import io.namesrv.core.data.RouteChange.Cause;
+import io.namesrv.core.data.RouteChange.Edit;
+import io.namesrv.core.data.RouteChange.FilterServerEdit;
+import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
+import io.namesrv.core.data.RouteChange.MappingEdit;
+import io.namesrv.core.data.RouteChange.MemberEdit;
+import io.namesrv.core.data.RouteChange.QueueEdit;
+import io.namesrv.core.data.RouteChange.QueuesAddition;
+import io.namesrv.core.data.RouteChange.WritePermEdit;
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicQueueEntry.PermOverride;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventLog;
+import io.namesrv.server.event.EventType;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Records events for changes of the route tables: one event for each broker that was added, changed or removed, and one
+ * event for each changed topic of a broker. The number of topic events per change is limited, so that a broker with ten
+ * thousand topics does not push all other events out of the event log. If topics are omitted, one more event of the
+ * same type contains the number of omitted topics.
+ */
+public final class RouteEventRecorder implements RouteChangePublisher.Listener {
+    /** The maximum number of topic events per change. */
+    private static final int TOPICS_MAX = 100;
+
+    /**
+     * The maximum number of topic events per change if the change adds or removes a broker. Few topic events are enough
+     * in this case, because the event for the broker already shows that its topics were added or removed.
+     */
+    private static final int TOPICS_OF_BROKER_MAX = 20;
+
+    private final EventLog eventLog;
+
+    public RouteEventRecorder(EventLog eventLog) {
+        this.eventLog = eventLog;
+    }
+
+    @Override
+    public void changed(RouteChange change, ChangeOrigin origin) {
+        new ChangeRecorder(change, origin).recordChange();
+    }
+
+    @Override
+    public void minBrokerIdChanged(List<MinBrokerIdChange> changes, String peer) {
+        for (MinBrokerIdChange change : changes) {
+            String text = "minimum broker ID of the group is " + change.minBrokerId() + " at " + change.minBrokerAddr();
+            eventLog.record(EventDetails.of(EventType.MIN_BROKER_ID_CHANGED, text)
+                    .group(change.brokerName())
+                    .by(peer));
+        }
+    }
+
+    /** Records the events of one change. */
+    private final class ChangeRecorder {
+        private final RouteChange change;
+        private final ChangeOrigin origin;
+        private final Map<EventType, Integer> omittedTopics = new EnumMap<>(EventType.class);
+
+        /** The number of topics that lost their write permission, by broker name. */
+        private final Map<String, Integer> wipedTopics = new TreeMap<>();
+
+        /** The number of topics that regained their write permission, by broker name. */
+        private final Map<String, Integer> restoredTopics = new TreeMap<>();
+
+        private int namedTopics;
+        private int namedTopicsMax = TOPICS_MAX;
+
+        ChangeRecorder(RouteChange change, ChangeOrigin origin) {
+            this.change = change;
+            this.origin = origin;
+        }
+
+        void recordChange() {
+            for (Edit edit : change.edits()) {
+                if (edit instanceof MemberEdit member) {
+                    recordMemberEdit(member);
+                } else if (edit instanceof FilterServerEdit servers) {
+                    record(EventDetails.of(EventType.BROKER_CHANGED, "filter servers changed")
+                            .group(servers.brokerName()));
+                } else if (edit instanceof WritePermEdit perm) {
+                    EventDetails event = perm.withheld()
+                            ? EventDetails.of(EventType.PERM_WIPED, "write permission removed until it is restored")
+                            : EventDetails.of(EventType.PERM_RESTORED, "write permission restored");
+                    record(event.group(perm.brokerName()));
+                }
+            }
+            for (Edit edit : change.edits()) {
+                if (edit instanceof QueueEdit queue) {
+                    recordQueueEdit(queue);
+                } else if (edit instanceof GroupQueuesRemoval removal) {
+                    recordRows(EventType.TOPIC_DELETED, removal.rows(namedTopicsMax - namedTopics), removal.rowCount());
+                } else if (edit instanceof QueuesAddition addition) {
+                    recordRows(
+                            EventType.TOPIC_CREATED, addition.rows(namedTopicsMax - namedTopics), addition.rowCount());
+                } else if (edit instanceof MappingEdit mapping) {
+                    recordTopic(EventType.TOPIC_CHANGED, mapping.topic(), "", () -> "static topic mapping changed");
+                }
+            }
+            omittedTopics.forEach(
+                    (type, count) -> record(EventDetails.of(type, count + " more topics in the same transaction")));
+            wipedTopics.forEach((broker, count) -> recordPermission(EventType.PERM_WIPED, broker, count, "removed"));
+            restoredTopics.forEach(
+                    (broker, count) -> recordPermission(EventType.PERM_RESTORED, broker, count, "restored"));
+        }
+
+        private void recordMemberEdit(MemberEdit edit) {
+            BrokerLiveInfo broker = edit.after().or(edit::before).orElseThrow();
+            if (edit.before().isEmpty() || edit.after().isEmpty()) {
+                namedTopicsMax = TOPICS_OF_BROKER_MAX;
+            }
+            eventLog.record(
+                    describeMemberEdit(edit, change.cause()).broker(broker).by(origin.peerOf(edit)));
+        }
+
+        /** Records an event for each named row of an edit, and counts its other rows as omitted. */
+        private void recordRows(EventType type, List<QueueEdit> named, int rowCount) {
+            named.forEach(this::recordQueueEdit);
+            if (named.size() < rowCount) {
+                omittedTopics.merge(type, rowCount - named.size(), Integer::sum);
+            }
+        }
+
+        private void recordQueueEdit(QueueEdit edit) {
+            TopicQueueEntry entry = edit.after().or(edit::before).orElseThrow();
+            TopicQueueEntry before = edit.before().orElse(null);
+            String broker = entry.brokerName();
+            if (before == null) {
+                recordTopic(EventType.TOPIC_CREATED, edit.topic(), broker, () -> "added with " + describeQueues(entry));
+            } else if (edit.after().isEmpty()) {
+                Supplier<String> text = () -> deletionText(change.cause(), broker) + ", had " + describeQueues(entry);
+                recordTopic(EventType.TOPIC_DELETED, edit.topic(), broker, text);
+            } else if (isWiped(entry) != isWiped(before)) {
+                (isWiped(entry) ? wipedTopics : restoredTopics).merge(broker, 1, Integer::sum);
+            } else {
+                Supplier<String> text = () -> "changed from " + describeQueues(before) + " to " + describeQueues(entry);
+                recordTopic(EventType.TOPIC_CHANGED, edit.topic(), broker, text);
+            }
+        }
+
+        /**
+         * Records an event for a topic, or only counts the topic if the event limit is reached. Calls {@code text} only
+         * if an event is recorded.
+         */
+        private void recordTopic(EventType type, String name, String broker, Supplier<String> text) {
+            if (namedTopics++ < namedTopicsMax) {
+                EventDetails event = EventDetails.of(type, text.get()).topic(name);
+                record(broker.isEmpty() ? event : event.group(broker));
+            } else {
+                omittedTopics.merge(type, 1, Integer::sum);
+            }
+        }
+
+        private void recordPermission(EventType type, String broker, int count, String action) {
+            record(EventDetails.of(type, "write permission of " + Plurals.count(count, "topic") + " " + action)
+                    .group(broker));
+        }
+
+        private void record(EventDetails event) {
+            eventLog.record(event.by(origin.peer()));
+        }
+    }
+
+    private static boolean isWiped(TopicQueueEntry entry) {
+        return entry.permOverride() == PermOverride.WIPED || entry.permOverride() == PermOverride.ADDED_THEN_WIPED;
+    }
+
+    private static String describeQueues(TopicQueueEntry entry) {
+        return entry.declared().writeQueueNums() + " write and "
+                + entry.declared().readQueueNums() + " read queues, permission " + entry.perm();
+    }
+
+    private static String deletionText(Cause cause, String broker) {
+        return switch (cause) {
+            case TOPIC_DELETED -> "deleted by an operator";
+            case REGISTER -> "no longer registered by the broker";
+            default -> "no longer served by " + broker;
+        };
+    }
+
+    private static EventDetails describeMemberEdit(MemberEdit edit, Cause cause) {
+        if (edit.before().isEmpty()) {
+            return EventDetails.of(EventType.BROKER_REGISTERED, "registered");
+        }
+        if (edit.after().isEmpty()) {
+            return switch (cause) {
+                case CONNECTION_CLOSED -> EventDetails.of(EventType.BROKER_CONNECTION_CLOSED, "connection closed");
+                case EXPIRED -> EventDetails.of(EventType.BROKER_EVICTED, "no heartbeat within the timeout");
+                case UNREGISTER -> EventDetails.of(EventType.BROKER_UNREGISTERED, "unregistered by the broker");
+                default -> EventDetails.of(EventType.BROKER_UNREGISTERED, "replaced by another registration");
+            };
+        }
+        BrokerLiveInfo before = edit.before().get();
+        BrokerLiveInfo after = edit.after().get();
+        if (before.state() == after.state()) {
+            long version = after.dataVersion().counter();
+            return EventDetails.of(EventType.BROKER_CHANGED, "registered changed data, data version " + version);
+        }
+        return switch (after.state()) {
+            case ALIVE -> EventDetails.of(EventType.BROKER_RECOVERED, "was " + before.state());
+            case SUSPECT -> EventDetails.of(EventType.BROKER_SUSPECT, "no heartbeat within the timeout");
+            case NOT_AVAILABLE ->
+                EventDetails.of(EventType.BROKER_NOT_AVAILABLE, "still no heartbeat, removed from routes");
+            case PROVISIONAL ->
+                EventDetails.of(EventType.BROKER_CONNECTION_CLOSED, "connection closed, kept provisionally");
+        };
+    }
+}

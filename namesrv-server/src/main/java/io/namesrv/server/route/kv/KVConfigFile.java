@@ -1,0 +1,150 @@
+package io.namesrv.server.route.kv;
+
+import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.server.file.AtomicFile;
+import io.namesrv.server.file.DataFileLock;
+import io.namesrv.server.file.FileOperations;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file of the key/value settings. The file contains one line of JSON and is compatible with Apache's NameServer:
+ *
+ * <pre>{@code {"configTable":{"ORDER_TOPIC_CONFIG":{"T1":"broker-a:4;broker-b:4"}}}}</pre>
+ *
+ * <p>{@code <name>.crc} contains the checksums of the last two versions that this server wrote. The checksums are
+ * written before the settings. If the server crashes between the two writes, the settings still match the older
+ * checksum. If the settings match neither checksum, another program has changed them.
+ */
+public final class KVConfigFile implements KVConfigManager.Store {
+    private static final Logger log = LoggerFactory.getLogger(KVConfigFile.class);
+
+    private static final String CHECKSUM_PREFIX = "crc32c:";
+
+    private record Parsed(Map<String, Map<String, String>> configTable, String checksum) {}
+
+    private final Path path;
+    private final DataFileLock lock;
+    private final AtomicFile file;
+
+    /** The checksum of the content that this server most recently read or wrote. */
+    private volatile String currentChecksum = "";
+
+    /** Creates an accessor that is only used to read the file. */
+    public KVConfigFile(Path path) {
+        this(path, DataFileLock.none());
+    }
+
+    /**
+     * Creates an accessor.
+     *
+     * @param lock the lock on the file. If another server holds the lock, this class changes no files.
+     */
+    public KVConfigFile(Path path, DataFileLock lock) {
+        this.path = path;
+        this.lock = lock;
+        this.file = new AtomicFile(path);
+    }
+
+    /**
+     * Loads the key/value settings of all namespaces. If the file is damaged, it is restored from the previous version
+     * or from the backup of Apache's NameServer. Returns an empty map if there is no valid file.
+     *
+     * @throws IOException if a file exists but cannot be read
+     */
+    public Map<String, Map<String, String>> load() throws IOException {
+        Optional<AtomicFile.Loaded<Parsed>> loaded =
+                lock.whyReadOnly().isEmpty() ? file.read(KVConfigFile::parse) : file.inspect(KVConfigFile::parse);
+        if (loaded.isEmpty()) {
+            return Map.of();
+        }
+        currentChecksum = loaded.get().value().checksum();
+        if (!loaded.get().fallback()) {
+            compareChecksum();
+        }
+        return loaded.get().value().configTable();
+    }
+
+    /**
+     * Returns the key/value settings of all namespaces without changing anything; empty if the file is missing.
+     *
+     * @throws IOException if the file exists but cannot be read
+     * @throws AtomicFile.BadContentException if the file is damaged; {@link #load} would rename such a file
+     */
+    public Map<String, Map<String, String>> check() throws IOException, AtomicFile.BadContentException {
+        Optional<byte[]> content = file.isDevice() ? Optional.empty() : file.readRaw();
+        return content.isEmpty() || content.get().length == 0
+                ? Map.of()
+                : parse(content.get()).configTable();
+    }
+
+    private static Parsed parse(byte[] content) throws AtomicFile.BadContentException {
+        return new Parsed(KVConfigJson.parse(content, platformCharset()), checksum(content));
+    }
+
+    /**
+     * Returns the default character set of the operating system, which NameServer 4.9 uses to write the file. The
+     * property {@code file.encoding} does not contain this character set, because its value is always UTF-8 for this
+     * server.
+     */
+    private static Charset platformCharset() {
+        String name = System.getProperty("native.encoding", "UTF-8");
+        return Charset.isSupported(name) ? Charset.forName(name) : StandardCharsets.UTF_8;
+    }
+
+    private void compareChecksum() throws IOException {
+        Optional<byte[]> lastWritten = checksums().readRaw();
+        if (lastWritten.isPresent()
+                && !new String(lastWritten.get(), StandardCharsets.US_ASCII).contains(currentChecksum)) {
+            log.warn("using key/value settings that another program has changed file={}", path);
+        }
+    }
+
+    @Override
+    public void save(Map<String, Map<String, String>> configTable) throws IOException {
+        lock.requireWritable();
+        byte[] content = KVConfigJson.encode(configTable);
+        String newChecksum = checksum(content);
+        // Write the checksums first, so that the directory sync at the end of the second write covers both files.
+        if (!file.isDevice()) {
+            writeChecksums(newChecksum + "\n" + currentChecksum + "\n");
+        }
+        file.write(content);
+        currentChecksum = newChecksum;
+    }
+
+    /** Writes the checksums, unless their file has other content. The settings can be saved without them. */
+    private void writeChecksums(String text) {
+        try {
+            String previous = new String(checksums().readRaw().orElse(new byte[0]), StandardCharsets.US_ASCII);
+            // A power failure can leave a file that contains only zeros.
+            if (previous.chars().allMatch(c -> c == 0) || previous.startsWith(CHECKSUM_PREFIX)) {
+                checksums().write(text.getBytes(StandardCharsets.US_ASCII));
+            }
+        } catch (IOException e) {
+            log.debug("cannot write checksums: {}", e.getMessage());
+        }
+    }
+
+    /**
+     * Returns the checksum file. If the settings file is a symbolic link, the checksum file is next to the link's
+     * target, because the directory of the link may be read-only.
+     */
+    private AtomicFile checksums() throws IOException {
+        Path target = FileOperations.followLinks(path);
+        return AtomicFile.withoutBackup(AtomicFile.sibling(target, ".crc"));
+    }
+
+    private static String checksum(byte[] content) {
+        CRC32C crc = new CRC32C();
+        crc.update(content);
+        return CHECKSUM_PREFIX + String.format("%08x", crc.getValue());
+    }
+}

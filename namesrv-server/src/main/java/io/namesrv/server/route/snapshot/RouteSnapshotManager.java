@@ -1,0 +1,262 @@
+package io.namesrv.server.route.snapshot;
+
+import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.Plurals;
+import io.namesrv.core.data.RestoreResult;
+import io.namesrv.core.data.RouteChange;
+import io.namesrv.core.data.RouteSnapshot;
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventLog;
+import io.namesrv.server.event.EventType;
+import io.namesrv.server.file.DataFileLock;
+import io.namesrv.server.file.FileOperations;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Preserves the routes during a restart: loads the snapshot at startup, writes changes in the background ({@link
+ * #run}), and writes a full snapshot at shutdown. The snapshot is only a cache. If the snapshot is missing or corrupt,
+ * the server starts with empty route tables, as Apache's NameServer always does. The tables are filled when the brokers
+ * register.
+ */
+public final class RouteSnapshotManager implements Runnable, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(RouteSnapshotManager.class);
+
+    /** The interval at which {@link #run} must be called, in addition to the calls that {@link #isUrgent} requests. */
+    public static final Duration WRITE_INTERVAL = Duration.ofSeconds(1);
+
+    /**
+     * The settings for writing and loading route snapshots.
+     *
+     * @param fullInterval the time after which a new full snapshot is written if there were changes
+     * @param changeThreshold the number of changed rows that causes an immediate write; fewer changes are written within
+     *     one second
+     * @param maxAge the maximum downtime; after a longer downtime, the snapshot is not loaded
+     */
+    public record Settings(
+            boolean enable, Path directory, Duration fullInterval, int changeThreshold, Duration maxAge) {}
+
+    private final Settings settings;
+    private final RouteInfoManager routes;
+    private final DataFileLock lock;
+    private final MonotonicClock monotonicClock;
+    private final String version;
+    private final EventLog eventLog;
+    private volatile @Nullable SnapshotWriter writer;
+    private final Clock clock = Clock.systemUTC();
+    private final SnapshotLoader loader;
+    private final SnapshotWriteStatus status;
+
+    /** The number of edits since the last call of {@link #run}. */
+    private final AtomicInteger newEdits = new AtomicInteger();
+
+    private volatile boolean loading;
+    private volatile boolean serving;
+    private volatile long loadNanos;
+
+    /**
+     * Creates a manager. The manager writes nothing until {@link #startRecording} is called.
+     *
+     * @param lock the lock of the snapshot directory; if another process holds it, no snapshot is read or written
+     * @param monotonicClock measures the intervals
+     * @param version the version of this server, which is written to the files for information
+     */
+    public RouteSnapshotManager(
+            Settings settings,
+            RouteInfoManager routes,
+            DataFileLock lock,
+            MonotonicClock monotonicClock,
+            String version,
+            EventLog eventLog) {
+        this.settings = settings;
+        this.routes = routes;
+        this.lock = lock;
+        this.monotonicClock = monotonicClock;
+        this.version = version;
+        this.eventLog = eventLog;
+        this.loader = new SnapshotLoader(
+                new SnapshotDirectory(settings.directory()),
+                settings.maxAge(),
+                clock,
+                finding -> finding.handle(clock));
+        this.status = new SnapshotWriteStatus(settings.directory(), clock, eventLog);
+    }
+
+    /** Reads the snapshot without changing the tables. Returns an empty result if there is no usable snapshot. */
+    public Optional<RouteSnapshot> read() {
+        if (!isUsable()) {
+            return Optional.empty();
+        }
+        loading = true;
+        long startNanos = System.nanoTime();
+        try {
+            Optional<RouteSnapshot> snapshot = loader.load();
+            loadNanos = snapshot.isEmpty() ? 0 : System.nanoTime() - startNanos;
+            return snapshot;
+        } catch (IOException | RuntimeException e) {
+            reportLoadFailure(e);
+            return Optional.empty();
+        } finally {
+            loading = false;
+        }
+    }
+
+    /**
+     * Fills the empty tables with the result of {@link #read}.
+     *
+     * @param brokerExpiredTime the time after which a broker from the snapshot is removed if it has not registered
+     */
+    public void restore(RouteSnapshot snapshot, Duration brokerExpiredTime) {
+        loading = true;
+        long readStartNanos = System.nanoTime() - loadNanos;
+        try {
+            RestoreResult result = routes.restore(snapshot, brokerExpiredTime.toMillis());
+            loadNanos = System.nanoTime() - readStartNanos;
+            log.info(
+                    "route snapshot loaded dir={} brokers={} topics={} skipped={} ms={} expireSeconds={}",
+                    settings.directory(),
+                    result.brokers(),
+                    result.topics(),
+                    result.skipped(),
+                    TimeUnit.NANOSECONDS.toMillis(loadNanos),
+                    brokerExpiredTime.toSeconds());
+            eventLog.record(EventDetails.of(
+                    EventType.SNAPSHOT_LOADED,
+                    Plurals.count(result.brokers(), "broker") + " and " + Plurals.count(result.topics(), "topic")
+                            + " were restored"));
+        } catch (RuntimeException e) {
+            reportLoadFailure(e);
+        } finally {
+            loading = false;
+        }
+    }
+
+    private void reportLoadFailure(Exception cause) {
+        log.error(
+                "cannot read route snapshot, starting with empty tables dir={} reason={}",
+                settings.directory(),
+                FileOperations.reason(cause));
+        eventLog.record(EventDetails.of(EventType.SNAPSHOT_FAILED, "cannot read: " + FileOperations.reason(cause)));
+    }
+
+    /** Starts to record changes. Must be called after {@link #read}, and after the tables were restored. */
+    public void startRecording() {
+        if (isUsable()) {
+            routes.collectChanges(SnapshotWriter.CHANGES_MAX);
+            writer = new SnapshotWriter(routes, settings, version, loader, monotonicClock, clock, status);
+        }
+    }
+
+    private boolean isUsable() {
+        return settings.enable() && lock.whyReadOnly().isEmpty();
+    }
+
+    /**
+     * Counts the edits of a change. Returns true if there are now so many new edits that {@link #run} must be called
+     * immediately and not only after {@link #WRITE_INTERVAL}. Thread-safe.
+     */
+    public boolean isUrgent(RouteChange change) {
+        int edits = change.rowCount();
+        int previous = newEdits.getAndAdd(edits);
+        return isActive() && previous < settings.changeThreshold() && previous + edits >= settings.changeThreshold();
+    }
+
+    /** Writes pending changes, and a full snapshot if it is due. */
+    @Override
+    public void run() {
+        newEdits.set(0);
+        SnapshotWriter current = writer;
+        if (current != null) {
+            current.run();
+        }
+    }
+
+    /**
+     * Writes a full snapshot now and waits for the disk.
+     *
+     * @param peer the address of the operator who requested the snapshot
+     * @throws IOException if the snapshot was not written
+     */
+    public void writeNow(String peer) throws IOException {
+        SnapshotWriter current = writer;
+        if (current == null) {
+            throw new IOException("route snapshots are not active");
+        }
+        current.writeNow(peer);
+    }
+
+    /** Returns why routes are not persisted, and how to change this; empty if they are persisted. */
+    public Optional<String> whyInactive() {
+        if (isActive()) {
+            return Optional.empty();
+        }
+        return settings.enable()
+                ? lock.whyReadOnly().or(() -> Optional.of("the server is starting, retry later"))
+                : Optional.of("route snapshots are off, set routeSnapshotEnable=true and restart the server");
+    }
+
+    /** Returns the progress while the snapshot is being loaded, otherwise an empty value. */
+    public Optional<LoadProgress> loading() {
+        return loading ? Optional.of(loader.progress()) : Optional.empty();
+    }
+
+    /**
+     * Called when the server starts to accept requests. {@link #close} writes a final snapshot only if this method was
+     * called.
+     */
+    public void serving() {
+        serving = true;
+    }
+
+    /** Returns the lock of the snapshot directory. */
+    public DataFileLock lock() {
+        return lock;
+    }
+
+    /** Returns the number of changed rows that are not on disk yet. */
+    public int pendingChanges() {
+        return isActive() ? routes.pendingChanges() : 0;
+    }
+
+    /** Returns the results of the writes. */
+    public SnapshotWriteStatus status() {
+        return status;
+    }
+
+    /** Returns whether routes are being persisted. */
+    public boolean isActive() {
+        return writer != null;
+    }
+
+    /** Returns how long loading at startup took, in nanoseconds, or 0 if nothing was loaded. */
+    public long loadNanos() {
+        return loadNanos;
+    }
+
+    /**
+     * Returns whether snapshots are enabled in the settings. Enabled snapshots can still be inactive, see {@link
+     * #isActive}.
+     */
+    public boolean isEnabled() {
+        return settings.enable();
+    }
+
+    /** Writes a final snapshot and releases the lock. */
+    @Override
+    public void close() throws IOException {
+        SnapshotWriter current = writer;
+        if (current != null && serving) {
+            current.writeFinalSnapshot();
+        }
+        lock.close();
+    }
+}

@@ -1,0 +1,54 @@
+package io.namesrv.server.route.snapshot;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
+import com.alibaba.fastjson2.JSONWriter;
+import io.namesrv.core.data.BrokerAddrInfo;
+import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.Registration.Broker;
+import io.namesrv.core.data.RouteSnapshot.Member;
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicQueueEntry.PermOverride;
+import io.namesrv.server.client.wire.TopicJson;
+
+/** Converts the rows of the route tables to JSON objects. {@link SnapshotRow} is the decoder. */
+final class SnapshotJson {
+    private SnapshotJson() {}
+
+    static byte[] encode(Object value) {
+        return JSON.toJSONBytes(value, JSONWriter.Feature.WriteNonStringKeyAsString);
+    }
+
+    /** Returns the values of a broker that are not part of its {@linkplain #group group}. */
+    static JSONObject member(Member member) {
+        Broker broker = member.broker();
+        return JSONObject.of("id", broker.brokerId(), "addr", broker.brokerAddr(), "ha", broker.haServerAddr())
+                .fluentPut("timeoutMillis", broker.timeoutMillis())
+                .fluentPut("dataVersion", TopicJson.toJson(member.dataVersion()))
+                .fluentPut("filterServers", member.filterServers());
+    }
+
+    /** Returns the values that all brokers of a group have in common. */
+    static JSONObject group(String cluster, String brokerName, boolean actingMaster, String zoneName) {
+        return JSONObject.of("cluster", cluster, "brokerName", brokerName)
+                .fluentPut("enableActingMaster", actingMaster)
+                .fluentPut("zoneName", zoneName);
+    }
+
+    /** Returns the queues of a topic on one broker group, including the permission change by an operator. */
+    static JSONObject queue(TopicQueueEntry queue) {
+        QueueData declared = queue.declared();
+        PermOverride permOverride = queue.permOverride();
+        return JSONObject.of("brokerName", declared.brokerName())
+                .fluentPut("read", declared.readQueueNums())
+                .fluentPut("write", declared.writeQueueNums())
+                .fluentPut("perm", queue.perm())
+                .fluentPut("declaredPerm", declared.perm())
+                .fluentPut("wiped", permOverride == PermOverride.WIPED || permOverride == PermOverride.ADDED_THEN_WIPED)
+                .fluentPut("sysFlag", declared.topicSysFlag());
+    }
+
+    static JSONObject key(BrokerAddrInfo broker) {
+        return JSONObject.of("cluster", broker.clusterName(), "addr", broker.brokerAddr());
+    }
+}

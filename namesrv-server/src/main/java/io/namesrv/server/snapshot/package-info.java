@@ -1,5 +1,0 @@
-/** Snapshots of the route tables. The server loads the latest snapshot when it starts. */
-@NullMarked
-package io.namesrv.server.snapshot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Status of the server: phase, readiness, health checks, request counts, throughput and latency. */
-@NullMarked
-package io.namesrv.server.status;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Address views, which give groups of clients other broker addresses than the registered ones. */
-@NullMarked
-package io.namesrv.server.view;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,91 @@
+package io.namesrv.server.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.server.event.EventType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+/** Compares the texts in the modules of the console with their Chinese translations. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ConsoleTextsTest {
+    private static final Path CONSOLE = Path.of("src/main/resources/io/namesrv/server/admin/console");
+    private static final String TAGGED_TEXT = "(?<=[ (\\[])t`([^`]*)`";
+    private static final String VALUE = "\\$\\{([^{}]|\\{[^{}]*})*}";
+
+    @Test
+    void every_text_has_a_translation_and_every_translation_is_used() throws IOException {
+        String code = code();
+        Set<String> texts = new HashSet<>();
+        find(TAGGED_TEXT, code).forEach(text -> texts.add(text.replaceAll(VALUE, "{}")));
+        find("\\bcount\\([^']*, '(\\w+)'\\)", code).forEach(noun -> texts.add("{} " + noun + "s"));
+        for (EventType type : EventType.values()) {
+            String kind = type.name().toLowerCase(Locale.ROOT);
+            texts.add(find(" " + kind + ": '([^']*)'", code).findFirst().orElse(kind.replace('_', ' ')));
+        }
+
+        assertThat(translations().keySet()).containsExactlyInAnyOrderElementsOf(texts);
+    }
+
+    @Test
+    void translations_contain_each_value_once() throws IOException {
+        assertThat(translations())
+                .allSatisfy((english, chinese) -> assertThat(find("\\{(\\d*)}", chinese))
+                        .as(english)
+                        .containsExactlyInAnyOrderElementsOf(
+                                IntStream.range(0, (int) find("(\\{})", english).count())
+                                        .mapToObj(Integer::toString)
+                                        .toList()));
+    }
+
+    /** Recognizes a text by a capitalized word, or by a word next to a blank. */
+    @Test
+    void only_names_and_commands_lack_the_tag() throws IOException {
+        String untagged = code().replaceAll(TAGGED_TEXT, "")
+                .replaceAll("(?s)/\\*.*?\\*/|(?<!:)//[^\\n]*|const LABELS = .*?;", "")
+                .replaceAll(VALUE, "")
+                .replaceAll("(class|'data-key'): [^,}]*", "");
+
+        assertThat(find("('[^'\\n]*'|`[^`\\n]*`)", untagged)
+                        .map(literal -> literal.substring(1, literal.length() - 1))
+                        .filter(Pattern.compile("^[A-Z][a-z]+\\b| [A-Za-z]{2}|[a-z]{2} ")
+                                .asPredicate())
+                        .filter(text -> !text.matches("(sh|mqnamesrv) .*")))
+                .containsOnly("English", "Java", "Netty", "Bearer ", "adminToken ", "input, select, textarea");
+    }
+
+    private static Map<String, String> translations() throws IOException {
+        return Pattern.compile("'(.*)': '(.+)',")
+                .matcher(Files.readString(CONSOLE.resolve("chinese.js")))
+                .results()
+                .collect(Collectors.toMap(entry -> entry.group(1), entry -> entry.group(2)));
+    }
+
+    private static String code() throws IOException {
+        StringBuilder code = new StringBuilder();
+        try (var modules = Files.newDirectoryStream(CONSOLE, "*.js")) {
+            for (Path module : modules) {
+                if (!module.endsWith("chinese.js")) {
+                    code.append(Files.readString(module));
+                }
+            }
+        }
+        return code.toString();
+    }
+
+    private static Stream<String> find(String regex, String text) {
+        return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1));
+    }
+}

@@ -1,0 +1,126 @@
+package io.namesrv.server.admin.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONArray;
+import io.namesrv.core.data.ActingMasterSupport;
+import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.Registration;
+import io.namesrv.core.data.Registration.FilterServers;
+import io.namesrv.core.data.Registration.TopicTable;
+import io.namesrv.core.data.TopicConfig;
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.admin.http.AdminException;
+import io.namesrv.server.admin.http.AdminRequest;
+import io.namesrv.server.admin.http.HttpEndpoint;
+import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.event.EventLog;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class RouteTableCacheTest {
+    private final RouteInfoManager routes = new RouteInfoManager(() -> 0);
+    private long nanos;
+    private final RouteTableCache cache = new RouteTableCache(routes, () -> nanos);
+
+    private void registerWithTopics(int topicCount) {
+        List<TopicConfig> topics = IntStream.range(0, topicCount)
+                .mapToObj(i -> new TopicConfig("t" + i, 4, 4, 6, 0))
+                .toList();
+        TopicTable table = new TopicTable(new DataVersion(0, 0, topicCount), topicCount, topics, Set.of(), List.of());
+        routes.registerBroker(
+                new Registration(
+                        new Registration.Broker(
+                                "c1", "b1", 0, "10.0.0.1:1", "", ActingMasterSupport.UNSPECIFIED, "", 120_000),
+                        table,
+                        FilterServers.NONE),
+                new ConnectionId(1),
+                false);
+    }
+
+    private void advance(Duration time) {
+        nanos += time.toNanos();
+    }
+
+    @Test
+    void topic_counts_are_computed_again_from_a_new_copy() {
+        registerWithTopics(2);
+        assertThat(cache.copy().topics()).hasSize(2);
+        advance(Duration.ofMillis(200));
+        registerWithTopics(3);
+        assertThat(cache.copy().topicCounts().ofBroker("b1")).isEqualTo(2);
+
+        advance(Duration.ofMillis(200));
+
+        assertThat(cache.copy().topicCounts().ofBroker("b1")).isEqualTo(3);
+        assertThat(cache.copy().topicCounts().ofCluster("c1")).isEqualTo(3);
+    }
+
+    @Test
+    void topics_are_not_copied_or_counted_again_if_the_tables_are_unchanged() {
+        registerWithTopics(2);
+        RouteTableCopy first = cache.copy();
+
+        advance(Duration.ofMillis(300));
+
+        assertThat(cache.copy().topics()).isSameAs(first.topics());
+        assertThat(cache.copy().topicCounts()).isSameAs(first.topicCounts());
+    }
+
+    @Test
+    void deleted_topic_disappears_even_if_another_topic_was_added() {
+        registerWithTopics(2);
+        assertThat(cache.copy().topics()).extracting(TopicListItem::name).containsExactly("t0", "t1");
+        registerWithTopics(3);
+        routes.deleteTopic("t0", new ConnectionId(1));
+
+        advance(Duration.ofMillis(300));
+
+        assertThat(cache.copy().topics()).extracting(TopicListItem::name).containsExactly("t1", "t2");
+    }
+
+    @Test
+    void new_broker_is_never_listed_without_its_topics() throws Exception {
+        Router router = new Router();
+        new BrokerEndpoints(routes, cache, new EventLog(1, Clock.systemUTC()), () -> 0, Clock.systemUTC())
+                .addTo(router);
+        assertThat(items(router, "/api/v1/clusters")).isEmpty();
+        registerWithTopics(2);
+        assertThat(items(router, "/api/v1/brokers")).isEmpty();
+
+        advance(Duration.ofMillis(300));
+
+        assertThat(items(router, "/api/v1/brokers").getJSONObject(0))
+                .containsEntry("topics", 2)
+                .containsEntry("writable", true);
+        assertThat(items(router, "/api/v1/clusters"))
+                .hasToString("[{\"name\":\"c1\",\"groups\":1,\"brokers\":1,\"topics\":2,\"states\":{\"ALIVE\":1}}]");
+    }
+
+    private static JSONArray items(Router router, String path) throws AdminException {
+        AdminRequest request = AdminRequest.of(path, EmptyHttpHeaders.INSTANCE, "", "test", Runnable::run);
+        HttpEndpoint endpoint = router.find(request.path()).get(0).endpoint();
+        return JSON.parseObject(endpoint.handle(request).join().body()).getJSONArray("items");
+    }
+
+    @Test
+    void withheld_write_permission_is_visible_without_a_change_of_topics() {
+        registerWithTopics(2);
+        assertThat(cache.copy().topicCounts().isWritable("b1")).isTrue();
+        routes.withholdWritePerm(Set.of("b1"));
+
+        advance(Duration.ofMillis(300));
+
+        assertThat(cache.copy().topicCounts().isWritable("b1")).isFalse();
+    }
+}

@@ -1,0 +1,295 @@
+package io.namesrv.server.admin.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.namesrv.server.event.EventLog;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+/** Tests slow, idle and numerous connections against a server with short timeouts. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class AdminHttpServerTest {
+    private static final int BIG = 6 << 20;
+    private static final String HEADERS = "Host: localhost\r\n\r\n";
+
+    private final List<Integer> statuses = new ArrayList<>();
+    private final CompletableFuture<AdminResponse> pendingResponse = new CompletableFuture<>();
+    private final BlockingQueue<ChannelHandlerContext> streams = new LinkedBlockingQueue<>();
+    private final AdminLimits limits = new AdminLimits(8, Duration.ofMillis(1500), Duration.ofMillis(700), 2 * BIG);
+    private final AdminHttpServer server = new AdminHttpServer(
+            new AdminHandler(
+                    new Router()
+                            .add("/small", request -> AdminResponse.text(HttpResponseStatus.OK, "ok"))
+                            .add("/big", request -> AdminResponse.of("text/plain", new byte[BIG]))
+                            .addAsync("/later", request -> pendingResponse)
+                            .add("/stream", request -> AdminResponse.stream("text/plain", streams::add)),
+                    AdminAuthorizer.UNRESTRICTED,
+                    new EventLog(1, Clock.systemUTC()),
+                    limits.unsentBytes(),
+                    this::recordStatus),
+            limits,
+            "admin-test");
+    private InetSocketAddress address;
+
+    private synchronized void recordStatus(int status) {
+        statuses.add(status);
+    }
+
+    private synchronized List<Integer> statuses() {
+        return List.copyOf(statuses);
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        address = server.start("127.0.0.1", 0);
+    }
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    private Socket open() throws IOException {
+        Socket socket = new Socket();
+        socket.setReceiveBufferSize(16 << 10);
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), address.getPort()));
+        socket.setSoTimeout(10_000);
+        return socket;
+    }
+
+    private static void write(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static String readAll(Socket socket) throws IOException {
+        StringBuilder text = new StringBuilder();
+        InputStream in = socket.getInputStream();
+        byte[] buffer = new byte[8192];
+        try {
+            for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+                text.append(new String(buffer, 0, n, StandardCharsets.ISO_8859_1));
+            }
+        } catch (SocketException ignored) {
+            // the connection ended with a reset
+        }
+        return text.toString();
+    }
+
+    /** Sends one byte every 20 ms until the connection fails. Returns how long that took. */
+    private static Duration drip(Socket socket, String text) throws InterruptedException {
+        long start = System.nanoTime();
+        try {
+            for (int i = 0; i < 10_000; i++) {
+                write(socket, text.substring(i % text.length(), i % text.length() + 1));
+                Thread.sleep(20); // simulates a slow peer
+            }
+        } catch (IOException ignored) {
+            // expected: the server closed the connection
+        }
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+
+    @Test
+    void connection_is_closed_if_headers_arrive_too_slowly() throws Exception {
+        try (Socket socket = open()) {
+            write(socket, "GET /small HTTP/1.1\r\n");
+
+            assertThat(drip(socket, "a: b\r\n")).isBetween(Duration.ofMillis(500), Duration.ofSeconds(8));
+        }
+    }
+
+    @Test
+    void connection_is_closed_if_only_blank_lines_arrive() throws Exception {
+        try (Socket socket = open()) {
+            assertThat(drip(socket, "\r\n")).isLessThan(Duration.ofSeconds(8));
+        }
+    }
+
+    @Test
+    void connection_is_closed_if_body_arrives_too_slowly() throws Exception {
+        try (Socket socket = open()) {
+            write(socket, "GET /small HTTP/1.1\r\nContent-Length: 60000\r\n" + HEADERS);
+
+            assertThat(drip(socket, "x")).isLessThan(Duration.ofSeconds(8));
+        }
+        try (Socket socket = open()) {
+            write(socket, "GET /small HTTP/1.1\r\nTransfer-Encoding: chunked\r\n" + HEADERS);
+
+            assertThat(drip(socket, "1\r\nx\r\n")).isLessThan(Duration.ofSeconds(8));
+        }
+        assertThat(statuses()).isEmpty();
+    }
+
+    @Test
+    void connection_is_closed_if_rejected_body_keeps_arriving() throws Exception {
+        try (Socket socket = open()) {
+            write(socket, "GET /small HTTP/1.1\r\nContent-Length: 6000000\r\n" + HEADERS);
+
+            assertThat(drip(socket, "x")).isLessThan(Duration.ofSeconds(8));
+        }
+    }
+
+    @Test
+    void request_timeout_applies_to_each_request_separately() throws Exception {
+        try (Socket socket = open()) {
+            InputStream in = socket.getInputStream();
+            long deadline =
+                    System.nanoTime() + limits.requestTimeout().multipliedBy(2).toNanos();
+            while (System.nanoTime() < deadline) {
+                write(socket, "GET /small HTTP/1.1\r\n" + HEADERS);
+                String text = "";
+                while (!text.endsWith("ok\n")) {
+                    text += (char) in.read();
+                }
+                assertThat(text).startsWith("HTTP/1.1 200 ");
+            }
+        }
+    }
+
+    @Test
+    void connection_with_TLS_handshake_is_closed() throws Exception {
+        try (Socket socket = open()) {
+            write(socket, "\u0016\u0003\u0001\u0002\0\u0001\0\u0001\u00fc\u0003\u0003" + "k".repeat(500));
+
+            assertThat(readAll(socket)).doesNotContain("200");
+        }
+    }
+
+    @Test
+    void idle_connection_is_closed() throws Exception {
+        try (Socket socket = open()) {
+            assertThat(readAll(socket)).isEmpty();
+        }
+    }
+
+    /** Waits until the server closes an idle connection that was opened later than the others. */
+    private void exceedIdleTimeout() throws IOException {
+        try (Socket idle = open()) {
+            assertThat(readAll(idle)).isEmpty();
+        }
+    }
+
+    @Test
+    void connection_that_waits_for_its_response_is_not_idle() throws Exception {
+        try (Socket socket = open()) {
+            write(socket, "GET /later HTTP/1.1\r\nConnection: close\r\n" + HEADERS);
+            exceedIdleTimeout();
+            pendingResponse.complete(AdminResponse.text(HttpResponseStatus.OK, "at last"));
+
+            assertThat(readAll(socket)).startsWith("HTTP/1.1 200 ").endsWith("at last\n");
+        }
+    }
+
+    @Test
+    void connection_that_reads_a_stream_is_not_idle() throws Exception {
+        try (Socket socket = open()) {
+            write(socket, "GET /stream HTTP/1.1\r\n" + HEADERS);
+            ChannelHandlerContext stream = streams.take();
+            exceedIdleTimeout();
+            stream.writeAndFlush(new DefaultHttpContent(Unpooled.copiedBuffer("still here", StandardCharsets.UTF_8)))
+                    .addListener(ChannelFutureListener.CLOSE);
+
+            assertThat(readAll(socket)).startsWith("HTTP/1.1 200 ").contains("still here");
+        }
+    }
+
+    @Test
+    void pending_response_is_cancelled_when_caller_disconnects() throws Exception {
+        await().until(() -> {
+            try (Socket socket = open()) {
+                write(socket, "GET /later HTTP/1.1\r\n" + HEADERS);
+            }
+            return pendingResponse.isCancelled();
+        });
+        assertThat(statuses()).isEmpty();
+    }
+
+    @Test
+    void half_closed_connection_gets_its_response() throws Exception {
+        try (Socket socket = open()) {
+            write(socket, "GET /big HTTP/1.1\r\n" + HEADERS);
+            socket.shutdownOutput();
+
+            assertThat(readAll(socket)).startsWith("HTTP/1.1 200 ").hasSizeGreaterThan(BIG);
+        }
+    }
+
+    @Test
+    void unread_responses_are_limited_and_time_out() throws Exception {
+        List<Socket> silentReaders = new ArrayList<>();
+        try {
+            for (int i = 0; i < 5; i++) {
+                silentReaders.add(open());
+                write(silentReaders.get(i), "GET /big HTTP/1.1\r\n" + HEADERS);
+                int expected = i + 1;
+                await().until(() -> statuses().size() == expected);
+            }
+            assertThat(statuses()).containsExactly(200, 200, 503, 503, 503);
+            try (Socket socket = open()) {
+                write(socket, "GET /small HTTP/1.1\r\nConnection: close\r\n" + HEADERS);
+                assertThat(readAll(socket)).startsWith("HTTP/1.1 503 ").contains("\"busy\"");
+            }
+            await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
+                try (Socket socket = open()) {
+                    write(socket, "GET /big HTTP/1.1\r\nConnection: close\r\n" + HEADERS);
+                    assertThat(readAll(socket)).startsWith("HTTP/1.1 200 ").hasSizeGreaterThan(BIG);
+                }
+            });
+            assertThat(readAll(silentReaders.get(0)).length()).isLessThan(BIG);
+        } finally {
+            for (Socket socket : silentReaders) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void connection_above_limit_gets_503_even_after_sending_a_request() throws Exception {
+        List<Socket> sockets = new ArrayList<>();
+        try {
+            for (int i = 0; i < limits.connections(); i++) {
+                sockets.add(open());
+            }
+            for (int i = 0; i < 20; i++) {
+                try (Socket socket = open()) {
+                    write(socket, "GET /small HTTP/1.1\r\n" + HEADERS);
+                    assertThat(readAll(socket)).startsWith("HTTP/1.1 503 ").doesNotContain("200");
+                }
+            }
+            assertThat(statuses()).isEmpty();
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
+        await().untilAsserted(() -> {
+            try (Socket socket = open()) {
+                write(socket, "GET /small HTTP/1.1\r\nConnection: close\r\n" + HEADERS);
+                assertThat(readAll(socket)).startsWith("HTTP/1.1 200 ");
+            }
+        });
+    }
+}

@@ -1,0 +1,90 @@
+package io.namesrv.server.cli.output;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+/** Tests colours, escaping and the alignment of tables. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class TerminalTest {
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    private Terminal terminal(Map<String, String> environment) {
+        PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
+        return new Terminal(InputStream.nullInputStream(), stream, stream, environment);
+    }
+
+    private String printed() {
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void terminal_output_is_coloured() {
+        terminal(Map.of("NAMESRV_TERMINAL", "yes")).line(StyledText.ofState("ALIVE"));
+
+        assertThat(printed()).isEqualTo("\u001b[32mALIVE\u001b[0m\n");
+    }
+
+    @Test
+    void output_is_plain_without_a_terminal_or_with_colours_disabled() {
+        terminal(Map.of()).line(StyledText.ofState("ALIVE"));
+        terminal(Map.of("NAMESRV_TERMINAL", "yes", "NO_COLOR", "1")).line(StyledText.ofState("ALIVE"));
+        terminal(Map.of("NAMESRV_TERMINAL", "yes", "TERM", "dumb")).line(StyledText.ofState("ALIVE"));
+        terminal(Map.of("CLICOLOR_FORCE", "1")).line(StyledText.ofState("ALIVE"));
+
+        assertThat(printed()).isEqualTo("ALIVE\n".repeat(4));
+    }
+
+    @Test
+    void control_characters_are_escaped() {
+        Terminal terminal = terminal(Map.of("NAMESRV_TERMINAL", "yes"));
+
+        terminal.line("\u001b]0;title\u0007");
+        terminal.error("\u001b[2J");
+        terminal.json("{\"a\":\"\u009b2J\"}");
+
+        assertThat(printed()).isEqualTo("\\u001B]0;title\\u0007\n\\u001B[2J\n{\"a\":\"\\u009b2J\"}\n");
+    }
+
+    @Test
+    void json_is_unchanged_without_a_terminal() {
+        terminal(Map.of()).json("{\"a\":\"\u009b2J\"}\n");
+
+        assertThat(printed()).isEqualTo("{\"a\":\"\u009b2J\"}\n");
+    }
+
+    @Test
+    void columns_are_aligned_and_numbers_right_aligned() {
+        new Table("NAME", ">COUNT", "LAST")
+                .row("a", 7, "x")
+                .row("订单订单", 12345, "")
+                .row("", 1, "y")
+                .printTo(terminal(Map.of()));
+
+        assertThat(printed()).isEqualTo("""
+                        NAME      COUNT  LAST
+                        a             7  x
+                        订单订单  12345
+                                      1  y
+                        """);
+    }
+
+    @Test
+    void durations_and_sizes_are_human_readable() {
+        assertThat(HumanReadable.millis(812)).isEqualTo("812 ms");
+        assertThat(HumanReadable.millis(59_999)).isEqualTo("59 s");
+        assertThat(HumanReadable.millis(185_000)).isEqualTo("3m 5s");
+        assertThat(HumanReadable.millis(7_260_000)).isEqualTo("2h 1m");
+        assertThat(HumanReadable.millis(190_000_000)).isEqualTo("2d 4h");
+        assertThat(HumanReadable.bytes(1023)).isEqualTo("1023 B");
+        assertThat(HumanReadable.bytes(1536)).isEqualTo("1.5 KiB");
+        assertThat(HumanReadable.bytes(Long.MAX_VALUE)).isEqualTo("8.0 EiB");
+    }
+}

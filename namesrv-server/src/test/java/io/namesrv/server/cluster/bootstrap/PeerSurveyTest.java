@@ -1,0 +1,75 @@
+package io.namesrv.server.cluster.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.config.TestConfig;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestDaemon;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests which addresses of the peers are queried. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class PeerSurveyTest {
+    @RegisterExtension
+    final TestDaemon peer = new TestDaemon();
+
+    private static InetAddress[] addresses(String... literals) throws UnknownHostException {
+        InetAddress[] addresses = new InetAddress[literals.length];
+        for (int i = 0; i < literals.length; i++) {
+            addresses[i] = InetAddress.getByName(literals[i]);
+        }
+        return addresses;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.2, 9876, 127.0.0.1:9876;192.0.2.1:9876;[2001:db8::1]:9876",
+        "0.0.0.0,   9876, 192.0.2.1:9876;[2001:db8::1]:9876",
+        "0.0.0.0,   9877, 127.0.0.1:9876;127.0.0.2:9876;192.0.2.1:9876;[2001:db8::1]:9876"
+    })
+    void name_stands_for_all_its_addresses_except_this_server(String bindAddress, int port, String expected)
+            throws Exception {
+        PeerAddresses peers = new PeerAddresses(
+                TestConfig.of("bindAddress=" + bindAddress),
+                () -> port,
+                host -> addresses("127.0.0.1", "127.0.0.2", "192.0.2.1", "2001:db8::1"));
+
+        assertThat(peers.resolve("namesrv.test:9876")).containsExactly(expected.split(";"));
+    }
+
+    @Test
+    void last_address_of_a_name_responds_while_the_lookup_of_another_name_hangs() throws Exception {
+        peer.register(TestBroker.master());
+        NamesrvConfig config = TestConfig.of("bootstrapPeers=slow.test:1;namesrv.test:" + peer.port());
+        Semaphore lookups = new Semaphore(0);
+        PeerAddresses peers = new PeerAddresses(config, () -> 0, host -> {
+            if (host.equals("slow.test")) {
+                lookups.acquireUninterruptibly();
+                throw new UnknownHostException(host);
+            }
+            return addresses("127.0.0.2", "127.0.0.1");
+        });
+
+        try (PeerSurvey survey = new PeerSurvey(config, peers, Optional::empty)) {
+            PeerSurvey.Result result = survey.await(Duration.ofSeconds(30), Duration.ZERO);
+
+            assertThat(result.candidates())
+                    .extracting(candidate -> candidate.peer().address())
+                    .containsExactly("127.0.0.1:" + peer.port());
+            assertThat(result.skipped()).containsEntry("slow.test:1", "no response in time");
+        } finally {
+            lookups.release();
+        }
+    }
+}

@@ -1,0 +1,340 @@
+package io.namesrv.server.cluster.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.server.support.FakeNamesrv;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+/** Tests which requests a comparison sends and how it treats failures, with fake servers. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ServerComparatorTest {
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+    private static final CompareOptions QUICK = CompareOptions.DEFAULT.withRecheckDelay(Duration.ofMillis(10));
+
+    private final List<FakeNamesrv> servers = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        servers.forEach(FakeNamesrv::close);
+    }
+
+    /** Creates a server with one broker at this address and the topics T1 and T2. */
+    private FakeNamesrv server(String addr) throws IOException {
+        return server(code -> addr);
+    }
+
+    private FakeNamesrv server(Function<Integer, String> addr) throws IOException {
+        FakeNamesrv server = FakeNamesrv.unresponsive()
+                .respondWith(
+                        request -> CompletableFuture.completedFuture(respond(request, addr.apply(request.code()))));
+        servers.add(server);
+        return server;
+    }
+
+    private static RemotingCommand respond(RemotingCommand request, String addr) {
+        return switch (request.code()) {
+            case 105 -> FakeNamesrv.route(addr);
+            case 106 -> FakeNamesrv.body("""
+                    {"brokerAddrTable":{"b1":{"brokerAddrs":{"0":"%s"},"brokerName":"b1","cluster":"c1"}},
+                     "clusterAddrTable":{"c1":["b1"]}}""".formatted(addr));
+            case 206 -> FakeNamesrv.body("{\"topicList\":[\"T1\",\"T2\"]}");
+            default -> RemotingCommand.error(22, "No config item");
+        };
+    }
+
+    private static ComparisonResult compare(CompareOptions options, String... addresses) throws InterruptedException {
+        try (ServerComparator serverComparator =
+                new ServerComparator(List.of(addresses), options, Optional::empty, Clock.fixed(NOW, ZoneOffset.UTC))) {
+            return serverComparator.compare(ProgressListener.NONE);
+        }
+    }
+
+    /** Returns the topics of the received route queries, without the last ones, which measure the response time. */
+    private static List<String> queriedTopics(FakeNamesrv server) {
+        List<String> topics = server.requests.stream()
+                .filter(request -> request.code() == 105)
+                .map(request -> request.extFields().getOrDefault("topic", ""))
+                .toList();
+        return topics.subList(0, topics.size() - ResponseTimes.QUERY_COUNT);
+    }
+
+    private static List<String> texts(ComparisonResult comparison) {
+        return comparison.differences().stream().map(Difference::text).toList();
+    }
+
+    @Test
+    void equal_servers_are_queried_once() throws Exception {
+        FakeNamesrv one = server("a:1");
+        FakeNamesrv other = server("a:1");
+
+        ComparisonResult comparison = compare(QUICK, one.address(), other.address());
+
+        assertThat(comparison.equal()).isTrue();
+        assertThat(comparison.at()).isEqualTo(NOW);
+        assertThat(comparison.topics()).isEqualTo(2);
+        assertThat(one.requests).extracting(RemotingCommand::code).containsOnlyOnce(106, 206, 219);
+        assertThat(queriedTopics(one)).containsExactlyInAnyOrder("T1", "T2");
+        ServerSummary report = comparison.servers().get(0);
+        assertThat(report.server()).isEqualTo(one.address());
+        assertThat(List.of(report.clusters(), report.brokers(), report.topics().getAsInt()))
+                .containsExactly(1, 1, 2);
+        assertThat(comparison.union()).isEqualTo(new ComparisonResult.Union(1, 1, 2));
+        assertThat(report.median().orElseThrow())
+                .isPositive()
+                .isLessThanOrEqualTo(report.slowest().orElseThrow());
+    }
+
+    @Test
+    void remaining_differences_are_reported_after_a_recheck() throws Exception {
+        FakeNamesrv one = server("a:1");
+        FakeNamesrv other = server("a:2");
+
+        ComparisonResult comparison = compare(QUICK, one.address(), other.address());
+
+        assertThat(texts(comparison))
+                .containsExactly("address of b1/0: a:1 at " + one.address() + "; a:2 at " + other.address()
+                        + "; 2 topics affected: T1, T2");
+        assertThat(comparison.differencesBetween(one.address(), other.address()))
+                .isEqualTo(1);
+        assertThat(queriedTopics(one)).hasSize(4);
+    }
+
+    @Test
+    void difference_that_disappears_before_the_recheck_is_ignored() throws Exception {
+        AtomicInteger lists = new AtomicInteger();
+        FakeNamesrv one = server("a:1");
+        FakeNamesrv delayed = server(code -> {
+            int times = code == 106 ? lists.incrementAndGet() : lists.get();
+            return times > 1 ? "a:1" : "a:9";
+        });
+
+        assertThat(compare(QUICK, one.address(), delayed.address()).equal()).isTrue();
+        assertThat(lists).hasValue(2);
+    }
+
+    @Test
+    void server_that_responds_only_to_the_recheck_is_compared_completely() throws Exception {
+        AtomicInteger lists = new AtomicInteger();
+        FakeNamesrv one = server("a:1");
+        FakeNamesrv starting = server("a:1");
+        starting.respondWith(request -> CompletableFuture.completedFuture(
+                request.code() == 106 && lists.incrementAndGet() == 1
+                        ? RemotingCommand.error(1, "not yet")
+                        : respond(request, request.code() == 105 ? "a:9" : "a:1")));
+
+        ComparisonResult comparison = compare(QUICK, one.address(), starting.address());
+
+        assertThat(comparison.equal()).isFalse();
+        assertThat(comparison.topics()).isEqualTo(2);
+    }
+
+    @Test
+    void recheck_queries_only_differing_topics() throws Exception {
+        FakeNamesrv one = server("a:1");
+        FakeNamesrv other = server("a:1");
+        other.respondWith(request -> CompletableFuture.completedFuture(
+                "T2".equals(request.extFields().get("topic"))
+                        ? RemotingCommand.error(17, "No topic route info")
+                        : respond(request, "a:1")));
+
+        assertThat(texts(compare(QUICK, one.address(), other.address())))
+                .containsExactly("topic T2 of b1 is missing at " + other.address());
+        assertThat(queriedTopics(one)).containsExactlyInAnyOrder("T1", "T2", "T2");
+    }
+
+    @Test
+    void different_settings_cause_no_second_route_query() throws Exception {
+        FakeNamesrv one = server("a:1");
+        FakeNamesrv other = server("a:1");
+        other.respondWith(request -> CompletableFuture.completedFuture(
+                request.code() == 219 && "NS".equals(request.extFields().get("namespace"))
+                        ? FakeNamesrv.body("{\"table\":{\"k\":\"v\"}}")
+                        : respond(request, "a:1")));
+
+        assertThat(texts(compare(QUICK.withNamespaces(Set.of("NS")), one.address(), other.address())))
+                .containsExactly("namespace NS: missing at " + one.address() + "; 1 keys at " + other.address());
+        assertThat(queriedTopics(one)).hasSize(2);
+    }
+
+    private FakeNamesrv serverWithSettings(String settings) throws IOException {
+        return server("a:1")
+                .respondWith(request -> CompletableFuture.completedFuture(
+                        request.code() == 319 ? FakeNamesrv.body(settings) : respond(request, "a:1")));
+    }
+
+    @Test
+    void settings_that_change_responses_are_compared() throws Exception {
+        FakeNamesrv one = serverWithSettings("supportActingMaster=true\nlistenPort=1\npermWipeSticky=true\n");
+        FakeNamesrv older = serverWithSettings("listenPort=2\nrocketmqHome=C\\:\\\\x\n");
+
+        ComparisonResult comparison = compare(QUICK, one.address(), older.address());
+
+        assertThat(texts(comparison))
+                .containsExactly(
+                        "setting supportActingMaster: true at " + one.address() + "; false at " + older.address());
+        assertThat(comparison.notes()).isEmpty();
+    }
+
+    @Test
+    void rejected_query_for_settings_is_a_note_and_not_repeated() throws Exception {
+        FakeNamesrv one = serverWithSettings("supportActingMaster=true");
+        FakeNamesrv other = server("a:1");
+        other.respondWith(request -> CompletableFuture.completedFuture(
+                request.code() == 319 ? RemotingCommand.error(16, "access denied") : respond(request, "a:1")));
+
+        try (ServerComparator comparator = new ServerComparator(
+                List.of(one.address(), other.address()), QUICK, Optional::empty, Clock.systemUTC())) {
+            comparator.compare(ProgressListener.NONE);
+            ComparisonResult comparison = comparator.compare(ProgressListener.NONE);
+
+            assertThat(comparison.equal()).isTrue();
+            assertThat(comparison.notes())
+                    .extracting(Difference::text)
+                    .containsExactly(other.address() + " did not return its settings: " + other.address()
+                            + " refused: NO_PERMISSION, access denied");
+        }
+        assertThat(other.requests).extracting(RemotingCommand::code).containsOnlyOnce(319);
+    }
+
+    @Test
+    void server_that_rejects_all_requests_is_reached() throws Exception {
+        FakeNamesrv one = server("a:1");
+        FakeNamesrv other = server("a:1");
+        for (FakeNamesrv server : List.of(one, other)) {
+            server.respondWith(
+                    request -> CompletableFuture.completedFuture(RemotingCommand.error(16, "access denied")));
+        }
+
+        ComparisonResult comparison = compare(QUICK, one.address(), other.address());
+
+        assertThat(comparison.reached()).isTrue();
+        assertThat(comparison.servers()).noneMatch(ServerSummary::responded);
+    }
+
+    @Test
+    void topics_option_limits_the_comparison() throws Exception {
+        FakeNamesrv one = server("a:1");
+        FakeNamesrv other = server("a:2");
+
+        ComparisonResult comparison = compare(QUICK.withTopics(List.of("T2")), one.address(), other.address());
+
+        assertThat(comparison.differences().get(0).examples()).containsExactly("T2");
+        assertThat(comparison.topics()).isEqualTo(1);
+    }
+
+    @Test
+    void unreachable_server_is_reported_and_the_others_are_compared() throws Exception {
+        FakeNamesrv one = server("a:1");
+        FakeNamesrv other = server("a:1");
+        FakeNamesrv down = server("a:1");
+        down.close();
+
+        ComparisonResult comparison = compare(QUICK, one.address(), other.address(), down.address());
+
+        assertThat(texts(comparison))
+                .singleElement()
+                .asString()
+                .startsWith(down.address() + " did not return any data: no response from ");
+        assertThat(comparison.topics()).isEqualTo(2);
+        assertThat(comparison.reached()).isTrue();
+        assertThat(comparison.servers().get(2).responded()).isFalse();
+        assertThat(comparison.differencesBetween(one.address(), down.address())).isEqualTo(1);
+        assertThat(comparison.differencesBetween(one.address(), other.address()))
+                .isZero();
+        assertThat(compare(QUICK, down.address(), "127.0.0.1:1").reached()).isFalse();
+    }
+
+    @Test
+    void server_without_topic_list_is_compared_with_the_topics_of_others() throws Exception {
+        FakeNamesrv one = server("a:1");
+        FakeNamesrv withoutTopicList = server("a:1");
+        withoutTopicList.respondWith(request -> CompletableFuture.completedFuture(
+                request.code() == 206 ? RemotingCommand.error(1, "disa\u001bble") : respond(request, "a:1")));
+
+        ComparisonResult comparison = compare(QUICK, one.address(), withoutTopicList.address());
+
+        assertThat(texts(comparison))
+                .singleElement()
+                .asString()
+                .startsWith(withoutTopicList.address() + " did not return its topic list: ")
+                .endsWith("disa\\u001Bble");
+        assertThat(comparison.topics()).isEqualTo(2);
+    }
+
+    @Test
+    void unanswered_route_queries_are_one_difference_and_stop_after_a_limit() throws Exception {
+        String topics = String.join(
+                "\",\"",
+                java.util.stream.IntStream.range(0, 500).mapToObj(i -> "T" + i).toList());
+        List<FakeNamesrv> both = List.of(server("a:1"), server("a:1"));
+        for (FakeNamesrv server : both) {
+            server.respondWith(request -> request.code() == 105 && server == both.get(1)
+                    ? new CompletableFuture<>()
+                    : CompletableFuture.completedFuture(
+                            request.code() == 206
+                                    ? FakeNamesrv.body("{\"topicList\":[\"" + topics + "\"]}")
+                                    : respond(request, "a:1")));
+        }
+        CompareOptions options = QUICK.withRequestTimeout(Duration.ofMillis(300));
+
+        ComparisonResult comparison =
+                compare(options, both.get(0).address(), both.get(1).address());
+
+        assertThat(texts(comparison))
+                .singleElement()
+                .asString()
+                .startsWith(both.get(1).address() + " did not return all routes: 500 of 500 queries failed, first: ");
+        assertThat(both.get(1).requests.stream().filter(request -> request.code() == 105))
+                .hasSizeLessThan(2 * (20 + options.concurrency()) + 2);
+    }
+
+    /** Otherwise, two runs with the same servers would print different lines. */
+    @Test
+    void examples_do_not_depend_on_the_order_of_responses() {
+        DifferenceKey cause = new DifferenceKey(DifferenceKind.PERM, "p", Map.of());
+        DifferenceCollector differences = new DifferenceCollector(1);
+        for (String topic : List.of("T5", "T2", "T4", "T1", "T3")) {
+            differences.add(topic, List.of(cause));
+        }
+
+        assertThat(differences.differences())
+                .containsExactly(new Difference(DifferenceKind.PERM, "p", Map.of(), 5, List.of("T1", "T2", "T3")));
+    }
+
+    @Test
+    void differences_above_the_limit_are_counted() {
+        DifferenceCollector differences = new DifferenceCollector(2);
+        for (int i = 0; i < 5; i++) {
+            differences.add("T" + i, List.of(new DifferenceKey(DifferenceKind.PERM, "p" + i, Map.of())));
+        }
+
+        assertThat(differences.differences()).hasSize(2);
+        assertThat(differences.omitted()).isEqualTo(3);
+    }
+
+    @Test
+    void invalid_addresses_and_options_are_rejected() {
+        assertThatThrownBy(() -> compare(QUICK, "127.0.0.1:1", "127.0.0.1:1"))
+                .hasMessage("name servers to compare: 1 (expected: 2..16)");
+        assertThatThrownBy(() -> compare(QUICK, "127.0.0.1:1", "nowhere")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> QUICK.withConcurrency(1_000)).isInstanceOf(IllegalArgumentException.class);
+    }
+}

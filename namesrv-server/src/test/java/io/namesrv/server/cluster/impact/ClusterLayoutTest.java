@@ -1,0 +1,57 @@
+package io.namesrv.server.cluster.impact;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.RouteSnapshot.Topic;
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicQueueEntry.PermOverride;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+/** Tests how a layout groups topics and what it retains of them. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ClusterLayoutTest {
+    private static final BrokerData GROUP =
+            new BrokerData("c1", "b1", new TreeMap<>(Map.of(0L, "10.0.0.1:10911")), false, "");
+
+    private static List<TopicQueueEntry> queues(int count, PermOverride override) {
+        return List.of(new TopicQueueEntry(new QueueData("b1", count, count, 6, 0), override));
+    }
+
+    private static ClusterLayout layoutOf(List<Topic> topics) {
+        return new ClusterLayout(new TreeMap<>(Map.of("b1", GROUP)), topics, Set.of(), Map.of(), Set.of("b2"));
+    }
+
+    @Test
+    void common_queues_are_shared_and_no_topic_is_lost_among_many_placements() {
+        List<Topic> topics = new ArrayList<>();
+        List<Placement> expected = new ArrayList<>();
+        for (int i = 0; i < 10_000; i++) {
+            topics.add(new Topic("t" + i, queues(i, PermOverride.NONE)));
+            expected.add(new Placement(queues(i, PermOverride.NONE), List.of("t" + i), false));
+        }
+        List<TopicQueueEntry> common = topics.get(4).queues();
+        topics.add(new Topic("last", common));
+        expected.set(4, new Placement(common, List.of("t4", "last"), false));
+
+        assertThat(layoutOf(topics).placements()).isEqualTo(expected);
+    }
+
+    @Test
+    void copy_without_placements_retains_groups_and_drains() {
+        ClusterLayout copy = layoutOf(List.of(new Topic("t1", queues(4, PermOverride.WIPED))))
+                .groupsOnly();
+
+        assertThat(copy.placements()).isEmpty();
+        assertThat(copy.groups()).isEqualTo(Map.of("b1", GROUP));
+        assertThat(List.of("b1", "b2", "b3")).filteredOn(copy::isDrained).containsExactly("b1", "b2");
+    }
+}

@@ -1,0 +1,143 @@
+package io.namesrv.server.daemon.access;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.Reply;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestDaemon;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests access control by client address. The clients simulate remote addresses with headers of the PROXY protocol. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class AccessDaemonTest {
+    private static final String CLIENT = "10.1.0.5";
+    private static final String BROKER = "10.2.0.5";
+    private static final String OPERATOR = "2001:db8::5";
+    private static final String STRANGER = "192.0.2.5";
+    private static final String LOCAL = "127.0.0.1";
+
+    private static final Request QUERY = Request.of(105).with("topic", "t1").with("acceptStandardJsonOnly", true);
+    private static final Request PUT =
+            Request.of(100).with("namespace", "n").with("key", "k").with("value", "v");
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon()
+            .with("proxyProtocolFrom", "127.0.0.0/8")
+            .with("clientAllowCidrs", "10.1.0.0/16")
+            .with("brokerAllowCidrs", "10.2.0.0/16")
+            .with("adminAllowCidrs", "2001:db8::/32,10.3.0.1");
+
+    private DaemonConnection connectFrom(String address) throws IOException {
+        DaemonConnection peer = daemon.connect();
+        boolean ipv4 = address.indexOf(':') < 0;
+        String header = ipv4 ? "PROXY TCP4 " + address + " 10.0.0.1" : "PROXY TCP6 " + address + " 2001:db8::1";
+        peer.writeBytes((header + " 40122 9876\r\n").getBytes(US_ASCII));
+        return peer;
+    }
+
+    private int responseCode(String address, Request request) throws IOException {
+        try (DaemonConnection peer = connectFrom(address)) {
+            return peer.request(request).code();
+        }
+    }
+
+    @Test
+    void each_kind_of_request_is_allowed_only_from_its_networks() throws IOException {
+        assertThat(List.of(
+                        responseCode(BROKER, TestBroker.master().register()),
+                        responseCode(CLIENT, TestBroker.master().register()),
+                        responseCode(OPERATOR, TestBroker.master().register()),
+                        responseCode(OPERATOR, PUT),
+                        responseCode(BROKER, PUT),
+                        responseCode(CLIENT, PUT),
+                        responseCode(STRANGER, PUT)))
+                .containsExactly(0, 16, 16, 0, 16, 16, 16);
+    }
+
+    @Test
+    void cached_responses_are_sent_only_to_allowed_addresses() throws IOException {
+        try (DaemonConnection broker = connectFrom(BROKER)) {
+            assertThat(broker.request(TestBroker.master().register()).code()).isZero();
+
+            for (int round = 0; round < 3; round++) {
+                assertThat(List.of(
+                                responseCode(CLIENT, QUERY),
+                                responseCode(BROKER, QUERY),
+                                responseCode(OPERATOR, QUERY),
+                                responseCode(STRANGER, QUERY)))
+                        .containsExactly(0, 0, 0, 16);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {101, 106, 206, 219, 224, 304, 311, 312, 313})
+    void queries_from_unlisted_addresses_are_denied(int code) throws IOException {
+        assertThat(responseCode(STRANGER, Request.of(code))).isEqualTo(16);
+    }
+
+    @Test
+    void group_query_from_an_unlisted_address_closes_the_connection() throws IOException {
+        try (DaemonConnection stranger = connectFrom(STRANGER)) {
+            stranger.send(Request.of(901));
+
+            assertThat(stranger.isClosedByServer()).isTrue();
+        }
+    }
+
+    @Test
+    void loopback_address_may_send_all_requests() throws IOException {
+        assertThat(List.of(
+                        responseCode(LOCAL, TestBroker.master().register()),
+                        responseCode(LOCAL, PUT),
+                        responseCode(LOCAL, Request.of(106))))
+                .containsOnly(0);
+    }
+
+    /** A broker that cannot read its group assumes that the group is empty, and then serves messages twice. */
+    @Test
+    void address_that_may_register_may_also_query_the_group_of_a_broker() throws Exception {
+        daemon.with("brokerAllowCidrs", "").restart();
+
+        assertThat(List.of(
+                        responseCode(STRANGER, TestBroker.master().register()),
+                        responseCode(
+                                STRANGER,
+                                Request.of(901).with("clusterName", "c").with("brokerName", "b")),
+                        responseCode(STRANGER, Request.of(105).with("topic", "rmq_sys_SYNC_BROKER_MEMBER_b")),
+                        responseCode(STRANGER, Request.of(106)),
+                        responseCode(STRANGER, PUT)))
+                .containsExactly(0, 0, 17, 16, 16);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UNKNOWN", "UNKNOWN ffff:f...f:ffff ffff:f...f:ffff 65535 65535"})
+    void client_with_unknown_address_behind_a_proxy_is_not_treated_as_local(String client) throws IOException {
+        try (DaemonConnection peer = daemon.connect()) {
+            peer.writeBytes(("PROXY " + client + "\r\n").getBytes(US_ASCII));
+
+            assertThat(peer.request(PUT))
+                    .isEqualTo(Reply.error(16, "access denied: this address may not send requests of this type"));
+        }
+    }
+
+    @Test
+    void denied_request_gets_a_remark_and_its_connection_stays_open() throws IOException {
+        try (DaemonConnection stranger = connectFrom(STRANGER)) {
+            Reply denied = stranger.request(PUT);
+
+            assertThat(denied.remark()).isEqualTo("access denied: this address may not send requests of this type");
+            assertThat(stranger.request(Request.of(999)).code()).isEqualTo(3);
+        }
+    }
+}

@@ -1,0 +1,210 @@
+package io.namesrv.server.daemon.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.namesrv.remoting.protocol.SerializeType;
+import io.namesrv.server.cli.CliInvocation;
+import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.Reply;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestDaemon;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests access control by accounts whose requests are signed. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class AclDaemonTest {
+    private static final String SECRET = "made-up-secret";
+    private static final String ACCOUNTS = """
+            accounts:
+            - {accessKey: client, secretKey: made-up-secret}
+            - {accessKey: broker, secretKey: made-up-secret, namesrvPerm: READ|REGISTER}
+            - {accessKey: operator, secretKey: made-up-secret, admin: true}
+            - {accessKey: other, secretKey: another-secret}
+            """;
+
+    private static final Request QUERY = Request.of(105).with("topic", "t1").with("acceptStandardJsonOnly", true);
+    private static final Request PUT =
+            Request.of(100).with("namespace", "n").with("key", "k").with("value", "v");
+    private static final Reply WRONG_SIGNATURE = Reply.error(16, "access denied: wrong AccessKey or Signature");
+
+    @TempDir
+    static Path directory;
+
+    private static Path accounts;
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with("aclEnable", true).with("aclFile", accounts);
+
+    @BeforeAll
+    static void write_accounts() throws IOException {
+        accounts = directory.resolve("plain_acl.yml");
+        Files.writeString(accounts, ACCOUNTS);
+    }
+
+    private int responseCode(Request request, String accessKey) throws IOException {
+        return daemon.request(request.signed(accessKey, SECRET)).code();
+    }
+
+    @ParameterizedTest
+    @EnumSource(SerializeType.class)
+    void account_may_send_only_requests_that_its_permissions_allow(SerializeType serializeType) throws IOException {
+        Request register = TestBroker.master().register().encodedAs(serializeType);
+
+        assertThat(List.of(
+                        responseCode(register, "broker"),
+                        responseCode(register, "client"),
+                        responseCode(register, "operator")))
+                .containsExactly(0, 16, 0);
+        assertThat(List.of(
+                        responseCode(QUERY.encodedAs(serializeType), "broker"),
+                        responseCode(QUERY.encodedAs(serializeType), "client")))
+                .containsOnly(0);
+        assertThat(List.of(
+                        responseCode(PUT.encodedAs(serializeType), "broker"),
+                        responseCode(PUT.encodedAs(serializeType), "client"),
+                        responseCode(PUT.encodedAs(serializeType), "operator")))
+                .containsExactly(16, 16, 0);
+    }
+
+    @Test
+    void request_without_a_valid_signature_is_denied() throws IOException {
+        assertThat(responseCode(TestBroker.master().register(), "broker")).isZero();
+
+        for (Request request : List.of(
+                QUERY,
+                QUERY.with("AccessKey", "client"),
+                QUERY.signed("client", "another-secret"),
+                QUERY.signed("nobody", SECRET),
+                QUERY.signed("client", SECRET).with("topic", "t2"),
+                QUERY.signed("client", SECRET).body("x"))) {
+            Reply denied = daemon.request(request);
+
+            assertThat(denied.code()).as(request.toString()).isEqualTo(16);
+            assertThat(denied.remark())
+                    .isEqualTo(
+                            request.fields().containsKey("AccessKey")
+                                    ? "access denied: wrong AccessKey or Signature"
+                                    : "access denied: the request needs the signature of an account");
+        }
+    }
+
+    @Test
+    void cached_responses_are_sent_only_for_valid_signatures() throws IOException {
+        responseCode(TestBroker.master().register(), "broker");
+
+        for (int round = 0; round < 3; round++) {
+            assertThat(responseCode(QUERY, "client")).isZero();
+            assertThat(daemon.request(QUERY))
+                    .isEqualTo(Reply.error(16, "access denied: the request needs the signature of an account"));
+            assertThat(daemon.request(QUERY.signed("client", "another-secret"))).isEqualTo(WRONG_SIGNATURE);
+        }
+    }
+
+    @Test
+    void unsigned_body_is_denied_on_a_verified_connection_too() throws IOException {
+        responseCode(TestBroker.master().register(), "broker");
+        try (DaemonConnection validClient = daemon.connect()) {
+            for (int round = 0; round < 3; round++) {
+                assertThat(validClient.request(QUERY.signed("client", SECRET)).code())
+                        .isZero();
+                assertThat(validClient
+                                .request(QUERY.signed("client", SECRET).body("x"))
+                                .code())
+                        .isEqualTo(16);
+            }
+        }
+    }
+
+    @Test
+    void too_many_wrong_signatures_block_the_account_except_on_verified_connections() throws IOException {
+        responseCode(TestBroker.master().register(), "broker");
+        try (DaemonConnection validClient = daemon.connect()) {
+            assertThat(validClient.request(QUERY.signed("client", SECRET)).code())
+                    .isZero();
+            try (DaemonConnection guessingClient = daemon.connect()) {
+                for (int guess = 0; guess < 10; guess++) {
+                    guessingClient.request(QUERY.signed("client", "guess" + guess));
+                }
+                assertThat(guessingClient.request(QUERY.signed("client", SECRET)))
+                        .isEqualTo(WRONG_SIGNATURE);
+                assertThat(guessingClient
+                                .request(QUERY.signed("other", "another-secret"))
+                                .code())
+                        .isZero();
+                assertThat(guessingClient.request(QUERY.signed("client", SECRET)))
+                        .isEqualTo(WRONG_SIGNATURE);
+            }
+
+            assertThat(validClient.request(QUERY.signed("client", SECRET)).code())
+                    .isZero();
+        }
+    }
+
+    @Test
+    void verified_connection_is_blocked_after_its_own_wrong_signatures() throws IOException {
+        responseCode(TestBroker.master().register(), "broker");
+        try (DaemonConnection validClient = daemon.connect()) {
+            assertThat(validClient.request(QUERY.signed("client", SECRET)).code())
+                    .isZero();
+            for (int guess = 0; guess < 10; guess++) {
+                validClient.request(QUERY.signed("client", "guess" + guess));
+            }
+
+            assertThat(validClient.request(QUERY.signed("client", SECRET))).isEqualTo(WRONG_SIGNATURE);
+        }
+    }
+
+    @Test
+    void drain_command_signs_with_the_account_in_the_mqadmin_credentials_file() throws IOException {
+        String server = "127.0.0.1:" + daemon.port();
+        responseCode(TestBroker.master().register(), "broker");
+        Path home = Files.createDirectories(directory.resolve("home"));
+
+        CliInvocation.Result denied = new CliInvocation(home).run("drain", "b1", "--on", server);
+        assertThat(denied.exitCode()).isEqualTo(1);
+        assertThat(denied.out()).contains("access denied: the request needs the signature of an account");
+
+        Path tools = Files.createDirectories(home.resolve("conf")).resolve("tools.yml");
+        Files.writeString(tools, "accessKey: operator\nsecretKey: made-up-secret\n");
+        CliInvocation.Result result = new CliInvocation(home).run("drain", "b1", "--on", server);
+        assertThat(result.exitCode()).as(result.toString()).isZero();
+        assertThat(daemon.routes().topicCount("b1")).isEqualTo(2);
+        assertThat(new CliInvocation(directory)
+                        .run("drain", "b1", "--undo", "--on", server, "--credentials", tools.toString())
+                        .exitCode())
+                .isZero();
+    }
+
+    @Test
+    void changed_accounts_file_is_applied_unless_it_is_invalid_or_missing() throws IOException {
+        assertThat(responseCode(PUT, "client")).isEqualTo(16);
+        try {
+            Files.writeString(accounts, "accounts: [{accessKey: client, secretKey: made-up-secret, admin: true}]");
+            await().until(() -> responseCode(PUT, "client") == 0);
+            assertThat(responseCode(PUT, "operator")).isEqualTo(16);
+
+            Files.writeString(accounts, "accounts: [");
+            daemon.internals().access().reload();
+            assertThat(responseCode(PUT, "client")).isZero();
+
+            Files.delete(accounts);
+            daemon.internals().access().reload();
+            assertThat(responseCode(PUT, "client")).isZero();
+        } finally {
+            Files.writeString(accounts, ACCOUNTS);
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.namesrv.server.daemon.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.Http;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestDaemon;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests the events about operators' changes: the caller, the previous and the new value, and the reason of a
+ * rejection.
+ */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class AuditDaemonTest {
+    private static final int PORT = FreePorts.forServer();
+    private static final String ACCOUNT = "ops-anna";
+    private static final String SECRET = "made-up-secret";
+
+    @TempDir
+    static Path directory;
+
+    private static Path accounts;
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon()
+            .with("adminPort", PORT)
+            .with("aclEnable", true)
+            .with("aclFile", accounts)
+            .with("kvValueMax", 20);
+
+    private final Http http = new Http(PORT);
+
+    @BeforeAll
+    static void write_accounts() throws IOException {
+        accounts = directory.resolve("plain_acl.yml");
+        Files.writeString(accounts, "accounts: [{accessKey: ops-anna, secretKey: made-up-secret, admin: true}]");
+    }
+
+    private int responseCode(Request request) throws IOException {
+        return daemon.request(request.signed(ACCOUNT, SECRET)).code();
+    }
+
+    /** Returns the texts of all events of a kind and asserts that the test's account caused them. */
+    private List<String> eventTexts(String kind) throws Exception {
+        List<JSONObject> events = http.json("/api/v1/events?limit=1000&kind=" + kind)
+                .getJSONArray("items")
+                .toJavaList(JSONObject.class);
+        assertThat(events)
+                .allSatisfy(event -> assertThat(event.getString("peer"))
+                        .startsWith("127.0.0.1:")
+                        .endsWith(" accessKey=" + ACCOUNT));
+        return events.stream().map(event -> event.getString("text")).toList();
+    }
+
+    @Test
+    void change_events_contain_the_previous_value() throws Exception {
+        Request put = Request.of(100).with("namespace", "ns").with("key", "k");
+        responseCode(TestBroker.master().register());
+
+        assertThat(List.of(
+                        responseCode(put.with("value", "one")),
+                        responseCode(put.with("value", "two\n")),
+                        responseCode(Request.of(102).with("namespace", "ns").with("key", "k")),
+                        responseCode(Request.of(318).body("evictionMisses=2\n")),
+                        responseCode(Request.of(205).with("brokerName", "b1")),
+                        responseCode(Request.of(216).with("topic", "t1"))))
+                .containsOnly(0);
+
+        assertThat(eventTexts("kv_changed"))
+                .containsExactly(
+                        "put namespace=ns key=k before=none after=\"one\"",
+                        "put namespace=ns key=k before=\"one\" after=\"two\\u000A\"",
+                        "delete namespace=ns key=k before=\"two\\u000A\" after=none");
+        assertThat(eventTexts("config_changed")).containsExactly("evictionMisses is now 2, was 1");
+        assertThat(eventTexts("perm_wiped")).containsExactly("write permission of 2 topics removed");
+        // The write permission was wiped before, so the permission is 4 (read only).
+        assertThat(eventTexts("topic_deleted"))
+                .containsExactly("deleted by an operator, had 4 write and 4 read queues, permission 4");
+    }
+
+    @Test
+    void rejected_changes_are_recorded_with_the_reason() throws Exception {
+        assertThat(List.of(
+                        responseCode(Request.of(318).body("listenPort=1\n")),
+                        responseCode(Request.of(100)
+                                .with("namespace", "ns")
+                                .with("key", "k")
+                                .with("value", "x".repeat(21))),
+                        responseCode(Request.of(102).with("namespace", "ns")),
+                        responseCode(Request.of(205)),
+                        responseCode(Request.of(216))))
+                .containsExactly(16, 1, 1, 1, 1);
+
+        assertThat(eventTexts("change_refused"))
+                .satisfiesExactly(
+                        text -> assertThat(text)
+                                .startsWith("UPDATE_NAMESRV_CONFIG: listenPort: cannot change at run time"),
+                        text -> assertThat(text)
+                                .isEqualTo("PUT_KV_CONFIG key=k namespace=ns: the value has more than 20 bytes"
+                                        + " (kvValueMax)"),
+                        text -> assertThat(text)
+                                .isEqualTo("DELETE_KV_CONFIG namespace=ns: the custom field <key> is null"),
+                        text -> assertThat(text)
+                                .isEqualTo("WIPE_WRITE_PERM_OF_BROKER: the custom field <brokerName> is null"),
+                        text -> assertThat(text)
+                                .isEqualTo("DELETE_TOPIC_IN_NAMESRV: the custom field <topic> is null"));
+    }
+}

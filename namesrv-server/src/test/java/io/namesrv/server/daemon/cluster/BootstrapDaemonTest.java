@@ -1,0 +1,342 @@
+package io.namesrv.server.daemon.cluster;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static io.namesrv.server.support.TestBroker.numbered;
+import static io.namesrv.server.support.TestBroker.slave;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.BrokerState;
+import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.tls.TlsOptions;
+import io.namesrv.server.support.FakeNamesrv;
+import io.namesrv.server.support.OlderPeer;
+import io.namesrv.server.support.Reply;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestBroker.Topic;
+import io.namesrv.server.support.TestDaemon;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests the first start of a daemon beside other name servers. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class BootstrapDaemonTest {
+    private static final Request ROUTE = Request.of(105).with("topic", "t1");
+
+    @RegisterExtension
+    final TestDaemon peer = new TestDaemon()
+            .with("routeSnapshotEnable", true)
+            .with("supportActingMaster", true)
+            .with("permWipeSticky", true);
+
+    @RegisterExtension
+    final TestDaemon otherPeer = new TestDaemon().with("routeSnapshotEnable", true);
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon()
+            .with("bootstrapTimeoutSeconds", 600)
+            .with("routeSnapshotEnable", true)
+            .with("supportActingMaster", true);
+
+    private static String address(TestDaemon server) {
+        return "127.0.0.1:" + server.port();
+    }
+
+    private void bootstrapFrom(String... peers) throws Exception {
+        daemon.with("bootstrapPeers", String.join(";", peers)).restart();
+    }
+
+    private static void put(TestDaemon server, String namespace) throws IOException {
+        assertThat(server.request(Request.of(100)
+                        .with("namespace", namespace)
+                        .with("key", "k")
+                        .with("value", "v")))
+                .isEqualTo(Reply.SUCCESS);
+    }
+
+    @Test
+    void responses_equal_those_of_the_peer() throws Exception {
+        Topic[] topics = IntStream.range(0, 1100)
+                .mapToObj(number -> new Topic("t" + number))
+                .toArray(Topic[]::new);
+        peer.register(
+                master().with("__ZONE_NAME", "z").filterServers("10.0.0.9:1"),
+                slave(),
+                numbered(5).topics(topics),
+                numbered(6).id(1).with("enableActingMaster", true).topics(topics));
+        put(peer, "custom");
+
+        bootstrapFrom(address(peer));
+
+        for (Request query : List.of(
+                ROUTE,
+                ROUTE.with("topic", "t1099"),
+                Request.of(106),
+                Request.of(219).with("namespace", "custom"))) {
+            assertThat(daemon.request(query))
+                    .isEqualTo(peer.request(query))
+                    .extracting(Reply::code)
+                    .isEqualTo(0);
+        }
+        assertThat(daemon.routes().allTopicList()).hasSize(1100);
+    }
+
+    @Test
+    void registered_addresses_are_loaded_instead_of_those_of_a_view() throws Exception {
+        Path views = Files.writeString(
+                peer.home().resolve("views.yml"),
+                "views: [{name: all, networks: 127.0.0.0/8, pattern: '{broker}-{id}.test:1'}]");
+        peer.with("addressViewsFile", views).restart();
+        peer.register(master());
+
+        bootstrapFrom(address(peer));
+
+        assertThat(daemon.routes().brokers())
+                .extracting(BrokerLiveInfo::brokerAddr)
+                .containsExactly(TestBroker.ADDR);
+    }
+
+    @Test
+    void broker_that_does_not_register_is_removed() throws Exception {
+        FakeMonotonicClock clock = new FakeMonotonicClock();
+        peer.register(master(), numbered(5));
+        daemon.with(clock).with("brokerExpiredTimeMillis", 3000);
+        bootstrapFrom(address(peer));
+        assertThat(daemon.routes().brokers())
+                .extracting(BrokerLiveInfo::state)
+                .containsExactly(BrokerState.PROVISIONAL, BrokerState.PROVISIONAL);
+
+        clock.advance(2000);
+        daemon.register(master());
+        clock.advance(2000);
+        daemon.routes().scanNotActiveBroker(1);
+
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+    }
+
+    @Test
+    void dead_broker_in_the_snapshot_of_one_peer_is_not_loaded() throws Exception {
+        otherPeer.register(master(), numbered(5));
+        otherPeer.restart();
+        otherPeer.register(master());
+        peer.register(master());
+        assertThat(otherPeer.brokerGroups()).hasSize(2);
+
+        bootstrapFrom(address(otherPeer), address(peer));
+
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+    }
+
+    @Test
+    void silent_peer_does_not_prevent_loading_from_another() throws Exception {
+        peer.register(master());
+
+        try (FakeNamesrv silent = FakeNamesrv.unresponsive()) {
+            daemon.with("bootstrapTimeoutSeconds", 20);
+            bootstrapFrom(silent.address(), address(peer));
+        }
+
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+    }
+
+    @Test
+    void provisional_broker_is_loaded_with_its_remaining_time() throws Exception {
+        FakeMonotonicClock clock = new FakeMonotonicClock();
+        peer.register(master(), numbered(5));
+        peer.with(clock).restart();
+        clock.advance(100_000);
+        peer.register(master());
+
+        bootstrapFrom(address(peer));
+
+        assertThat(daemon.routes().brokers())
+                .extracting(row -> row.brokerName() + "=" + row.timeoutMillis())
+                .containsExactlyInAnyOrder("b1=120000", "b5=20000");
+    }
+
+    @Test
+    void fast_rollout_without_disks_keeps_the_routes_only_for_one_timeout() throws Exception {
+        FakeMonotonicClock clock = new FakeMonotonicClock();
+        peer.register(master());
+        List<Long> timeouts = new ArrayList<>();
+        TestDaemon source = peer;
+        for (TestDaemon next : List.of(daemon, otherPeer, peer, daemon)) {
+            next.with("routeSnapshotEnable", false)
+                    .with("bootstrapPeers", address(source))
+                    .with(clock)
+                    .restart();
+            next.routes().brokers().forEach(row -> timeouts.add(row.timeoutMillis()));
+            clock.advance(40_000);
+            source = next;
+        }
+
+        assertThat(timeouts).containsExactly(120_000L, 80_000L, 40_000L);
+    }
+
+    @Test
+    void restarted_peer_is_preferred_to_an_empty_peer() throws Exception {
+        peer.register(master());
+        put(peer, "custom");
+        peer.restart();
+
+        bootstrapFrom(address(otherPeer), address(peer));
+
+        assertThat(daemon.request(ROUTE).body())
+                .isEqualTo(peer.request(ROUTE).body())
+                .contains(TestBroker.ADDR);
+        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("custom", Map.of("k", "v")));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void older_peer_provides_routes_and_order_configurations(OlderPeer version) throws Exception {
+        peer.register(master().filterServers("10.0.0.9:1"), slave());
+        peer.request(Request.of(100)
+                .with("namespace", "ORDER_TOPIC_CONFIG")
+                .with("key", "t1")
+                .with("value", "b1:4"));
+
+        try (FakeNamesrv older = version.relaying(peer)) {
+            bootstrapFrom(older.address());
+
+            assertThat(older.requests.stream().anyMatch(request -> request.code() == 901))
+                    .isEqualTo(version != OlderPeer.APACHE_4);
+        }
+        assertThat(daemon.request(ROUTE)).isEqualTo(peer.request(ROUTE));
+        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("ORDER_TOPIC_CONFIG", Map.of("t1", "b1:4")));
+    }
+
+    @Test
+    void topics_with_many_groups_are_loaded_in_several_responses() throws Exception {
+        Topic[] topics = IntStream.range(0, 600)
+                .mapToObj(number -> new Topic("t" + number))
+                .toArray(Topic[]::new);
+        for (int number = 2; number < 22; number++) {
+            peer.register(numbered(number).topics(topics));
+        }
+
+        bootstrapFrom(address(peer));
+
+        assertThat(daemon.routes().snapshot().topics())
+                .hasSize(600)
+                .allSatisfy(topic -> assertThat(topic.queues()).hasSize(20));
+    }
+
+    @Test
+    void malformed_list_of_topic_names_is_rejected() throws Exception {
+        Reply reply = peer.request(Request.of(106).with("routeTable", "topics").body("{}"));
+
+        assertThat(reply.code()).isEqualTo(1);
+        assertThat(reply.remark()).startsWith("topic names: ");
+    }
+
+    @Test
+    void account_with_read_permission_loads_over_tls() throws Exception {
+        Path accounts = Files.writeString(peer.home().resolve("accounts.yml"), """
+                accounts:
+                - {accessKey: reader, secretKey: made-up-secret}
+                - {accessKey: broker, secretKey: made-up-secret, namesrvPerm: READ|REGISTER}
+                """);
+        peer.with("aclEnable", true).with("aclFile", accounts).restart();
+        peer.request(master().register().signed("broker", "made-up-secret"));
+        bootstrapFrom(address(peer));
+        assertThat(daemon.brokerGroups()).isEmpty();
+        Files.writeString(daemon.home().resolve("conf/tools.yml"), "accessKey: reader\nsecretKey: made-up-secret\n");
+        TlsOptions plain = TlsOptions.DEFAULT;
+        daemon.with(new TlsOptions(plain.mode(), true, plain.clientAuth(), plain.server(), true, plain.client()));
+
+        daemon.restart();
+
+        assertThat(daemon.routes().allTopicList()).containsExactlyInAnyOrder("t1", "t2");
+    }
+
+    @Test
+    void peer_that_rejects_the_topic_list_provides_only_its_key_values() throws Exception {
+        otherPeer.register(master(), numbered(5));
+        put(otherPeer, "custom");
+        otherPeer.request(Request.of(318).body("enableAllTopicList=false"));
+        peer.register(master());
+
+        bootstrapFrom(address(otherPeer), address(peer));
+
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("custom", Map.of("k", "v")));
+    }
+
+    @Test
+    void sticky_drain_lasts_after_the_broker_has_registered() throws Exception {
+        peer.register(master());
+        peer.request(Request.of(205).with("brokerName", "b1"));
+        daemon.with("comparePeers", address(peer)).restart();
+
+        daemon.register(master());
+
+        assertThat(daemon.request(ROUTE).body())
+                .isEqualTo(peer.request(ROUTE).body())
+                .contains("\"perm\":4");
+    }
+
+    @Test
+    void loaded_routes_are_saved_immediately() throws Exception {
+        daemon.with("routeSnapshotDir", daemon.home().resolve("saved"));
+        peer.register(master());
+        bootstrapFrom(address(peer));
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            try (Stream<Path> files = Files.list(daemon.home().resolve("saved"))) {
+                assertThat(files.filter(file -> file.getFileName().toString().matches("full-\\d+\\.json")))
+                        .as("saved without a shutdown")
+                        .anySatisfy(file -> assertThat(file).content().contains("\"t2\""));
+            }
+        });
+    }
+
+    @Test
+    void daemon_starts_empty_if_no_peer_is_usable() throws Exception {
+        try (FakeNamesrv silent = FakeNamesrv.unresponsive();
+                FakeNamesrv invalid = FakeNamesrv.responding(FakeNamesrv.body("["))) {
+            daemon.with("bootstrapTimeoutSeconds", 1);
+
+            bootstrapFrom(invalid.address(), silent.address());
+
+            assertThat(daemon.request(ROUTE).code()).isEqualTo(17);
+        }
+    }
+
+    @Test
+    void malformed_route_does_not_prevent_the_start() throws Exception {
+        String validExceptAsRoute = """
+                {"brokerAddrTable":{},"clusterAddrTable":{},"table":{},"topicList":["t1"]}""";
+        try (FakeNamesrv invalid = FakeNamesrv.responding(FakeNamesrv.body(validExceptAsRoute))) {
+            bootstrapFrom(invalid.address());
+
+            assertThat(invalid.requests).extracting(RemotingCommand::code).containsSequence(206, 105);
+            assertThat(daemon.routes().allTopicList()).isEmpty();
+        }
+    }
+
+    @Test
+    void timeout_of_zero_disables_the_bootstrap() throws Exception {
+        peer.register(master());
+        daemon.with("bootstrapTimeoutSeconds", 0);
+
+        bootstrapFrom(address(peer));
+
+        assertThat(daemon.brokerGroups()).isEmpty();
+    }
+}

@@ -1,0 +1,231 @@
+package io.namesrv.server.daemon.cluster;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static io.namesrv.server.support.TestBroker.numbered;
+import static io.namesrv.server.support.TestBroker.slave;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.cli.CliInvocation;
+import io.namesrv.server.support.CommandResult;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestBroker.Topic;
+import io.namesrv.server.support.TestDaemon;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests {@code mqnamesrv compare} with three servers. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class CompareDaemonTest {
+    @RegisterExtension
+    final TestDaemon first = new TestDaemon();
+
+    @RegisterExtension
+    final TestDaemon second = new TestDaemon();
+
+    @RegisterExtension
+    final TestDaemon third = new TestDaemon();
+
+    private static String address(TestDaemon daemon) {
+        return "127.0.0.1:" + daemon.port();
+    }
+
+    private CommandResult compare(String... options) {
+        List<String> arguments =
+                new ArrayList<>(List.of("compare", address(first), address(second) + ";" + address(third)));
+        arguments.addAll(List.of(options));
+        return CommandResult.run(arguments.toArray(String[]::new));
+    }
+
+    private void registerAtAll(TestBroker... brokers) throws IOException {
+        for (TestDaemon daemon : List.of(first, second, third)) {
+            daemon.register(brokers);
+        }
+    }
+
+    @Test
+    void equal_servers_are_reported_with_their_response_times() throws Exception {
+        registerAtAll(master(), slave(), numbered(2));
+
+        CommandResult result = compare();
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.err()).isEmpty();
+        assertThat(result.lines()).hasSize(7);
+        assertThat(result.lines().get(0)).startsWith("SERVER ");
+        assertThat(result.lines().get(1)).matches(address(first) + " +1 +3 +4 +\\d+\\.\\d +\\d+\\.\\d");
+        assertThat(result.lines().get(4)).matches("together +1 +3 +4");
+        assertThat(result.lines().get(6)).matches("equal: 4 topics compared in \\d+ ms");
+    }
+
+    @Test
+    void empty_servers_are_equal() {
+        assertThat(compare().exitCode()).isZero();
+    }
+
+    @Test
+    void broker_known_to_only_one_server_is_one_difference() throws Exception {
+        registerAtAll(master());
+        first.register(numbered(2));
+
+        CommandResult result = compare();
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.lines())
+                .contains("b2/0 10.1.0.3:10911 is missing at " + address(second) + ", " + address(third)
+                        + "; 2 topics affected: t2a, t2b")
+                .last()
+                .asString()
+                .startsWith("1 difference: 4 topics compared in ");
+    }
+
+    @Test
+    void different_queues_permissions_and_kv_settings_are_reported() throws Exception {
+        registerAtAll(master());
+        first.register(master().counter(2).topics(new Topic("t1").queues(8), new Topic("t2"), new Topic("t3")));
+        second.request(Request.of(205).with("brokerName", "b1"));
+        third.request(Request.of(100)
+                .with("namespace", "ORDER_TOPIC_CONFIG")
+                .with("key", "t1")
+                .with("value", "b1:4"));
+        third.request(Request.of(100).with("namespace", "NS").with("key", "k").with("value", "v"));
+
+        assertThat(compare("--namespace", "NS").lines())
+                .contains(
+                        "topic t3 of b1 is missing at " + address(second) + ", " + address(third),
+                        "queues of b1: 8 to read, 8 to write at " + address(first) + "; 4 to read, 4 to write at "
+                                + address(second) + ", " + address(third) + "; 1 topic affected: t1",
+                        "permission of b1: 6 (RW) at " + address(first) + ", " + address(third) + "; 4 (R) at "
+                                + address(second) + "; 2 topics affected: t1, t2",
+                        "namespace ORDER_TOPIC_CONFIG: missing at " + address(first) + ", " + address(second)
+                                + "; 1 keys at " + address(third),
+                        "namespace NS: missing at " + address(first) + ", " + address(second) + "; 1 keys at "
+                                + address(third))
+                .last()
+                .asString()
+                .startsWith("5 differences: ");
+        assertThat(compare("--topic", "t2").lines())
+                .contains("permission of b1: 6 (RW) at " + address(first) + ", " + address(third) + "; 4 (R) at "
+                        + address(second) + "; 1 topic affected: t2");
+    }
+
+    @Test
+    void json_output_contains_all_results() throws Exception {
+        registerAtAll(master());
+        first.register(numbered(2));
+
+        JSONObject json = JSON.parseObject(compare("--json").out());
+
+        assertThat(json.getBooleanValue("equal")).isFalse();
+        assertThat(json.getIntValue("topics")).isEqualTo(4);
+        JSONObject difference = json.getJSONArray("differences").getJSONObject(0);
+        assertThat(difference.getString("kind")).isEqualTo("BROKER");
+        assertThat(difference.getJSONObject("said").getString(address(second))).isEqualTo("missing");
+        assertThat(difference.getIntValue("topics")).isEqualTo(2);
+        assertThat(difference.getList("examples", String.class)).containsExactly("t2a", "t2b");
+        assertThat(json.getJSONArray("servers").getJSONObject(0).getDoubleValue("medianMs"))
+                .isPositive();
+    }
+
+    @Test
+    void watch_ends_when_all_servers_agree() throws Exception {
+        registerAtAll(master());
+        first.register(numbered(2));
+        second.register(numbered(2));
+
+        CompletableFuture<CommandResult> watchResult =
+                CompletableFuture.supplyAsync(() -> compare("--watch", "1", "--timeout", "60"));
+        third.register(numbered(2));
+
+        assertThat(watchResult.join().exitCode()).isZero();
+    }
+
+    @Test
+    void watch_option_can_precede_the_servers() {
+        CommandResult result = CommandResult.run("compare", "--watch", address(first), address(second));
+
+        assertThat(result.err()).isEmpty();
+        assertThat(result.exitCode()).isZero();
+        assertThat(CommandResult.run("compare", "--watch", "5s", address(first)).err())
+                .startsWith("Invalid value for option '--watch': '5s' is not an int\n");
+    }
+
+    @Test
+    void different_setting_of_the_servers_is_a_difference() throws Exception {
+        registerAtAll(master());
+        first.request(Request.of(318).body("supportActingMaster=true"));
+
+        CommandResult result = compare();
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.lines())
+                .contains("setting supportActingMaster: true at " + address(first) + "; false at " + address(second)
+                        + ", " + address(third));
+    }
+
+    @Test
+    void unreachable_server_is_a_difference_but_no_reachable_server_is_an_error() throws Exception {
+        registerAtAll(master());
+        String down = "127.0.0.1:" + FreePorts.forServer();
+
+        CommandResult oneDown = CommandResult.run("compare", address(first), address(second), "--with", down);
+        CommandResult allDown = CommandResult.run("compare", down, "127.0.0.1:1");
+
+        assertThat(oneDown.exitCode()).isEqualTo(1);
+        assertThat(oneDown.out()).contains(down + " did not return any data: no response from " + down);
+        assertThat(allDown.exitCode()).isEqualTo(69);
+        assertThat(allDown.out()).contains(down + " did not return any data: no response from " + down);
+    }
+
+    @Test
+    void single_server_is_compared_with_the_local_one() {
+        assertThat(CommandResult.run("compare", address(first)).out()).contains("127.0.0.1:9876", address(first));
+        assertThat(CommandResult.run("compare", address(first) + ";" + address(second))
+                        .out())
+                .doesNotContain("127.0.0.1:9876");
+    }
+
+    @Test
+    void local_server_address_comes_from_the_settings() throws Exception {
+        registerAtAll(master());
+
+        CliInvocation.Result end = new CliInvocation(Path.of("none"))
+                .with("listenPort", first.port())
+                .run("compare", address(second));
+
+        assertThat(end.exitCode()).isZero();
+        assertThat(end.out()).contains(address(first), address(second));
+    }
+
+    @Test
+    void invalid_arguments_are_rejected() {
+        assertThat(CommandResult.run("compare"))
+                .isEqualTo(new CommandResult(
+                        1, "", "Missing required parameter: 'HOST:PORT'\nsee mqnamesrv compare --help\n"));
+        assertThat(compare("--concurrency", "0"))
+                .isEqualTo(new CommandResult(1, "", "concurrency: 0 (expected: 1..128)\n"));
+        assertThat(compare("--request-timeout", "0"))
+                .isEqualTo(new CommandResult(1, "", "--request-timeout: 0 (expected: 1..600)\n"));
+        assertThat(CommandResult.run("compare", "a\u001b[2Jb:1:x", "c:2"))
+                .isEqualTo(new CommandResult(1, "", "invalid address: a\\u001B[2Jb:1:x (expected: host:port)\n"));
+    }
+
+    @Test
+    void tls_option_connects_with_tls() throws Exception {
+        registerAtAll(master());
+
+        assertThat(compare("--tls").exitCode()).isZero();
+        await().untilAsserted(() -> assertThat(first.brokerGroups()).containsExactly("b1"));
+    }
+}

@@ -1,0 +1,150 @@
+package io.namesrv.server.daemon.cluster;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static io.namesrv.server.support.TestBroker.numbered;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.cluster.compare.PeerComparisonJob;
+import io.namesrv.server.support.CommandResult;
+import io.namesrv.server.support.Http;
+import io.namesrv.server.support.TestDaemon;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests a daemon that compares itself with other name servers in the background. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class PeerComparisonDaemonTest {
+    private static final int ADMIN = FreePorts.forServer();
+    private static final int PLAIN_ADMIN = FreePorts.forServer();
+    private static final String DOWN = "127.0.0.1:" + FreePorts.forServer();
+
+    private static final int PEER = FreePorts.forServer();
+
+    private static final int ALONE = FreePorts.forServer();
+    private static final int ALONE_ADMIN = FreePorts.forServer();
+
+    @RegisterExtension
+    final TestDaemon alone = new TestDaemon()
+            .with("listenPort", ALONE)
+            .with("adminPort", ALONE_ADMIN)
+            .with("comparePeers", "127.0.0.1:" + ALONE);
+
+    @RegisterExtension
+    final TestDaemon peer = new TestDaemon().with("listenPort", PEER).with("adminPort", PLAIN_ADMIN);
+
+    @RegisterExtension
+    final TestDaemon comparing = new TestDaemon()
+            .with("adminPort", ADMIN)
+            .with("comparePeers", "127.0.0.1:" + PEER + ";" + DOWN)
+            .with("comparePeersIntervalSeconds", 10);
+
+    @Test
+    void differences_are_reported_by_the_http_api_and_as_metrics() throws Exception {
+        Http http = new Http(ADMIN);
+        comparing.register(master(), numbered(2));
+        peer.register(master());
+        assertThat(http.get("/api/v1/compare").statusCode()).isEqualTo(503);
+        assertThat(http.get("/metrics").body())
+                .contains("rocketmq_namesrv_compare_last_success_seconds{peer=\"" + DOWN + "\"} 0.0")
+                .doesNotContain("rocketmq_namesrv_compare_differences{");
+
+        await().atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> http.get("/api/v1/compare").statusCode() == 200);
+
+        assertThat(CommandResult.run("doctor", "--admin", "127.0.0.1:" + ADMIN).lines())
+                .contains(
+                        "  b2: {0=10.1.0.3:10911} in cluster c1 at 127.0.0.1:" + comparing.port()
+                                + "; missing at 127.0.0.1:" + PEER,
+                        "peer_brokers_differ    1 finding",
+                        "peer_settings_differ   skipped: " + DOWN + " returned no data");
+        JSONObject page = http.json("/api/v1/compare");
+        assertThat(page.getBooleanValue("equal")).isFalse();
+        assertThat(page.getLongValue("ageMs")).isNotNegative();
+        assertThat(page.getString("at")).matches("\\d{4}-.*Z");
+        assertThat(page.getJSONArray("differences").toString())
+                .contains("b2/0 10.1.0.3:10911 is missing at 127.0.0.1:" + PEER + "; 2 topics affected: t2a, t2b")
+                .contains(DOWN + " did not return any data");
+        assertThat(http.get("/metrics").body())
+                .contains("rocketmq_namesrv_compare_differences{peer=\"127.0.0.1:" + PEER + "\"} 1.0")
+                .contains("rocketmq_namesrv_compare_failures_total{peer=\"127.0.0.1:" + PEER + "\"} 0.0")
+                .contains("rocketmq_namesrv_compare_differences{peer=\"" + DOWN + "\"} 1.0")
+                .containsPattern("rocketmq_namesrv_compare_failures_total\\{peer=\"" + DOWN + "\"} [1-9]")
+                .contains("rocketmq_namesrv_compare_last_success_seconds{peer=\"" + DOWN + "\"} 0.0");
+    }
+
+    @Test
+    void daemon_that_is_its_only_peer_explains_why_it_has_no_comparison() throws Exception {
+        Http http = new Http(ALONE_ADMIN);
+
+        assertThat(http.get("/api/v1/compare").statusCode()).isEqualTo(404);
+        assertThat(http.json("/api/v1/compare").getJSONObject("error"))
+                .containsEntry("message", "comparePeers is empty or contains only this name server");
+    }
+
+    @Test
+    void daemon_without_peers_has_no_comparison_and_explains_how_to_enable_it() throws Exception {
+        Http http = new Http(PLAIN_ADMIN);
+
+        JSONObject error = http.json("/api/v1/compare").getJSONObject("error");
+
+        assertThat(http.get("/api/v1/compare").statusCode()).isEqualTo(404);
+        assertThat(error.getString("code")).isEqualTo("no_peers");
+        assertThat(error.getString("hint")).contains("comparePeers");
+        assertThat(http.get("/metrics").body()).doesNotContain("rocketmq_namesrv_compare_");
+    }
+
+    @Test
+    void differences_disappear_when_the_peers_agree_again() throws Exception {
+        comparing.register(master());
+        try (PeerComparisonJob job = new PeerComparisonJob(
+                List.of("127.0.0.1:" + PEER),
+                Duration.ofMillis(20),
+                "0.0.0.0",
+                comparing::port,
+                Optional::empty,
+                Optional.empty(),
+                Clock.systemUTC())) {
+            job.start();
+            await().atMost(Duration.ofSeconds(30)).until(() -> differences(job).equals(Optional.of(1L)));
+
+            peer.register(master());
+
+            await().atMost(Duration.ofSeconds(30)).until(() -> differences(job).equals(Optional.of(0L)));
+            assertThat(job.latest().orElseThrow().equal()).isTrue();
+            assertThat(Thread.getAllStackTraces().keySet())
+                    .filteredOn(thread -> thread.getName().startsWith("namesrv-compare-"))
+                    .anyMatch(thread -> thread.getPriority() == Thread.MIN_PRIORITY);
+        }
+    }
+
+    private Optional<Long> differences(PeerComparisonJob job) {
+        return job.peers().get("127.0.0.1:" + PEER).differences();
+    }
+
+    @Test
+    void list_with_only_the_own_address_starts_no_comparison() {
+        try (PeerComparisonJob job = new PeerComparisonJob(
+                List.of("127.0.0.1:" + comparing.port()),
+                Duration.ofMillis(1),
+                "127.0.0.1",
+                comparing::port,
+                Optional::empty,
+                Optional.empty(),
+                Clock.systemUTC())) {
+            job.start();
+
+            assertThat(job.isEnabled()).isFalse(); // so /api/v1/compare returns 404 and not 503
+            assertThat(job.latest()).isEmpty();
+        }
+    }
+}

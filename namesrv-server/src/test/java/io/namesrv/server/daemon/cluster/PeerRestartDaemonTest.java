@@ -1,0 +1,385 @@
+package io.namesrv.server.daemon.cluster;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static io.namesrv.server.support.TestBroker.numbered;
+import static io.namesrv.server.support.TestBroker.slave;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.server.cluster.bootstrap.PeerBootstrap;
+import io.namesrv.server.support.FakeNamesrv;
+import io.namesrv.server.support.LogLines;
+import io.namesrv.server.support.OlderPeer;
+import io.namesrv.server.support.Reply;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestBroker.Topic;
+import io.namesrv.server.support.TestDaemon;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the restart of a daemon that has both a snapshot and peers. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class PeerRestartDaemonTest {
+    private static final Request DRAIN = Request.of(205).with("brokerName", "b1");
+    private static final Request UNDO = Request.of(327).with("brokerName", "b1");
+
+    @RegisterExtension
+    final TestDaemon peer = newDaemon();
+
+    @RegisterExtension
+    final TestDaemon otherPeer = newDaemon();
+
+    @RegisterExtension
+    final TestDaemon daemon = newDaemon();
+
+    private static TestDaemon newDaemon() {
+        return new TestDaemon()
+                .with("routeSnapshotEnable", true)
+                .with("supportActingMaster", true)
+                .with("permWipeSticky", true);
+    }
+
+    private static String address(TestDaemon server) {
+        return "127.0.0.1:" + server.port();
+    }
+
+    private void restartBeside(String... peers) throws Exception {
+        daemon.with("bootstrapPeers", String.join(";", peers)).restart();
+    }
+
+    private void registerAtBoth(TestBroker... brokers) throws IOException {
+        peer.register(brokers);
+        daemon.register(brokers);
+    }
+
+    private void disableStickyDrains() throws Exception {
+        peer.with("permWipeSticky", false).restart();
+        daemon.with("permWipeSticky", false).restart();
+    }
+
+    private static Map<String, Reply> routes(TestDaemon server) throws IOException {
+        Map<String, Reply> routes = new TreeMap<>();
+        for (String topic : server.routes().allTopicList()) {
+            routes.put(topic, server.request(Request.of(105).with("topic", topic)));
+        }
+        routes.put("", server.request(Request.of(106)));
+        return routes;
+    }
+
+    /** Asserts that the routes equal those of the peer, before and after the live brokers register again. */
+    private void assertRoutesEqualThoseOfThePeer(TestBroker... liveBrokers) throws IOException {
+        assertThat(routes(daemon)).as("after the start").isEqualTo(routes(peer));
+        registerAtBoth(liveBrokers);
+        assertThat(routes(daemon)).as("after the registrations").isEqualTo(routes(peer));
+    }
+
+    private int perm() {
+        return daemon.controller().route("t1").orElseThrow().queueDatas().get(0).perm();
+    }
+
+    private static void put(TestDaemon server, String key, String value) throws IOException {
+        Request put = Request.of(100).with("namespace", "n").with("key", key).with("value", value);
+        assertThat(server.request(put)).isEqualTo(Reply.SUCCESS);
+    }
+
+    /** Promotes a slave, removes a group and drains another one at the peer. Returns the live brokers. */
+    private TestBroker[] changeOnlyThePeer() throws IOException {
+        registerAtBoth(master(), slave(), numbered(5), numbered(6));
+        peer.request(master().unregister());
+        peer.register(slave().id(0));
+        peer.request(numbered(5).unregister());
+        peer.request(DRAIN.with("brokerName", "b6"));
+        return new TestBroker[] {slave().id(0), numbered(6)};
+    }
+
+    @Test
+    void peer_replaces_an_outdated_snapshot() throws Exception {
+        TestBroker[] liveBrokers = changeOnlyThePeer();
+
+        restartBeside(address(peer));
+
+        assertRoutesEqualThoseOfThePeer(liveBrokers);
+        assertThat(routes(daemon).get("t6a").body()).contains("\"perm\":4");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void older_peer_replaces_an_outdated_snapshot(OlderPeer version) throws Exception {
+        disableStickyDrains();
+        changeOnlyThePeer();
+
+        try (FakeNamesrv older = version.relaying(peer)) {
+            restartBeside(older.address());
+        }
+
+        assertThat(routes(daemon)).isEqualTo(routes(peer));
+    }
+
+    @Test
+    void drain_that_is_not_sticky_ends_with_the_first_registration() throws Exception {
+        disableStickyDrains();
+        registerAtBoth(master());
+        peer.request(DRAIN);
+        restartBeside(address(peer));
+        assertThat(perm()).isEqualTo(4);
+
+        peer.request(master().unregister());
+
+        registerAtBoth(master());
+        assertThat(routes(daemon)).isEqualTo(routes(peer));
+        assertThat(perm()).isEqualTo(6);
+    }
+
+    @Test
+    void declared_permissions_and_changes_by_operators_stay_separate() throws Exception {
+        disableStickyDrains();
+        TestBroker drained = master().topics(new Topic("t1"), new Topic("readOnly").perm(4));
+        registerAtBoth(drained);
+        peer.request(DRAIN);
+        restartBeside(address(peer));
+
+        peer.request(UNDO);
+        daemon.request(UNDO);
+
+        assertRoutesEqualThoseOfThePeer(drained);
+    }
+
+    @Test
+    void acting_master_keeps_its_id_and_its_declared_permission() throws Exception {
+        TestBroker master = master().with("enableActingMaster", true).with("__ZONE_NAME", "z1");
+        TestBroker slave = slave().with("enableActingMaster", true).with("__ZONE_NAME", "z2");
+        registerAtBoth(master, slave);
+        peer.request(master.unregister());
+
+        restartBeside(address(peer));
+
+        assertRoutesEqualThoseOfThePeer(slave);
+        registerAtBoth(master);
+        assertThat(routes(daemon)).isEqualTo(routes(peer));
+        assertThat(perm()).isEqualTo(6);
+    }
+
+    @Test
+    void topics_that_changed_at_the_peer_replace_those_of_the_snapshot() throws Exception {
+        registerAtBoth(master());
+        TestBroker changed = master().counter(2)
+                .topics(new Topic("t1").queues(8), new Topic("t3"))
+                .queueMapping("{\"topic\":\"t1\",\"bname\":\"b1\",\"totalQueues\":1,\"currIdMap\":{\"0\":0}}");
+        peer.register(changed);
+        peer.request(Request.of(216).with("topic", "t2"));
+
+        restartBeside(address(peer));
+
+        assertRoutesEqualThoseOfThePeer(changed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void drain_that_was_undone_at_the_peer_ends(boolean sticky) throws Exception {
+        if (!sticky) {
+            disableStickyDrains();
+        }
+        registerAtBoth(master());
+        peer.request(DRAIN);
+        daemon.request(DRAIN);
+        peer.request(UNDO);
+
+        restartBeside(address(peer));
+
+        assertRoutesEqualThoseOfThePeer(master());
+        assertThat(perm()).isEqualTo(6);
+    }
+
+    @ParameterizedTest
+    @NullSource
+    @EnumSource
+    void sticky_drain_stays_if_the_peer_never_had_it(OlderPeer version) throws Exception {
+        registerAtBoth(master());
+        daemon.request(DRAIN);
+        put(peer, "unrelated", "1");
+
+        try (FakeNamesrv older = version == null ? null : version.relaying(peer)) {
+            restartBeside(older == null ? address(peer) : older.address());
+        }
+
+        assertThat(perm()).isEqualTo(4);
+    }
+
+    @Test
+    void peer_that_was_down_does_not_revert_the_changes_that_it_has_missed() throws Exception {
+        for (TestDaemon server : List.of(peer, daemon)) {
+            put(server, "changed", "old");
+            put(server, "deleted", "old");
+        }
+        peer.stop();
+        Files.setLastModifiedTime(
+                peer.home().resolve("namesrv/kvConfig.json"),
+                FileTime.from(Instant.now().minusSeconds(60)));
+        put(daemon, "changed", "new");
+        daemon.request(Request.of(102).with("namespace", "n").with("key", "deleted"));
+        daemon.request(DRAIN);
+        peer.restart();
+        registerAtBoth(master());
+
+        restartBeside(address(peer));
+
+        assertThat(daemon.controller().kvConfig().getKVListByNamespace("n")).contains(Map.of("changed", "new"));
+        assertThat(perm()).isEqualTo(4);
+    }
+
+    @Test
+    void drain_is_loaded_from_a_peer_whose_brokers_have_all_stopped() throws Exception {
+        registerAtBoth(master());
+        peer.request(master().unregister());
+        peer.request(DRAIN);
+
+        restartBeside(address(peer));
+        daemon.register(master());
+
+        assertThat(perm()).isEqualTo(4);
+    }
+
+    @Test
+    void peer_without_a_topic_list_still_corrects_the_brokers_of_the_snapshot() throws Exception {
+        peer.with("enableAllTopicList", false).restart();
+        changeOnlyThePeer();
+
+        restartBeside(address(peer));
+
+        assertThat(routes(daemon)).isEqualTo(routes(peer));
+    }
+
+    @Test
+    void key_values_of_the_peer_win_and_own_keys_stay() throws Exception {
+        registerAtBoth(master());
+        put(daemon, "own", "1");
+        put(daemon, "changed", "old");
+        put(peer, "changed", "new");
+        put(peer, "added", "2");
+
+        restartBeside(address(peer));
+
+        assertThat(daemon.controller().kvConfig().all())
+                .isEqualTo(Map.of("n", Map.of("own", "1", "changed", "new", "added", "2")));
+    }
+
+    @Test
+    void peer_without_confirmed_brokers_changes_nothing() throws Exception {
+        peer.register(numbered(5));
+        put(peer, "changed", "old");
+        peer.restart();
+        daemon.register(master());
+        put(daemon, "changed", "new");
+        daemon.request(DRAIN);
+        Map<String, Reply> expected = routes(daemon);
+
+        restartBeside(address(peer));
+
+        assertThat(routes(daemon)).isEqualTo(expected);
+        assertThat(daemon.controller().kvConfig().getKVConfig("n", "changed")).contains("new");
+    }
+
+    @ParameterizedTest
+    @NullSource
+    @EnumSource
+    void peer_that_has_just_started_removes_no_routes(OlderPeer version) throws Exception {
+        daemon.register(IntStream.range(2, 50).mapToObj(TestBroker::numbered).toArray(TestBroker[]::new));
+        daemon.register(master(), slave());
+        peer.register(slave());
+        Map<String, Reply> expected = routes(daemon);
+
+        try (FakeNamesrv older = version == null ? null : version.relaying(peer)) {
+            restartBeside(older == null ? address(peer) : older.address());
+        }
+
+        assertThat(routes(daemon)).isEqualTo(expected);
+    }
+
+    @Test
+    void snapshot_wins_over_the_provisional_brokers_of_the_peer() throws Exception {
+        peer.register(master(), slave(), numbered(5));
+        peer.restart();
+        peer.register(numbered(5));
+        daemon.register(slave().id(0).topics(new Topic("t1").queues(8), new Topic("t2"), new Topic("t3")), numbered(5));
+        Map<String, Reply> expected = routes(daemon);
+
+        restartBeside(address(peer));
+
+        assertThat(routes(daemon)).isEqualTo(expected);
+    }
+
+    @Test
+    void peer_that_most_brokers_do_not_know_removes_only_the_brokers_that_have_left_it() throws Exception {
+        FakeMonotonicClock clock = new FakeMonotonicClock();
+        peer.with(clock).restart();
+        registerAtBoth(numbered(7));
+        peer.request(numbered(7).unregister());
+        clock.advance(600_000);
+        registerAtBoth(master());
+        daemon.register(numbered(5), numbered(6));
+
+        restartBeside(address(peer));
+
+        assertThat(daemon.brokerGroups()).containsExactly("b1", "b5", "b6");
+    }
+
+    @Test
+    void removal_is_passed_on_by_a_peer_that_has_restarted() throws Exception {
+        registerAtBoth(master(), numbered(5));
+        peer.request(numbered(5).unregister());
+        otherPeer.with("bootstrapPeers", address(peer)).restart();
+        otherPeer.register(master());
+
+        restartBeside(address(otherPeer));
+
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+    }
+
+    @Test
+    void transfer_that_fails_halfway_falls_back_to_the_next_peer_or_the_snapshot() throws Exception {
+        registerAtBoth(master());
+        Map<String, Reply> saved = routes(daemon);
+        peer.register(numbered(5));
+        otherPeer.register(master(), numbered(6), numbered(7));
+        try (FakeNamesrv failing = FakeNamesrv.unresponsive()
+                .respondWith(request -> "t6a".equals(request.extField("topic"))
+                        ? CompletableFuture.completedFuture(RemotingCommand.error(2, "busy"))
+                        : OlderPeer.APACHE_5.respond(otherPeer, request))) {
+            restartBeside(failing.address());
+            assertThat(routes(daemon)).isEqualTo(saved);
+
+            restartBeside(failing.address(), address(peer));
+            assertThat(routes(daemon)).isEqualTo(routes(peer));
+        }
+    }
+
+    @Test
+    void start_with_a_snapshot_does_not_wait_for_the_request_timeout() throws Exception {
+        daemon.register(master());
+        try (FakeNamesrv silent = FakeNamesrv.unresponsive();
+                LogLines log = new LogLines(PeerBootstrap.class)) {
+            restartBeside(silent.address());
+
+            assertThat(log.lines())
+                    .contains("INFO bootstrap peer skipped peer=" + silent.address() + " reason=no response in time");
+        }
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+    }
+}

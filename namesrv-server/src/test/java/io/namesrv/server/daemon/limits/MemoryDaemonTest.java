@@ -1,0 +1,51 @@
+package io.namesrv.server.daemon.limits;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.server.support.Reply;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestDaemon;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests which requests are rejected while memory is low. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class MemoryDaemonTest {
+    private static final Request CLUSTERS = Request.of(106);
+    private static final Request PUT =
+            Request.of(100).with("namespace", "ns").with("key", "k").with("value", "v");
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon();
+
+    @Test
+    void only_lists_and_admin_requests_are_rejected_while_memory_is_low() throws Exception {
+        daemon.register(master());
+
+        daemon.internals().setMemoryPressure(true);
+        List<Request> bulk = List.of(CLUSTERS, PUT, Request.of(206), Request.of(319));
+        for (Request request : bulk) {
+            assertThat(daemon.request(request))
+                    .isEqualTo(Reply.error(
+                            2, "[OVERLOAD]system busy, requests of this type are rejected because memory is low"));
+        }
+        daemon.register(master());
+        assertThat(daemon.request(Request.of(105).with("topic", "t1")).code()).isZero();
+        assertThat(daemon.request(master().heartbeat())).isEqualTo(Reply.SUCCESS);
+        daemon.internals().setMemoryPressure(false);
+
+        assertThat(bulk)
+                .allSatisfy(
+                        request -> assertThat(daemon.request(request).code()).isZero());
+        assertThat(Map.of(
+                        "k",
+                        daemon.request(Request.of(101).with("namespace", "ns").with("key", "k"))
+                                .code()))
+                .isEqualTo(Map.of("k", 0));
+    }
+}

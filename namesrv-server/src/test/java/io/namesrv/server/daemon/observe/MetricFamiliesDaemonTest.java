@@ -1,0 +1,232 @@
+package io.namesrv.server.daemon.observe;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static io.namesrv.server.support.TestBroker.numbered;
+import static io.namesrv.server.support.TestBroker.slave;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.observe.metrics.AlertRules;
+import io.namesrv.server.observe.metrics.GrafanaBoard;
+import io.namesrv.server.observe.metrics.MetricFamily;
+import io.namesrv.server.observe.metrics.SampleLine;
+import io.namesrv.server.observe.metrics.ScrapedPage;
+import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.Http;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestBroker.Topic;
+import io.namesrv.server.support.TestDaemon;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the names, types and labels of all metric families in both formats, and metrics that are rarely above 0. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class MetricFamiliesDaemonTest {
+    private static final int PORT = FreePorts.forServer();
+    private static final String PREFIX = "rocketmq_namesrv_";
+
+    /** The name, type and labels of each metric. Dashboards and alert rules depend on them. */
+    private static final List<String> FAMILIES = List.of(
+            "admin_requests_total counter [status]",
+            "answer_cache_total counter [result]",
+            "broker_count gauge []",
+            "broker_last_seen_age_seconds gauge [broker, broker_id, cluster]",
+            "broker_last_seen_max_age_seconds gauge []",
+            "broker_provisional_count gauge []",
+            "broker_state_count gauge [state]",
+            "build_info gauge [commit, java, version]",
+            "bytes_total counter [direction]",
+            "check_findings gauge [check]",
+            "cluster_count gauge []",
+            "connections gauge []",
+            "connections_by_kind gauge [kind]",
+            "connections_closed_total counter [reason]",
+            "connections_opened_total counter []",
+            "evictions_total counter [reason]",
+            "group_count gauge []",
+            "job_failures_total counter [job]",
+            "log_events_dropped_total counter []",
+            "outbound_pending_bytes gauge []",
+            "queue_capacity gauge [lane]",
+            "queue_rejected_total counter [lane]",
+            "queue_size gauge [lane]",
+            "queue_wait_seconds histogram [lane]",
+            "ready gauge []",
+            "register_refused_total counter [reason]",
+            "request_seconds histogram [type]",
+            "requests_total counter [code, result, type]",
+            "route_changes_total counter [kind]",
+            "route_waiters gauge []",
+            "rt_total counter [type]",
+            "scan_age_seconds gauge []",
+            "snapshot_bytes gauge []",
+            "snapshot_enabled gauge []",
+            "snapshot_errors_total counter []",
+            "snapshot_last_success_seconds gauge []",
+            "snapshot_load_seconds gauge []",
+            "snapshot_write_seconds gauge []",
+            "start_time_seconds gauge []",
+            "topic_count gauge []",
+            "up gauge []");
+
+    private static final List<String> JVM_FAMILIES = List.of(
+            "jvm_buffer_pool_used_bytes gauge [pool]",
+            "jvm_gc_collection_seconds summary [gc]",
+            "jvm_memory_used_bytes gauge [area]",
+            "jvm_threads_current gauge []",
+            "process_cpu_seconds_total counter []",
+            "process_max_fds gauge []",
+            "process_open_fds gauge []",
+            "process_resident_memory_bytes gauge []",
+            "process_start_time_seconds gauge []");
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon()
+            .with("metricsPort", PORT)
+            .with("metricsPerBroker", true)
+            .with("routeSnapshotEnable", true);
+
+    /** Scrapes the metrics over a new connection, because some tests restart the daemon. */
+    private static String scrape(String... headers) throws Exception {
+        return new Http(PORT).get("/metrics", headers).body();
+    }
+
+    private ScrapedPage text() throws Exception {
+        return ScrapedPage.text(scrape());
+    }
+
+    private ScrapedPage openMetrics() throws Exception {
+        return ScrapedPage.openMetrics(scrape("Accept", "application/openmetrics-text; version=1.0.0"));
+    }
+
+    /** Returns the samples of the daemon's own families, by name and labels and without the common prefix. */
+    private Map<String, Double> samples() throws Exception {
+        return text().families().values().stream()
+                .filter(family -> family.name().startsWith(PREFIX))
+                .flatMap(family -> family.samples().stream())
+                .collect(Collectors.toMap(sample -> sample.series().substring(PREFIX.length()), SampleLine::value));
+    }
+
+    private static void assertAllFamilies(ScrapedPage page) {
+        List<String> own = page.families().values().stream()
+                .filter(family -> family.seriesName().startsWith(PREFIX))
+                .map(family -> describe(family).substring(PREFIX.length()))
+                .toList();
+        List<String> others = page.families().values().stream()
+                .map(MetricFamiliesDaemonTest::describe)
+                .toList();
+        assertThat(own).containsExactlyInAnyOrderElementsOf(FAMILIES);
+        assertThat(others).containsAll(JVM_FAMILIES);
+    }
+
+    private static String describe(MetricFamily family) {
+        return family.seriesName() + " " + family.type() + " " + family.labels();
+    }
+
+    @Test
+    void both_formats_have_the_same_families() throws Exception {
+        daemon.register(master());
+
+        assertAllFamilies(text());
+        assertAllFamilies(openMetrics());
+    }
+
+    @Test
+    void dashboard_and_alert_rules_use_existing_metrics(@TempDir Path directory) throws Exception {
+        Path views = Files.writeString(directory.resolve("views.yml"), "views: []");
+        daemon.with("addressViewsFile", views).restart();
+        Set<String> names = text().families().values().stream()
+                .flatMap(family -> family.samples().stream())
+                .map(SampleLine::name)
+                .collect(Collectors.toSet());
+        names.add("rocketmq_namesrv_compare_differences"); // exists only with peers, see PeerComparisonDaemonTest
+
+        assertThat(names).containsAll(AlertRules.seriesNames()).containsAll(GrafanaBoard.seriesNames());
+        assertThat(GrafanaBoard.seriesNames())
+                .hasSizeGreaterThan(30)
+                .contains("rocketmq_namesrv_request_seconds_bucket", "process_open_fds");
+        assertThat(AlertRules.seriesNames()).contains("rocketmq_namesrv_queue_capacity", "process_max_fds");
+    }
+
+    @Test
+    void each_broker_has_a_series_if_enabled() throws Exception {
+        daemon.register(master(), slave(), numbered(2).cluster("c \\2"));
+
+        assertThat(samples())
+                .containsKeys(
+                        "broker_last_seen_age_seconds{broker=b1, broker_id=0, cluster=c1}",
+                        "broker_last_seen_age_seconds{broker=b1, broker_id=1, cluster=c1}",
+                        "broker_last_seen_age_seconds{broker=b2, broker_id=0, cluster=c \\2}")
+                .hasEntrySatisfying(
+                        "broker_last_seen_age_seconds{broker=b1, broker_id=0, cluster=c1}",
+                        age -> assertThat(age).isBetween(0.0, 60.0));
+    }
+
+    @Test
+    void rejected_registrations_are_counted_by_reason() throws Exception {
+        daemon.register(master().stateVersion(5));
+
+        daemon.request(master().addr(TestBroker.SLAVE_ADDR).stateVersion(4).register());
+        daemon.request(numbered(2).topics(new Topic("t1")).register());
+        daemon.request(numbered(3).register().with("bodyCrc32", 1));
+        daemon.request(numbered(4).register().with("brokerAddr", ""));
+        daemon.request(numbered(5).register().with("brokerId", "none"));
+
+        await().untilAsserted(() -> assertThat(samples())
+                .containsEntry("register_refused_total{reason=state_version}", 1.0)
+                .containsEntry("register_refused_total{reason=single_topic}", 1.0)
+                .containsEntry("register_refused_total{reason=crc}", 1.0)
+                .containsEntry("register_refused_total{reason=invalid}", 2.0));
+    }
+
+    @Test
+    void snapshot_sizes_and_times_are_measured() throws Exception {
+        assertThat(samples())
+                .containsEntry("snapshot_enabled{}", 1.0)
+                .containsEntry("snapshot_load_seconds{}", 0.0)
+                .containsEntry("snapshot_write_seconds{}", 0.0);
+        daemon.register(master());
+
+        await().untilAsserted(
+                        () -> assertThat(samples().get("snapshot_bytes{}")).isPositive());
+        daemon.restart();
+
+        assertThat(samples().get("snapshot_load_seconds{}")).isPositive();
+        await().untilAsserted(() ->
+                assertThat(samples().get("snapshot_write_seconds{}")).isPositive());
+        assertThat(samples().get("snapshot_bytes{}")).isPositive();
+    }
+
+    @Test
+    void watchers_and_connections_are_counted() throws Exception {
+        daemon.register(master());
+        Request route = Request.of(105).with("topic", "t1");
+        String version =
+                daemon.request(route.with("routeVersion", "0")).fields().get("routeVersion");
+
+        try (DaemonConnection peer = daemon.connect()) {
+            peer.send(route.with("routeVersion", version).with("routeWaitMillis", "30000"));
+
+            await().untilAsserted(() -> assertThat(samples())
+                    .containsEntry("route_waiters{}", 1.0)
+                    .containsEntry("connections_opened_total{}", 2.0));
+        }
+
+        await().untilAsserted(() -> assertThat(samples())
+                .containsEntry("route_waiters{}", 0.0)
+                .containsEntry("connections{}", 1.0)
+                .containsEntry("connections_closed_total{reason=peer}", 1.0)
+                .containsEntry("queue_capacity{lane=liveness}", 10000.0));
+    }
+}

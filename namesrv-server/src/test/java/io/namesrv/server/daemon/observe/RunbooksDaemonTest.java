@@ -1,0 +1,61 @@
+package io.namesrv.server.daemon.observe;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.cli.CliInvocation;
+import io.namesrv.server.cli.CliInvocation.Result;
+import io.namesrv.server.observe.metrics.AlertRules;
+import io.namesrv.server.support.TestDaemon;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests that each alert has a runbook and that the commands in the runbooks work. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class RunbooksDaemonTest {
+    private static final int PORT = FreePorts.forServer();
+    private static final String COMMAND = "    mqnamesrv ";
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with("adminPort", PORT);
+
+    private static List<String> lines() throws IOException {
+        return Files.readAllLines(Path.of(System.getProperty("basedir", "."), "../docs/runbooks.md"));
+    }
+
+    @Test
+    void each_alert_has_a_runbook() throws Exception {
+        assertThat(lines())
+                .filteredOn(line -> line.startsWith("## "))
+                .map(line -> line.substring(3))
+                .containsExactlyInAnyOrderElementsOf(AlertRules.names());
+    }
+
+    @Test
+    void runbook_commands_succeed_with_a_healthy_daemon() throws Exception {
+        daemon.register(master());
+        List<String> commands = lines().stream()
+                .filter(line -> line.startsWith(COMMAND))
+                .map(line -> line.substring(COMMAND.length()))
+                .map(line -> line.replace("ns1:9876", "127.0.0.1:" + daemon.port()))
+                .map(line -> line.replace("ns2:9876", "localhost:" + daemon.port()))
+                .distinct()
+                .toList();
+        assertThat(commands).hasSizeGreaterThan(10);
+
+        for (String command : commands) {
+            Result result =
+                    new CliInvocation(daemon.home()).with("adminPort", PORT).run(command.split(" +", -1));
+
+            assertThat(result.err()).as(command).isEmpty();
+            assertThat(result.exitCode()).as(command + "\n" + result.out()).isZero();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.namesrv.server.daemon.registration;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static io.namesrv.server.support.TestBroker.numbered;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.server.route.liveness.PauseMonitor;
+import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.Reply;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestDaemon;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.slf4j.LoggerFactory;
+
+/** Tests that a pause of the daemon itself does not remove brokers. The test controls the clock. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class PauseDaemonTest {
+    private static final Request ROUTE = Request.of(105).with("topic", "t1");
+
+    private final FakeMonotonicClock ticker = new FakeMonotonicClock();
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with(ticker);
+
+    @Test
+    void pause_removes_no_broker_and_dead_brokers_expire_after_it() throws Exception {
+        daemon.register(master());
+        ticker.pause(150_000);
+        daemon.internals().scanNow();
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+
+        ticker.advance(120_000 + 30_000);
+        daemon.internals().scanNow();
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+        ticker.advance(5_000);
+        daemon.internals().scanNow();
+
+        assertThat(daemon.brokerGroups()).isEmpty();
+        assertThat(daemon.internals().pauses()).isEqualTo(1);
+    }
+
+    @Test
+    void broker_that_disconnects_during_a_pause_stays_until_the_grace_period_ends() throws Exception {
+        DaemonConnection lost = daemon.connect();
+        DaemonConnection returning = daemon.connect();
+        TestDaemon.register(lost, numbered(1));
+        TestDaemon.register(returning, numbered(2));
+        ticker.pause(10_000);
+
+        lost.close();
+        returning.close();
+        await().until(() ->
+                daemon.request(numbered(1).queryDataVersion()).equals(Reply.SUCCESS.with("changed", "true")));
+        await().until(() ->
+                daemon.request(numbered(2).queryDataVersion()).equals(Reply.SUCCESS.with("changed", "true")));
+        assertThat(daemon.request(Request.of(105).with("topic", "t1a")).code()).isZero();
+        daemon.register(numbered(2));
+        ticker.advance(60_000);
+        daemon.request(numbered(2).heartbeat());
+        daemon.internals().scanNow();
+
+        assertThat(daemon.brokerGroups()).containsExactly("b2");
+    }
+
+    @Test
+    void broker_is_removed_with_its_connection_after_the_grace_period() throws Exception {
+        DaemonConnection peer = daemon.connect();
+        TestDaemon.register(peer, master());
+        ticker.pause(10_000);
+        daemon.internals().tick();
+        ticker.advance(31_000);
+
+        peer.close();
+
+        daemon.awaitGroupRemoved("b1");
+        assertThat(daemon.request(ROUTE).code()).isEqualTo(17);
+    }
+
+    @Test
+    void pause_is_logged_once_with_its_length() throws Exception {
+        Logger log = (Logger) LoggerFactory.getLogger(PauseMonitor.class);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        log.addAppender(lines);
+        try {
+            ticker.pause(7_000);
+            daemon.internals().tick();
+            ticker.advance(60_000);
+        } finally {
+            log.detachAppender(lines);
+        }
+
+        assertThat(lines.list)
+                .singleElement()
+                .satisfies(line -> assertThat(line.getLevel()).isEqualTo(Level.WARN))
+                .satisfies(line -> assertThat(line.getFormattedMessage()).contains("pauseMs=7000 pauses=1 "));
+    }
+}

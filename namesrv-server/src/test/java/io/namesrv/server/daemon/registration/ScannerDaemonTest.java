@@ -1,0 +1,127 @@
+package io.namesrv.server.daemon.registration;
+
+import static io.namesrv.server.support.TestBroker.numbered;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.awaitility.Awaitility.await;
+
+import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestDaemon;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests the scanner for expired brokers when it fails and when it is suspended. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class ScannerDaemonTest {
+    private final FakeMonotonicClock ticker = new FakeMonotonicClock();
+    private volatile Runnable scannerFault = () -> {};
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with(this::readClock).with("scanNotActiveBrokerInterval", 5);
+
+    @BeforeEach
+    void connectClock() {
+        ticker.setTickTask(daemon.internals()::tick);
+    }
+
+    /** Each scan reads the clock, so a clock that throws on the scanner's thread makes the scan fail. */
+    private long readClock() {
+        if (Thread.currentThread().getName().startsWith("namesrv-scan")) {
+            scannerFault.run();
+        }
+        return ticker.millis();
+    }
+
+    @Test
+    void scanner_continues_after_any_error() throws Exception {
+        AtomicInteger scans = new AtomicInteger();
+        scannerFault = () -> {
+            switch (scans.incrementAndGet()) {
+                case 1 -> throw new IllegalStateException("an exception");
+                case 2 -> throw new StackOverflowError("an error");
+                case 3 -> throw new OutOfMemoryError("simulated");
+                default -> {}
+            }
+        };
+        daemon.register(numbered(1));
+        await().until(() -> scans.get() > 3);
+
+        ticker.advance(121_000);
+
+        daemon.awaitGroupRemoved("b1");
+        assertThat(daemon.fatalErrors()).isEmpty();
+    }
+
+    @Test
+    void scanner_that_never_completes_a_scan_is_a_fatal_error() throws Exception {
+        scannerFault = () -> {
+            throw new IllegalStateException("each time");
+        };
+
+        await().pollInterval(Duration.ofMillis(20)).until(() -> {
+            ticker.advance(1_000);
+            return !daemon.fatalErrors().isEmpty();
+        });
+
+        assertThat(daemon.fatalErrors()).containsExactly("expired broker scanner");
+        assertThat(daemon.internals().scanAgeMillis()).isGreaterThan(10_000);
+    }
+
+    @Test
+    void connection_stays_open_if_the_evicted_broker_has_registered_on_it_again() throws Exception {
+        daemon.register(numbered(1));
+        AtomicBoolean evicted = new AtomicBoolean();
+        daemon.internals().onRouteChange(() -> {
+            if (!evicted.getAndSet(true)) {
+                assertThatNoException().isThrownBy(() -> daemon.register(numbered(1)));
+            }
+        });
+
+        ticker.advance(121_000);
+        daemon.internals().scanNow();
+
+        assertThat(evicted).isTrue();
+        assertThat(daemon.request(numbered(1).queryDataVersion()).fields()).containsEntry("changed", "false");
+    }
+
+    @Test
+    void eviction_brake_delays_the_removal_of_most_brokers_by_thirty_seconds() throws Exception {
+        assertThat(daemon.request(Request.of(318).body("evictionBrake=true")).code())
+                .isZero();
+        for (int i = 1; i <= 4; i++) {
+            daemon.register(numbered(i));
+        }
+        ticker.advance(119_000);
+        daemon.request(numbered(4).heartbeat());
+        ticker.advance(2_000);
+
+        daemon.internals().scanNow();
+        assertThat(daemon.brokerGroups()).hasSize(4);
+        ticker.advance(29_000);
+        daemon.internals().scanNow();
+        assertThat(daemon.brokerGroups()).hasSize(4);
+        ticker.advance(2_000);
+        daemon.internals().scanNow();
+
+        assertThat(daemon.brokerGroups()).containsExactly("b4");
+    }
+
+    @Test
+    void all_expired_brokers_are_removed_immediately_without_the_eviction_brake() throws Exception {
+        for (int i = 1; i <= 4; i++) {
+            daemon.register(numbered(i));
+        }
+        ticker.advance(121_000);
+
+        daemon.internals().scanNow();
+
+        assertThat(daemon.brokerGroups()).isEmpty();
+    }
+}

@@ -1,0 +1,55 @@
+package io.namesrv.server.observe.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.RouteSnapshot;
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicQueueEntry.PermOverride;
+import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.server.cluster.impact.ClusterLayout;
+import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.config.TestConfig;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+/** Tests the age of drains that are not stored with their time. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class WritePermCheckTest {
+    private final WritePermCheck check =
+            new WritePermCheck(new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE));
+
+    private List<String> causesAt(int hour, PermOverride override) {
+        BrokerData group = new BrokerData("c1", "b1", new TreeMap<>(Map.of(0L, "10.0.0.1:10911")), false, "");
+        TopicQueueEntry queues = new TopicQueueEntry(new QueueData("b1", 4, 4, 6, 0), override);
+        ClusterLayout layout = new ClusterLayout(
+                new TreeMap<>(Map.of("b1", group)),
+                List.of(new RouteSnapshot.Topic("t1", List.of(queues))),
+                Set.of(),
+                Map.of(),
+                Set.of());
+        NamesrvConfig config = TestConfig.of();
+        Instant now = Instant.EPOCH.plus(Duration.ofHours(hour));
+        Inspection inspection =
+                new Inspection(layout, Cluster.allOf(layout), config, Mqadmin.of(config, 9876, List.of()), now);
+        return check.run(inspection).findings().stream().map(Finding::cause).toList();
+    }
+
+    @Test
+    void drain_is_reported_after_a_day_and_a_new_drain_starts_a_new_day() {
+        assertThat(causesAt(0, PermOverride.WIPED)).isEmpty();
+        assertThat(causesAt(24, PermOverride.WIPED)).isEmpty();
+        assertThat(causesAt(25, PermOverride.WIPED))
+                .containsExactly("has had no write permission since 1970-01-01T00:00:00Z");
+        assertThat(causesAt(26, PermOverride.NONE)).isEmpty();
+        assertThat(causesAt(27, PermOverride.WIPED)).isEmpty();
+    }
+}

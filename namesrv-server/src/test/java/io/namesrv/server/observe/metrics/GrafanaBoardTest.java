@@ -1,0 +1,102 @@
+package io.namesrv.server.observe.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.alibaba.fastjson2.JSONObject;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+/** Checks that the dashboard can be imported, and that its queries do not grow with the number of topics. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class GrafanaBoardTest {
+    private static final int COLUMNS = 24;
+    private static final Map<Character, Character> BRACKETS = Map.of('(', ')', '{', '}', '[', ']');
+
+    @Test
+    void panels_have_unique_ids_titles_and_units() throws Exception {
+        Set<Integer> ids = new HashSet<>();
+        for (JSONObject panel : GrafanaBoard.panels()) {
+            assertThat(ids.add(panel.getInteger("id")))
+                    .as("duplicate ID: %s", panel)
+                    .isTrue();
+            assertThat(panel.getString("title")).isNotBlank();
+            if (!panel.getString("type").equals("row")) {
+                assertThat(panel.getJSONArray("targets")).isNotEmpty();
+                assertThat(panel.getJSONObject("fieldConfig")
+                                .getJSONObject("defaults")
+                                .getString("unit"))
+                        .isNotBlank();
+            }
+        }
+    }
+
+    @Test
+    void panels_do_not_overlap() throws Exception {
+        Set<List<Integer>> cells = new HashSet<>();
+        for (JSONObject panel : GrafanaBoard.panels()) {
+            JSONObject position = panel.getJSONObject("gridPos");
+            int x = position.getIntValue("x");
+            int y = position.getIntValue("y");
+            assertThat(x + position.getIntValue("w")).as("%s", panel).isLessThanOrEqualTo(COLUMNS);
+            assertThat(position.getIntValue("w") * position.getIntValue("h")).isPositive();
+            for (int column = x; column < x + position.getIntValue("w"); column++) {
+                for (int line = y; line < y + position.getIntValue("h"); line++) {
+                    assertThat(cells.add(List.of(column, line)))
+                            .as("overlaps: %s", panel.getString("title"))
+                            .isTrue();
+                }
+            }
+        }
+    }
+
+    @Test
+    void all_panels_use_the_selected_data_source() throws Exception {
+        JSONObject board = GrafanaBoard.read();
+
+        assertThat(board.getJSONObject("templating").getJSONArray("list").toList(JSONObject.class))
+                .extracting(variable -> variable.getString("name"))
+                .containsExactly("datasource", "instance");
+        assertThat(board.toString().split("\"datasource\":\\{", -1))
+                .hasSizeGreaterThan(50)
+                .satisfies(parts -> assertThat(List.of(parts).subList(1, parts.length))
+                        .allMatch(part -> part.startsWith("\"type\":\"prometheus\",\"uid\":\"${datasource}\"}")));
+        assertThat(board.getIntValue("schemaVersion")).isGreaterThanOrEqualTo(39);
+    }
+
+    @Test
+    void expressions_are_balanced_and_filter_by_instance() throws Exception {
+        assertThat(GrafanaBoard.expressions()).isNotEmpty().allSatisfy(expression -> {
+            assertThat(isBalanced(expression)).as(expression).isTrue();
+            assertThat(expression).contains("instance=~\"$instance\"").doesNotContain("topic=", "per_topic");
+        });
+    }
+
+    @Test
+    void unbalanced_brackets_are_detected() {
+        assertThat(isBalanced("sum(rate(a{x=\"(\"}[5m]))")).isTrue();
+        assertThat(List.of("sum(a", "a)", "sum(a{x=\"1\")}", "a{x=\"1}")).noneMatch(GrafanaBoardTest::isBalanced);
+    }
+
+    private static boolean isBalanced(String expression) {
+        Deque<Character> open = new ArrayDeque<>();
+        boolean inString = false;
+        for (int i = 0; i < expression.length(); i++) {
+            char c = expression.charAt(i);
+            if (c == '"') {
+                inString = !inString;
+            } else if (!inString && BRACKETS.containsKey(c)) {
+                open.push(BRACKETS.getOrDefault(c, c));
+            } else if (!inString && BRACKETS.containsValue(c) && (open.isEmpty() || open.pop() != c)) {
+                return false;
+            }
+        }
+        return !inString && open.isEmpty();
+    }
+}

@@ -1,0 +1,96 @@
+package io.namesrv.server.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class MemoryMonitorTest {
+    private final List<Boolean> changes = new CopyOnWriteArrayList<>();
+    private final MemoryMonitor monitor = new MemoryMonitor(changes::add);
+
+    @Test
+    void memory_is_low_above_85_percent_until_it_is_below_75() {
+        monitor.collected(850, 1000);
+        assertThat(changes).isEmpty();
+        monitor.collected(851, 1000);
+        assertThat(changes).containsExactly(true);
+        monitor.collected(750, 1000);
+        assertThat(changes).containsExactly(true);
+
+        monitor.collected(749, 1000);
+
+        assertThat(changes).containsExactly(true, false);
+    }
+
+    @Test
+    void only_threshold_crossings_are_reported() {
+        for (long seed = 1; seed <= 100; seed++) {
+            Random random = new Random(seed);
+            MemoryMonitor randomMonitor = new MemoryMonitor(changes::add);
+            changes.clear();
+            boolean low = false;
+            List<Boolean> expected = new ArrayList<>();
+            for (int i = 0; i < 100; i++) {
+                int used = random.nextInt(1001);
+                randomMonitor.collected(used, 1000);
+                boolean next = used > 850 || (low && used >= 750);
+                if (next != low) {
+                    expected.add(next);
+                }
+                low = next;
+            }
+            assertThat(changes).as("seed " + seed).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void low_memory_ends_when_the_old_generation_needs_no_more_collections() {
+        monitor.collected(900, 1000);
+        monitor.run();
+        monitor.collected(910, 1000);
+        monitor.run();
+        assertThat(changes).containsExactly(true);
+
+        monitor.collected(910, 1000); // a collection of the young generation: the old one is unchanged
+        monitor.run();
+        monitor.run();
+
+        assertThat(changes).containsExactly(true, false);
+        monitor.collected(900, 1000);
+        assertThat(changes).containsExactly(true, false, true);
+    }
+
+    @Test
+    void unlimited_memory_is_never_low() {
+        monitor.collected(1000, -1);
+        monitor.collected(1000, 0);
+
+        assertThat(changes).isEmpty();
+    }
+
+    @Test
+    void collections_of_this_jvm_are_detected() throws Exception {
+        assertThat(MemoryMonitor.findOldGeneration(ManagementFactory.getMemoryPoolMXBeans()))
+                .isPresent();
+        monitor.collected(900, 1000);
+        assertThat(changes).containsExactly(true);
+
+        monitor.start();
+        try {
+            System.gc(); // the heap of this test is less than 75 percent full afterwards
+
+            await().until(() -> changes.equals(List.of(true, false)));
+        } finally {
+            monitor.close();
+        }
+    }
+}

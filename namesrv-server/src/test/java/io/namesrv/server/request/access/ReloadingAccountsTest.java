@@ -1,0 +1,87 @@
+package io.namesrv.server.request.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.server.file.ReloadingFile;
+import io.namesrv.server.support.LogLines;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ReloadingAccountsTest {
+    private static final InetSocketAddress PEER = new InetSocketAddress("192.0.2.1", 40122);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void file_that_is_still_changing_is_not_loaded() throws IOException {
+        Path file = directory.resolve("accounts.yml");
+        Files.writeString(file, "trusted: [{address: 192.0.2.2}]");
+        ReloadingAccounts accounts = new ReloadingAccounts(file, true);
+
+        Files.writeString(file, "trusted:\n- address: 192.0.2.1\n");
+        accounts.reload();
+        assertThat(accounts.current().permissionsWithoutSignature(PEER, List.of()))
+                .isEmpty();
+
+        Files.writeString(file, "trusted:\n- address: 192.0.2.1\n  certificate: operators\n");
+        accounts.reload();
+        accounts.reload();
+        assertThat(accounts.current().permissionsWithoutSignature(PEER, List.of()))
+                .isEmpty();
+        assertThat(accounts.current().permissionsWithoutSignature(PEER, List.of("operators")))
+                .containsExactly(AccessPermission.READ);
+    }
+
+    @Test
+    void invalid_file_keeps_the_previous_accounts() throws IOException {
+        Path file = directory.resolve("accounts.yml");
+        Files.writeString(file, "trusted: [{address: 192.0.2.1}]");
+        ReloadingAccounts accounts = new ReloadingAccounts(file, true);
+
+        for (String invalid : List.of("trusted: [", "", "trust: [{address: 192.0.2.1}]")) {
+            Files.writeString(file, invalid);
+            accounts.reload();
+            accounts.reload();
+        }
+        Files.delete(file);
+        accounts.reload();
+        assertThat(accounts.current().permissionsWithoutSignature(PEER, List.of()))
+                .containsExactly(AccessPermission.READ);
+
+        Files.writeString(file, "trusted: [{address: 192.0.2.1, namesrvPerm: ADMIN}]");
+        accounts.reload();
+        accounts.reload();
+        assertThat(accounts.current().permissionsWithoutSignature(PEER, List.of()))
+                .containsExactly(AccessPermission.ADMIN);
+    }
+
+    @Test
+    void each_invalid_content_is_logged_once_even_if_the_error_is_the_same() throws IOException {
+        Path file = Files.writeString(directory.resolve("accounts.yml"), "trusted: [{address: 192.0.2.1}]");
+        ReloadingAccounts accounts = new ReloadingAccounts(file, true);
+
+        try (LogLines log = new LogLines(ReloadingFile.class)) {
+            for (String invalid : List.of("trust: [{address: 192.0.2.1}]", "trust: [{address: 192.0.2.2}]")) {
+                Files.writeString(file, invalid);
+                for (int check = 0; check < 4; check++) {
+                    accounts.reload();
+                }
+            }
+
+            List<String> lines = log.lines().stream()
+                    .filter(line -> line.contains(file.toString()))
+                    .toList();
+            assertThat(lines).hasSize(2).containsOnly(lines.get(0));
+            assertThat(lines.get(0)).startsWith("ERROR cannot reload accounts, the previous ones stay in effect: ");
+        }
+    }
+}

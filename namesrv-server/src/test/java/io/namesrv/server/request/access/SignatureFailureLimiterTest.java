@@ -1,0 +1,48 @@
+package io.namesrv.server.request.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class SignatureFailureLimiterTest {
+    private final AtomicLong now = new AtomicLong();
+    private final SignatureFailureLimiter limiter = new SignatureFailureLimiter(2, now::get);
+
+    private void fail(String address) throws UnknownHostException {
+        limiter.failed(InetAddress.getByName(address), "a");
+    }
+
+    private boolean isReached(String address, String accessKey) throws UnknownHostException {
+        return limiter.isReached(InetAddress.getByName(address), accessKey);
+    }
+
+    @Test
+    void limit_applies_per_minute_address_and_account() throws UnknownHostException {
+        fail("192.0.2.1");
+        assertThat(isReached("192.0.2.1", "a")).isFalse();
+        fail("192.0.2.1");
+
+        assertThat(isReached("192.0.2.1", "a")).isTrue();
+        assertThat(isReached("192.0.2.1", "b")).isFalse();
+        assertThat(isReached("192.0.2.2", "a")).isFalse();
+
+        now.addAndGet(Duration.ofMinutes(1).toNanos());
+        assertThat(isReached("192.0.2.1", "a")).isFalse();
+    }
+
+    @Test
+    void addresses_of_an_ipv_6_network_share_the_limit() throws UnknownHostException {
+        fail("2001:db8::1");
+        fail("2001:db8::2");
+
+        assertThat(isReached("2001:db8::3", "a")).isTrue();
+        assertThat(isReached("2001:db8:0:1::3", "a")).isFalse();
+    }
+}

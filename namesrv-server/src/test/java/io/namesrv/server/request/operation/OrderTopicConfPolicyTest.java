@@ -1,0 +1,49 @@
+package io.namesrv.server.request.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.namesrv.remoting.protocol.RemotingCommandException;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class OrderTopicConfPolicyTest {
+    private final OrderTopicConfPolicy warn = new OrderTopicConfPolicy(() -> false);
+    private final OrderTopicConfPolicy strict = new OrderTopicConfPolicy(() -> true);
+
+    @Test
+    void invalid_values_are_logged_and_rejected_only_in_strict_mode() throws RemotingCommandException {
+        Logger log = (Logger) LoggerFactory.getLogger(OrderTopicConfPolicy.class);
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.start();
+        log.addAppender(logged);
+
+        warn.check("T", "a:1", "me");
+        warn.check("T", "a", "me");
+        warn.check("T", ";", "me");
+        assertThatThrownBy(() -> strict.check("T", "a:1;", "me")).isInstanceOf(RemotingCommandException.class);
+
+        log.detachAppender(logged);
+        assertThat(logged.list)
+                .filteredOn(line ->
+                        line.getThreadName().equals(Thread.currentThread().getName()))
+                .extracting(line -> line.getArgumentArray()[0])
+                .containsExactly("accepted", "accepted", "rejected");
+    }
+
+    @Test
+    void remark_contains_escaped_and_truncated_client_text() {
+        assertThatThrownBy(() -> strict.check("T\n".repeat(1000), "b\u0000".repeat(1000), "me"))
+                .hasMessageStartingWith("order topic T\\u000AT")
+                .hasMessageContaining("...: \"b\\u0000b")
+                .hasMessageEndingWith(
+                        "...\" is not name:number (expected: name:number;name:number; orderConfCheck=strict)")
+                .satisfies(e -> assertThat(e.getMessage()).hasSizeLessThan(700));
+    }
+}

@@ -1,0 +1,118 @@
+package io.namesrv.server.request.registration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.mockito.ArgumentMatchers.any;
+
+import io.namesrv.remoting.Connection;
+import io.namesrv.remoting.GlobalInboundQuota;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RemotingCommandException;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.mockito.Mockito;
+
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class QueuedRegistrationProcessorTest {
+    private static final RemotingCommand REQUEST = RemotingCommand.request(
+            103, Map.of("clusterName", "c1", "brokerName", "b1", "brokerId", "0", "brokerAddr", "10.0.0.1:10911"));
+
+    private final GlobalInboundQuota inboundQuota = new GlobalInboundQuota(4 << 20, "registrationInFlightMax");
+    private final GlobalInboundQuota.DecodeReservation otherReservation = inboundQuota.newReservation();
+    private final Deque<Runnable> executorTasks = new ConcurrentLinkedDeque<>();
+    private final AtomicInteger attempts = new AtomicInteger();
+    private final Connection connection = Mockito.mock(Connection.class);
+    private final RegistrationProcessor registrations = Mockito.mock(RegistrationProcessor.class);
+
+    /** Lets each registration need 1 MiB of quota. */
+    @BeforeEach
+    void setUp() throws RemotingCommandException {
+        Mockito.when(registrations.parse(any(), any()))
+                .thenAnswer(call -> UndecodedRegistration.from(call.getArgument(1)));
+        Mockito.when(registrations.renew(any(), any())).thenReturn(Optional.empty());
+        Mockito.when(registrations.register(any(), any(), any())).thenAnswer(call -> {
+            attempts.incrementAndGet();
+            GlobalInboundQuota.DecodeReservation reservation = call.getArgument(2);
+            if (!reservation.tryReserve(1 << 20)) {
+                throw new QuotaExceededException(1 << 20);
+            }
+            return RemotingCommand.success();
+        });
+    }
+
+    private CompletableFuture<RemotingCommand> register(RemotingCommand request) throws RemotingCommandException {
+        return new QueuedRegistrationProcessor(registrations, inboundQuota, executorTasks::add)
+                .process(connection, request)
+                .toCompletableFuture();
+    }
+
+    private static byte[] compressedBody(int length) {
+        byte[] body = new byte[length];
+        body[0] = 0x78;
+        return body;
+    }
+
+    @Test
+    void large_registration_is_decoded_by_the_executor() throws RemotingCommandException {
+        for (byte[] body : List.of(new byte[32 << 10], compressedBody(4 << 10))) {
+            CompletableFuture<RemotingCommand> response = register(REQUEST.withBody(body));
+
+            assertThat(response).isNotDone();
+            assertThat(attempts).hasValue(0);
+            executorTasks.remove().run();
+            assertThat(response).isCompleted();
+            attempts.set(0);
+        }
+    }
+
+    @Test
+    void unchanged_large_registration_does_not_wait_for_the_executor() throws RemotingCommandException {
+        Mockito.when(registrations.renew(any(), any())).thenReturn(Optional.of(RemotingCommand.success()));
+
+        assertThat(register(REQUEST.withBody(new byte[1 << 20]))).isCompleted();
+        assertThat(executorTasks).isEmpty();
+        assertThat(attempts).hasValue(0);
+    }
+
+    @Test
+    void registration_within_quota_completes_and_releases_its_reservation() throws RemotingCommandException {
+        assertThat(register(REQUEST)).isCompleted();
+        assertThat(inboundQuota.total()).isZero();
+    }
+
+    @Test
+    void registration_without_quota_is_retried_once_quota_is_released() throws RemotingCommandException {
+        otherReservation.tryReserve(4 << 20);
+
+        CompletableFuture<RemotingCommand> response = register(REQUEST);
+        assertThat(response).isNotDone();
+        assertThat(executorTasks).isEmpty();
+        otherReservation.close();
+        executorTasks.remove().run();
+
+        assertThat(response.join().code()).isZero();
+        assertThat(attempts).hasValue(2);
+        assertThat(inboundQuota.total()).isZero();
+    }
+
+    @Test
+    void registration_keeps_waiting_while_the_quota_is_in_use() throws RemotingCommandException {
+        otherReservation.tryReserve(4 << 20);
+        CompletableFuture<RemotingCommand> response = register(REQUEST);
+
+        await().until(() -> !executorTasks.isEmpty());
+        executorTasks.remove().run();
+
+        assertThat(attempts).hasValue(2);
+        assertThat(response).isNotDone();
+    }
+}

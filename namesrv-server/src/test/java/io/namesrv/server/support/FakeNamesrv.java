@@ -1,0 +1,104 @@
+package io.namesrv.server.support;
+
+import io.namesrv.core.testing.CallingThreadPool;
+import io.namesrv.remoting.AccessControl;
+import io.namesrv.remoting.Connection;
+import io.namesrv.remoting.GlobalInboundQuota;
+import io.namesrv.remoting.ProcessorTable;
+import io.namesrv.remoting.RequestDispatcher;
+import io.namesrv.remoting.RequestExecutor;
+import io.namesrv.remoting.netty.RemotingServer;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RequestHeader;
+import io.namesrv.server.RemotingSettings;
+import io.namesrv.server.config.TestConfig;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+
+/** A name server with the responses that a test sets. It records the requests, except the client's probes. */
+public final class FakeNamesrv implements AutoCloseable {
+    private static final List<Integer> CODES = List.of(100, 101, 102, 105, 106, 205, 206, 219, 319, 322, 327, 901);
+
+    /** The received requests, except probes. */
+    public final List<RemotingCommand> requests = new CopyOnWriteArrayList<>();
+
+    private final RemotingServer server;
+    private final int port;
+    private volatile Function<RemotingCommand, CompletableFuture<RemotingCommand>> responder = request -> never();
+
+    private FakeNamesrv() throws IOException {
+        RequestExecutor inline =
+                new RequestExecutor("inline", Integer.MAX_VALUE, Duration.ZERO, new CallingThreadPool());
+        ProcessorTable table = new ProcessorTable(inline);
+        for (int code : CODES) {
+            table.async(code, (sender, request) -> handle(request), inline);
+        }
+        server = new RemotingServer(
+                RemotingSettings.of(TestConfig.of("bindAddress=127.0.0.1", "listenPort=0"), null),
+                new RequestDispatcher(table, new OpenAccess(), outcome -> {}, 479),
+                List.of(),
+                new GlobalInboundQuota(0, "registrationInFlightMax"));
+        port = server.start().getPort();
+    }
+
+    /** Creates a server that sends the same response to all requests. */
+    public static FakeNamesrv responding(RemotingCommand response) throws IOException {
+        byte[] body = response.bodyBytes();
+        return new FakeNamesrv().respondWith(request -> CompletableFuture.completedFuture(response.withBody(body)));
+    }
+
+    /** Creates a server that receives requests and never responds. */
+    public static FakeNamesrv unresponsive() throws IOException {
+        return new FakeNamesrv();
+    }
+
+    public FakeNamesrv respondWith(Function<RemotingCommand, CompletableFuture<RemotingCommand>> function) {
+        responder = function;
+        return this;
+    }
+
+    private static CompletableFuture<RemotingCommand> never() {
+        return new CompletableFuture<>();
+    }
+
+    private CompletableFuture<RemotingCommand> handle(RemotingCommand request) {
+        if (!"TBW102".equals(request.extFields().get("topic"))) {
+            requests.add(request);
+        }
+        return responder.apply(request);
+    }
+
+    public String address() {
+        return "127.0.0.1:" + port;
+    }
+
+    /** Returns a response with a route: one broker group with one master at this address. */
+    public static RemotingCommand route(String addr) {
+        return body("""
+                {"brokerDatas":[{"brokerAddrs":{"0":"%s"},"brokerName":"b1","cluster":"c1"}],
+                 "filterServerTable":{},
+                 "queueDatas":[{"brokerName":"b1","perm":6,"readQueueNums":4,"topicSysFlag":0,"writeQueueNums":4}]}""".formatted(addr));
+    }
+
+    public static RemotingCommand body(String json) {
+        return RemotingCommand.success(json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void close() {
+        server.stop(Duration.ZERO);
+    }
+
+    private static final class OpenAccess implements AccessControl {
+        @Override
+        public void checkAddress(Connection connection, RequestHeader request) {}
+
+        @Override
+        public void checkCredentials(Connection connection, RequestHeader request) {}
+    }
+}

@@ -1,0 +1,233 @@
+package io.namesrv.server.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.data.RouteTableSizes;
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.core.route.RouteInvariants;
+import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.remoting.protocol.SerializeType;
+import io.namesrv.remoting.tls.ReloadingSslContexts;
+import io.namesrv.remoting.tls.TlsOptions;
+import io.namesrv.server.NamesrvController;
+import io.namesrv.server.ServerInternals;
+import io.namesrv.server.config.ConfigException;
+import io.namesrv.server.config.ConfigLoader;
+import io.namesrv.server.config.LoadedConfig;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * A JUnit extension that runs the server in this process for each test, with a free port and a temporary home
+ * directory. After the test it checks the invariants of the route tables.
+ */
+public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
+    private final Map<String, String> settings = new HashMap<>(Map.of(
+            "listenPort", "0",
+            "adminPort", "0",
+            "bindAddress", "127.0.0.1",
+            "defaultThreadPoolNums", "6",
+            "clientRequestThreadPoolNums", "2",
+            "routeSnapshotEnable", "false"));
+    private TlsOptions tls = TlsOptions.DEFAULT;
+    private MonotonicClock monotonicClock = MonotonicClock.system();
+    private final List<String> fatalErrors = new CopyOnWriteArrayList<>();
+    private final BrokerHistory brokers = new BrokerHistory();
+    private Path home = Path.of("");
+    private NamesrvController controller;
+    private DaemonConnection connection;
+
+    /** Adds a setting. It takes effect at the next start. */
+    public TestDaemon with(String key, Object value) {
+        settings.put(key, value.toString());
+        return this;
+    }
+
+    public TestDaemon with(MonotonicClock other) {
+        monotonicClock = other;
+        return this;
+    }
+
+    public TestDaemon with(TlsOptions other) {
+        tls = other;
+        return this;
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) throws Exception {
+        home = Files.createTempDirectory("namesrv");
+        start();
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws IOException {
+        try {
+            assertThat(RouteInvariants.violations(routes())).isEmpty();
+        } finally {
+            stop();
+            deleteHome();
+        }
+    }
+
+    private void deleteHome() throws IOException {
+        try (Stream<Path> files = Files.walk(home)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private void start() throws Exception {
+        controller = newController();
+        if (monotonicClock instanceof FakeMonotonicClock fake) {
+            fake.setTickTask(() -> internals().tick());
+        }
+        controller.start();
+        connection = connect();
+    }
+
+    /** Creates another server with the same home directory and the current settings, and does not start it. */
+    public NamesrvController newController() throws Exception {
+        return new NamesrvController(
+                loadConfig(), new ReloadingSslContexts(tls), monotonicClock, SerializeType.JSON, fatalErrors::add);
+    }
+
+    private LoadedConfig loadConfig() throws ConfigException, IOException {
+        Properties file = new Properties();
+        file.putAll(settings);
+        Path path = home.resolve("conf/namesrv.properties");
+        Files.createDirectories(path.getParent());
+        try (OutputStream out = Files.newOutputStream(path)) {
+            file.store(out, null);
+        }
+        Map<String, String> properties = Map.of("user.home", home.toString(), "rocketmq.home.dir", home.toString());
+        return new ConfigLoader(properties, Map.of()).load();
+    }
+
+    /** Shuts the server down. */
+    public void stop() throws IOException {
+        controller.close();
+        connection.close();
+    }
+
+    /** Shuts the server down and starts a new one with the same home directory. */
+    public void restart() throws Exception {
+        stop();
+        start();
+    }
+
+    /** Shuts the server down and starts a new one with an empty home directory. */
+    public void restartWithoutFiles() throws Exception {
+        stop();
+        deleteHome();
+        start();
+    }
+
+    /**
+     * Simulates a restart after a kill: starts a new server with the same home directory while the previous one is
+     * still running, so that it finds the files as they are. Then stops the previous server.
+     */
+    public void restartAfterKill() throws Exception {
+        NamesrvController previous = controller;
+        DaemonConnection previousConnection = connection;
+        start();
+        previous.close();
+        previousConnection.close();
+    }
+
+    /** Returns the names of the critical components that terminated. */
+    public List<String> fatalErrors() {
+        return fatalErrors;
+    }
+
+    public NamesrvController controller() {
+        return controller;
+    }
+
+    public RouteInfoManager routes() {
+        return controller.routes();
+    }
+
+    public ServerInternals internals() {
+        return new ServerInternals(controller);
+    }
+
+    public RouteTableDump dumpTables() {
+        return RouteTableDump.of(routes());
+    }
+
+    /** Returns the names of all broker groups. */
+    public Set<String> brokerGroups() {
+        return routes().clusterInfo().brokerAddrTable().keySet();
+    }
+
+    /** Waits up to 20 seconds until a broker group is removed. */
+    public void awaitGroupRemoved(String brokerName) {
+        awaitAssertion(() -> assertThat(brokerGroups()).doesNotContain(brokerName));
+    }
+
+    public void awaitTableSizes(RouteTableSizes sizes) {
+        awaitAssertion(() -> assertThat(routes().sizes()).isEqualTo(sizes));
+    }
+
+    private static void awaitAssertion(ThrowingRunnable assertion) {
+        await().pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .atMost(Duration.ofSeconds(20))
+                .untilAsserted(assertion);
+    }
+
+    public Path home() {
+        return home;
+    }
+
+    /** Returns the path of a file in the directory for saved settings, {@code namesrv} in the home directory. */
+    public Path dataFile(String name) {
+        return home.resolve("namesrv").resolve(name);
+    }
+
+    public int port() {
+        return controller.port();
+    }
+
+    public DaemonConnection connect() throws IOException {
+        return new DaemonConnection(new Socket(InetAddress.getLoopbackAddress(), port()), brokers);
+    }
+
+    /** Sends a request over the connection that is open for the whole test, and returns the response. */
+    public Reply request(Request request) throws IOException {
+        return connection.request(request);
+    }
+
+    /** Registers brokers over the connection that is open for the whole test. */
+    public void register(TestBroker... brokers) throws IOException {
+        for (TestBroker broker : brokers) {
+            register(connection, broker);
+        }
+    }
+
+    /** Registers a broker over this connection and asserts that it succeeds. */
+    public static void register(DaemonConnection connection, TestBroker broker) throws IOException {
+        Reply reply = connection.request(broker.register());
+        assertThat(List.of(reply.code(), reply.remark())).isEqualTo(List.of(0, ""));
+    }
+}

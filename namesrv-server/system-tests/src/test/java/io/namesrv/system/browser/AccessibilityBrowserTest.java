@@ -1,0 +1,140 @@
+package io.namesrv.system.browser;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static io.namesrv.server.support.TestBroker.numbered;
+import static io.namesrv.server.support.TestBroker.slave;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker.Topic;
+import io.namesrv.server.support.TestDaemon;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.Keys;
+
+/** Checks each page for accessibility problems, on a phone and on a desktop, in light and dark colours, and with the keyboard. */
+@Tag("browser")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class AccessibilityBrowserTest {
+    private static final int PORT = FreePorts.forServer();
+    private static final int TAB_PRESSES_MAX = 40;
+
+    /** Collects the elements that can have the focus, in document order. */
+    private static final String FOCUSABLE = """
+            const focusable = [...document.querySelectorAll('a[href], button, input, select, textarea, summary, [tabindex="0"]')]
+              .filter(element => !element.disabled && element.checkVisibility());
+            """;
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with("adminPort", PORT);
+
+    @RegisterExtension
+    final Browser browser = new Browser(PORT);
+
+    @BeforeEach
+    void registerBrokers() throws Exception {
+        Topic[] topics =
+                IntStream.range(0, 150).mapToObj(i -> new Topic("t" + i)).toArray(Topic[]::new);
+        daemon.register(master().topics(topics), slave(), numbered(2).cluster("c2"), numbered(3));
+        daemon.request(Request.of(205).with("brokerName", "b2"));
+        daemon.request(numbered(3).unregister());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', All 3 brokers are alive",
+        "#/brokers, Brokers",
+        "#/broker/b1, b1",
+        "#/broker/b2, b2",
+        "#/topics, Topics",
+        "#/topics?q=t2b&kind=normal, Topics",
+        "#/topic/t1, t1",
+        "#/topic/none, none",
+        "#/connections, Connections",
+        "#/clients, Connections",
+        "#/events, Events",
+        "#/checks, 'No findings, 2 checks skipped'",
+        "#/impact/b1%2F0, Without b1/0",
+        "#/compare, No name servers to compare",
+        "#/divergence, No name servers to compare",
+        "#/config?all=yes, Configuration",
+        "#/health, Healthy",
+        "#/nothing, Page not found"
+    })
+    void page_has_no_accessibility_problems(String address, String heading) throws Exception {
+        browser.open(address);
+        browser.awaitHeading(heading);
+        for (int width : List.of(360, 600, 800, 1024, 1280, 1600)) {
+            browser.size(width, 800);
+            assertThat(browser.horizontalOverflow())
+                    .as("overflow at %s px", width)
+                    .isZero();
+        }
+        for (int width : List.of(360, 1280)) {
+            browser.size(width, 800);
+            for (String scheme : List.of("light", "dark")) {
+                browser.colourScheme(scheme);
+                assertThat(problems()).as("%s at %s px", scheme, width).isEmpty();
+            }
+        }
+        assertTabReachesAllElements(address);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "main.innerHTML += '<input>' | no accessible name: <input>",
+                "main.innerHTML += '<h1>Two</h1>' | 2 h1 elements",
+                "main.innerHTML += '<h4>Deep</h4>' | after h1: <h4>Deep</h4>",
+                "main.innerHTML += '<p>Pale</p>'; main.lastChild.style.color = '#888' | contrast 3.54 of <p",
+                "main.innerHTML += '<p>Faded</p>'; main.lastChild.style.opacity = .5 | contrast 3.",
+                "main.innerHTML += '<p id=main>' | duplicate ids"
+            })
+    void accessibility_problem_is_detected(String change, String problem) throws Exception {
+        browser.open("#/nothing");
+        browser.awaitHeading("Page not found");
+
+        browser.script("const main = document.querySelector('main'); " + change);
+
+        assertThat(problems()).singleElement().asString().contains(problem);
+    }
+
+    @SuppressWarnings("unchecked") // the script returns a list of strings
+    private List<String> problems() throws IOException {
+        try (InputStream script = AccessibilityBrowserTest.class.getResourceAsStream("accessibility.js")) {
+            return (List<String>)
+                    browser.script(new String(Objects.requireNonNull(script).readAllBytes(), StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Checks that the tab key moves through all elements in document order, with a visible focus outline. */
+    private void assertTabReachesAllElements(String address) {
+        browser.open(address);
+        browser.awaitText("Overview");
+        int elements = ((Number) browser.script(FOCUSABLE + "return focusable.length")).intValue();
+        for (int index = 0; index < Math.min(elements, TAB_PRESSES_MAX); index++) {
+            browser.press(Keys.TAB);
+            assertThat(browser.script(FOCUSABLE + """
+                            const element = document.activeElement, {outlineStyle, outlineWidth} = getComputedStyle(element);
+                            const {top, bottom} = element.getBoundingClientRect();
+                            return `${focusable.indexOf(element)} ${outlineStyle !== 'none' && parseFloat(outlineWidth) >= 1} `
+                              + (bottom > 0 && top < innerHeight);
+                            """))
+                    .as("index of the focused element, outline visible, element on screen")
+                    .isEqualTo(index + " true true");
+        }
+    }
+}

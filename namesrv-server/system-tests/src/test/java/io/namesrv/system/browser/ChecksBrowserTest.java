@@ -1,0 +1,55 @@
+package io.namesrv.system.browser;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static io.namesrv.server.support.TestBroker.numbered;
+import static io.namesrv.server.support.TestBroker.slave;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.TestBroker.Topic;
+import io.namesrv.server.support.TestDaemon;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The pages for the standing checks and for the impact of losing a broker. */
+@Tag("browser")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ChecksBrowserTest {
+    private final int port = FreePorts.forServer();
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with("adminPort", port);
+
+    @RegisterExtension
+    final Browser browser = new Browser(port);
+
+    @Test
+    void finding_is_shown_with_its_command_until_it_is_fixed() throws Exception {
+        daemon.register(master(), numbered(2).topics(new Topic("t1"), new Topic("TBW102")));
+
+        browser.open("#/checks");
+        browser.awaitHeading("1 finding");
+        browser.awaitText(
+                "t2: is only on b1",
+                "mqadmin updateTopic -n 127.0.0.1:" + daemon.port() + " -t t2 -r 4 -w 4 -p 6 -c c1");
+
+        daemon.register(numbered(2).counter(2).topics(new Topic("t1"), new Topic("t2")));
+        browser.awaitHeading("No findings, 2 checks skipped"); // comparePeers is not set
+    }
+
+    @Test
+    void button_on_the_broker_page_shows_the_impact() throws Exception {
+        daemon.register(master(), slave());
+        browser.open("#/broker/b1");
+        browser.awaitText("Impact of losing the master");
+
+        browser.click("p.toggle button:last-child");
+
+        browser.awaitHeading("Without b1/0");
+        assertThat(browser.text("main h2, main li").lines())
+                .containsExactly("Topics without a writable queue 2", "t1", "t2", "Groups without a master 1", "b1");
+    }
+}

@@ -1,0 +1,87 @@
+package io.namesrv.system.browser;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.TestBroker.Topic;
+import io.namesrv.server.support.TestDaemon;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Broker and topic names with markup, control characters and special words. Peers can choose any name. */
+@Tag("browser")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class HostileNamesBrowserTest {
+    private static final int PORT = FreePorts.forServer();
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with("adminPort", PORT);
+
+    @RegisterExtension
+    final Browser browser = new Browser(PORT);
+
+    /** A name, and the text that the console shows for it. */
+    private record Name(String name, String shown) {
+        Name(String name) {
+            this(name, name);
+        }
+    }
+
+    static Name[] names() {
+        return new Name[] {
+            new Name("<script>alert(1)</script>"),
+            new Name("<img src=x onerror=alert(1)>"),
+            new Name("x".repeat(255)),
+            new Name("موضوع الطلبات"),
+            new Name("pay\u202Egnp.exe", "pay\\u202egnp.exe"),
+            new Name("🐇 and 👨‍👩‍👧"),
+            new Name("../../config?all=yes#%2e%2e"),
+            new Name("constructor"),
+            new Name("__proto__"),
+            new Name("' onclick='alert(1)")
+        };
+    }
+
+    @ParameterizedTest
+    @MethodSource("names")
+    void name_is_shown_as_text_and_its_link_works(Name name) throws Exception {
+        daemon.register(
+                master().cluster(name.name()).name(name.name()).topics(new Topic("plain"), new Topic(name.name())));
+
+        browser.open("");
+        browser.awaitHeading(name.shown() + " is alive");
+        assertThat(browser.text(".cluster h2")).contains(name.shown());
+        assertNoOverflow();
+        browser.click(".group h3 a");
+        browser.awaitHeading(name.shown());
+        browser.awaitText("Recent events", "plain");
+        assertNoOverflow();
+
+        browser.open("#/topics");
+        browser.awaitText("plain", name.shown());
+        browser.click("tr:not([data-key=plain]) a");
+        browser.awaitHeading(name.shown());
+        browser.awaitText("Client response", "Code 0");
+        assertNoOverflow();
+        browser.open("#/connections?q=" + URLEncoder.encode(name.name(), StandardCharsets.UTF_8));
+        browser.awaitText("All connections 1", name.shown() + "/0");
+        browser.open("#/events?q=" + URLEncoder.encode(name.name(), StandardCharsets.UTF_8));
+        browser.awaitText("broker registered", name.shown());
+        assertNoOverflow();
+
+        assertThat(browser.script("return document.querySelectorAll('script, img, iframe').length"))
+                .as("elements, of which one is the script of the page")
+                .isEqualTo(1L);
+    }
+
+    private void assertNoOverflow() {
+        assertThat(browser.horizontalOverflow()).isZero();
+    }
+}

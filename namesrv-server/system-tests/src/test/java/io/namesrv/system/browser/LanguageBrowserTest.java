@@ -1,0 +1,82 @@
+package io.namesrv.system.browser;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static io.namesrv.server.support.TestBroker.slave;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.TestDaemon;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The choice of the language, and the pages in Chinese. */
+@Tag("browser")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class LanguageBrowserTest {
+    private static final int PORT = FreePorts.forServer();
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with("adminPort", PORT);
+
+    @RegisterExtension
+    final Browser browser = new Browser(PORT);
+
+    @Test
+    void first_supported_language_of_the_browser_is_used() {
+        Map.of("de,zh-TW,en", "返回概览。", "en-GB,zh-CN", "Go to the overview.", "de", "Go to the overview.")
+                .forEach((languages, text) -> {
+                    browser.languages(languages);
+                    browser.open("#/nothing");
+                    browser.awaitText(text);
+                });
+    }
+
+    @Test
+    void switch_overrides_the_browser_and_keeps_the_page() {
+        browser.open("#/topics?q=a");
+
+        browser.click("#language");
+
+        browser.awaitHeading("主题");
+        assertThat(browser.address()).isEqualTo("#/topics?q=a");
+        assertThat(browser.script("return document.documentElement.lang")).isEqualTo("zh-CN");
+        browser.click("#language");
+        browser.awaitHeading("Topics");
+    }
+
+    @Test
+    void chinese_pages_fit_on_a_phone() throws Exception {
+        daemon.register(master(), slave());
+        browser.languages("zh-CN");
+        browser.size(360, 800);
+        browser.open("");
+        browser.awaitText("1 个 Broker 组", "Broker 注册");
+
+        Map.of(
+                        "brokers",
+                        "Broker",
+                        "broker/b1",
+                        "b1",
+                        "topics",
+                        "主题",
+                        "topic/t1",
+                        "t1",
+                        "impact/b1",
+                        "如果 b1/0, b1/1 下线",
+                        "connections",
+                        "连接",
+                        "events",
+                        "事件",
+                        "config",
+                        "配置")
+                .forEach((page, heading) -> {
+                    browser.script("location.hash = arguments[0]", "#/" + page);
+                    browser.awaitHeading(heading);
+                    assertThat(browser.horizontalOverflow()).as(page).isZero();
+                });
+    }
+}

@@ -1,0 +1,85 @@
+package io.namesrv.system.browser;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static io.namesrv.server.support.TestBroker.numbered;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.EventReader;
+import io.namesrv.server.support.TestDaemon;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The focus on a page that is updated, unknown addresses, and the limit of open pages. */
+@Tag("browser")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class OpenPageBrowserTest {
+    private static final int PORT = FreePorts.forServer();
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with("adminPort", PORT).with("adminStreamsMax", 1);
+
+    @RegisterExtension
+    final Browser browser = new Browser(PORT);
+
+    private void focus(String name) {
+        browser.script("document.querySelector(arguments[0]).focus()", linkTo(name));
+        browser.awaitFocus(linkTo(name));
+    }
+
+    private static String linkTo(String broker) {
+        return "article a[href='#/broker/" + broker + "']";
+    }
+
+    @Test
+    void focus_stays_on_a_broker_when_another_one_unregisters() throws Exception {
+        daemon.register(master(), numbered(2), numbered(3));
+        browser.open("");
+        browser.awaitHeading("All 3 brokers are alive");
+        focus("b3");
+
+        daemon.request(master().unregister());
+
+        browser.awaitHeading("All 2 brokers are alive");
+        browser.awaitFocus(linkTo("b3"));
+    }
+
+    @Test
+    void focus_moves_to_the_heading_when_its_broker_unregisters() throws Exception {
+        daemon.register(master(), numbered(2));
+        browser.open("");
+        browser.awaitHeading("All 2 brokers are alive");
+        focus("b2");
+
+        daemon.request(numbered(2).unregister());
+
+        browser.awaitHeading("b1 is alive");
+        browser.awaitFocus("h1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"constructor", "__proto__", "toString", "unknown/page", "%E0%A4%A"})
+    void unknown_address_shows_page_not_found(String name) {
+        browser.open("#/" + name);
+
+        browser.awaitHeading("Page not found");
+    }
+
+    @Test
+    void rejected_stream_shows_the_reason() throws Exception {
+        browser.expectError("503");
+        try (EventReader reader = new EventReader(PORT)) {
+            assertThat(reader.next().name()).isEqualTo("retry");
+
+            browser.open("");
+
+            browser.awaitText("No data from the server", "adminStreamsMax");
+        }
+        browser.awaitHeading("No brokers registered");
+    }
+}

@@ -1,0 +1,44 @@
+package io.namesrv.system.browser;
+
+import static io.namesrv.server.support.TestBroker.master;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.TestDaemon;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.Keys;
+
+/** The token dialog of a server with an {@code adminToken}. */
+@Tag("browser")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class TokenBrowserTest {
+    private static final int PORT = FreePorts.forServer();
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with("adminPort", PORT).with("adminToken", "s e crét");
+
+    @RegisterExtension
+    final Browser browser = new Browser(PORT);
+
+    @Test
+    void token_is_requested_until_it_is_valid_and_kept_after_a_reload() throws Exception {
+        browser.expectError("401 (Unauthorized)");
+        daemon.register(master());
+        browser.open("#/topic/t1");
+
+        browser.awaitText("Token required");
+        browser.press("wrong", Keys.ENTER);
+        browser.awaitText("Invalid token");
+        browser.press("s e crét", Keys.ENTER);
+
+        browser.awaitHeading("t1");
+        assertThat(browser.text("dialog")).isEmpty();
+        assertThat(browser.address()).as("address without the token").isEqualTo("#/topic/t1");
+        browser.open("#/topic/t2");
+        browser.awaitHeading("t2");
+    }
+}

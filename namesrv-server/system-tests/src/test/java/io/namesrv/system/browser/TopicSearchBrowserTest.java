@@ -1,0 +1,89 @@
+package io.namesrv.system.browser;
+
+import static io.namesrv.server.support.TestBroker.numbered;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.TestBroker.Topic;
+import io.namesrv.server.support.TestDaemon;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.Keys;
+
+/** The topic search, with 100,000 topics and with the keyboard. */
+@Tag("browser")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class TopicSearchBrowserTest {
+    private static final int PORT = FreePorts.forServer();
+    private static final int BROKERS = 5;
+    private static final int TOPICS_PER_BROKER = 20_000;
+
+    /** Enters a text in the search field and returns the milliseconds until the list has changed. */
+    private static final String SEARCH = """
+            const [text, done] = arguments, field = document.querySelector('input[type=search]'), start = performance.now();
+            const previous = document.querySelector('.pages, main > p')?.textContent;
+            new MutationObserver((changes, observer) => {
+              if (document.querySelector('.pages, main > p')?.textContent === previous) return;
+              observer.disconnect();
+              requestAnimationFrame(() => done(performance.now() - start));
+            }).observe(document.querySelector('main'), {subtree: true, childList: true, characterData: true});
+            field.value = text;
+            field.dispatchEvent(new InputEvent('input', {bubbles: true}));
+            """;
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with("adminPort", PORT);
+
+    @RegisterExtension
+    final Browser browser = new Browser(PORT);
+
+    @Test
+    void search_in_100000_topics_keeps_up_with_typing() throws Exception {
+        for (int broker = 0; broker < BROKERS; broker++) {
+            int first = broker * TOPICS_PER_BROKER;
+            daemon.register(numbered(broker)
+                    .topics(IntStream.range(first, first + TOPICS_PER_BROKER)
+                            .mapToObj(i -> new Topic("Orders-of-the-shop-%06d".formatted(i)))
+                            .toArray(Topic[]::new)));
+        }
+        browser.open("#/topics");
+        browser.awaitText("1 to 100 of 100,000");
+
+        List<Double> millis = new ArrayList<>();
+        for (String query : List.of("9", "99", "990", "99", "9", "0", "00", "000", "SHOP-0", "SHOP-01", "SHOP-012")) {
+            millis.add(((Number) browser.asyncScript(SEARCH, query)).doubleValue());
+        }
+
+        assertThat(browser.text(".pages")).contains("1 to 100 of 1,000");
+        // Usually below 150 ms. The limit allows for a busy machine, but not for work in the browser that grows with
+        // the topics.
+        assertThat(millis.stream().sorted().toList().get(millis.size() / 2))
+                .as("median of %s", millis)
+                .isLessThan(1_000);
+    }
+
+    @Test
+    void topic_is_found_and_opened_with_the_keyboard() throws Exception {
+        daemon.register(numbered(1).topics(new Topic("apples"), new Topic("pears")));
+        browser.open("");
+        browser.awaitHeading("b1 is alive");
+
+        browser.press("/");
+        browser.awaitHeading("Topics");
+        browser.awaitFocus("input[type=search]");
+        browser.press("PEA");
+        browser.awaitText("pears");
+        browser.awaitNoText("apples");
+        assertThat(browser.address()).isEqualTo("#/topics?q=PEA");
+        browser.tabTo("a[href='#/topic/pears']");
+        browser.press(Keys.ENTER);
+
+        browser.awaitHeading("pears");
+    }
+}

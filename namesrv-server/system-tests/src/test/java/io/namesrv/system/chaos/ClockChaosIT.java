@@ -1,0 +1,111 @@
+package io.namesrv.system.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.DaemonProcess;
+import io.namesrv.server.support.Reply;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestDaemon;
+import io.namesrv.system.support.Scripts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests that large changes of the system time, simulated with libfaketime, neither evict live brokers nor delay the
+ * eviction of expired ones.
+ */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("chaos")
+final class ClockChaosIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(6);
+    private static final DateTimeFormatter LOG_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSxxx");
+
+    @TempDir
+    private Path home;
+
+    @Test
+    void system_time_changes_do_not_affect_broker_timeouts() throws Exception {
+        Optional<Path> library = fakeTime();
+        assumeTrue(library.isPresent(), "libfaketime is not installed (Debian package: faketime)");
+        Path offset = Files.writeString(home.resolve("offset"), "+0");
+        Scripts scripts = new Scripts(home)
+                .with("LD_PRELOAD", library.orElseThrow().toString())
+                .with("FAKETIME_TIMESTAMP_FILE", offset.toString())
+                .with("FAKETIME_CACHE_DURATION", "1")
+                .with("FAKETIME_DONT_FAKE_MONOTONIC", "1")
+                .with("NAMESRV_CONF_SCAN_NOT_ACTIVE_BROKER_INTERVAL", "500");
+        try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv");
+                DaemonConnection aliveConnection = new DaemonConnection(daemon.awaitStarted());
+                DaemonConnection client = new DaemonConnection(daemon.awaitStarted())) {
+            TestBroker alive = TestBroker.numbered(0).with("heartbeatTimeoutMillis", TIMEOUT.toMillis());
+            TestDaemon.register(aliveConnection, alive);
+            int number = 0;
+            for (Duration jump : List.of(
+                    Duration.ofHours(1),
+                    Duration.ofHours(-1),
+                    Duration.ofDays(1),
+                    Duration.ofDays(-1),
+                    Duration.ofDays(-20_000),
+                    Duration.ofDays(3_650),
+                    Duration.ZERO)) {
+                number++;
+                DaemonConnection expiringConnection = new DaemonConnection(daemon.awaitStarted());
+                long start = System.nanoTime();
+                TestBroker expiring = TestBroker.numbered(number).with("heartbeatTimeoutMillis", TIMEOUT.toMillis());
+                TestDaemon.register(expiringConnection, expiring);
+                Files.writeString(offset, (jump.isNegative() ? "" : "+") + jump.toSeconds());
+
+                int expiringNumber = number;
+                await().atMost(TIMEOUT.plusSeconds(10))
+                        .pollInterval(Duration.ofMillis(200))
+                        .until(() -> {
+                            assertThat(aliveConnection.request(alive.heartbeat()))
+                                    .isEqualTo(Reply.SUCCESS);
+                            assertThat(isListed(client, 0)).isTrue();
+                            return !isListed(client, expiringNumber);
+                        });
+                assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(TIMEOUT);
+                await().atMost(Duration.ofSeconds(10))
+                        .untilAsserted(() -> assertThat(Duration.between(Instant.now(), lastLogTime()))
+                                .as("difference between the server's clock and the system time")
+                                .isBetween(jump.minusSeconds(60), jump.plusSeconds(60)));
+                expiringConnection.close();
+            }
+        }
+    }
+
+    private static boolean isListed(DaemonConnection client, int number) throws IOException {
+        return client.request(Request.of(106)).body().contains("\"b" + number + "\"");
+    }
+
+    /** Returns the time of the last log line, in the server's own clock. The last line is the eviction. */
+    private Instant lastLogTime() throws IOException {
+        List<String> lines = Files.readAllLines(home.resolve("logs/rocketmqlogs/namesrv.log"));
+        String time = lines.get(lines.size() - 1).substring(0, "2026-01-01 00:00:00.000+00:00".length());
+        return OffsetDateTime.parse(time, LOG_TIME).toInstant();
+    }
+
+    private static Optional<Path> fakeTime() throws IOException {
+        try (Stream<Path> libraries = Files.find(
+                Path.of("/usr/lib"), 3, (path, attributes) -> path.endsWith("faketime/libfaketimeMT.so.1"))) {
+            return libraries.findFirst();
+        }
+    }
+}

@@ -1,0 +1,191 @@
+package io.namesrv.system.field;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.cli.CliInvocation;
+import io.namesrv.system.peers.ApachePeers;
+import io.namesrv.system.peers.BrokerSetup;
+import io.namesrv.system.peers.ChildProcess;
+import io.namesrv.system.peers.Clusters;
+import io.namesrv.system.peers.NamesrvProcess;
+import io.namesrv.system.peers.Processes;
+import io.namesrv.system.peers.RawQuery;
+import io.namesrv.system.peers.Traffic;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the standing checks and their commands with real brokers. */
+@Tag("field")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+@Execution(ExecutionMode.CONCURRENT)
+final class ChecksFieldTest {
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
+    private final int adminPort = FreePorts.forServer();
+    private final BrokerSetup a = master("field-a");
+    private final BrokerSetup b = master("field-b");
+
+    private static BrokerSetup master(String name) {
+        return Clusters.master(name)
+                .with("registerNameServerPeriod", "10000")
+                .with("updateNameServerAddrPeriod", "1000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4.9.7", "5.3.3", Clusters.NEWEST})
+    void healthy_cluster_with_traffic_has_no_findings(String version) throws Exception {
+        try (Processes processes = new Processes()) {
+            NamesrvProcess namesrv =
+                    processes.add(NamesrvProcess.start(directory, 0, Map.of("adminPort", Integer.toString(adminPort))));
+            ApachePeers peers = ApachePeers.of(version, directory, namesrv.address());
+            processes.add(peers.startBroker(a.with("traceTopicEnable", "true")));
+            processes.add(peers.startBroker(b));
+            Clusters.awaitRegistered(namesrv, a, b);
+            Clusters.updateTopic(a, Clusters.TOPIC, 4, 6);
+            Clusters.updateTopic(b, Clusters.TOPIC, 4, 6);
+
+            try (Traffic traffic = Traffic.start(peers, "healthy")) {
+                namesrv.awaitCondition(
+                        "a retry topic",
+                        LIMIT,
+                        () -> namesrv.send(RawQuery.of(206, Map.of())).body().contains("%RETRY%"));
+                traffic.awaitFlow();
+                assertThat(findings()).isEmpty();
+            }
+            namesrv.stopCleanly();
+        }
+    }
+
+    @Test
+    void each_problem_is_reported_and_its_command_fixes_it() throws Exception {
+        BrokerSetup added = master("field-c");
+        BrokerSetup slave = b.slave(1, FreePorts.forBroker());
+        try (Processes processes = new Processes()) {
+            NamesrvProcess peer = processes.add(NamesrvProcess.start(
+                    directory.resolve("peer"), 0, Map.of("adminPort", "0", "orderMessageEnable", "true")));
+            int port = FreePorts.forServer();
+            String both = "127.0.0.1:" + port + ";" + peer.address();
+            NamesrvProcess namesrv = processes.add(NamesrvProcess.start(
+                    directory,
+                    port,
+                    Map.ofEntries(
+                            Map.entry("adminPort", Integer.toString(adminPort)),
+                            Map.entry("nsaddrList", both),
+                            Map.entry("comparePeers", peer.address()),
+                            Map.entry("comparePeersIntervalSeconds", "10"))));
+            ApachePeers peers = ApachePeers.of(Clusters.NEWEST, directory, both);
+            processes.add(peers.startBroker(a));
+            processes.add(peers.startBroker(slave));
+            processes.add(ApachePeers.of(Clusters.NEWEST, directory, namesrv.address())
+                    .startBroker(added));
+
+            fix(
+                    peers,
+                    awaitFindings(
+                            "group_without_master field-b",
+                            "peer_brokers_differ field-c",
+                            "peer_settings_differ orderMessageEnable"));
+            processes.add(peers.startBroker(b));
+            awaitFindings();
+
+            for (BrokerSetup broker : List.of(a, b)) {
+                for (String topic : List.of("Old", "Uneven", "Departed", "Malformed")) {
+                    Clusters.updateTopic(broker, topic, 4, 6);
+                }
+            }
+            Clusters.updateTopic(added, "Uneven", 2, 6);
+            Clusters.updateTopic(a, "Single|Quoted", 4, 6);
+            put(namesrv, "ORDER_TOPIC_CONFIG", "Departed", "field-a:4;field-x:4;field-b:4");
+            put(namesrv, "ORDER_TOPIC_CONFIG", "Malformed", "field-a:4,field-b:4");
+            put(namesrv, "WRITE_PERM_WIPED", "field-b", "by=127.0.0.1:1 at=2020-01-01T00:00:00Z");
+            fix(
+                    peers,
+                    awaitFindings(
+                            "topic_on_one_broker Single|Quoted",
+                            "broker_without_topics field-c",
+                            "uneven_queues Uneven",
+                            "order_conf_broken Departed",
+                            "order_conf_broken Malformed",
+                            "write_perm_withheld field-b"));
+
+            // The commands have not changed field-b while it was drained.
+            Clusters.updateTopic(a, "Single", 4, 6);
+            fix(peers, awaitFindings("broker_without_topics field-b", "topic_on_one_broker Single"));
+            awaitFindings();
+            namesrv.stopCleanly();
+        }
+    }
+
+    private static void put(NamesrvProcess namesrv, String namespace, String key, String value) {
+        RawQuery request = RawQuery.of(100, Map.of("namespace", namespace, "key", key, "value", value));
+        assertThat(namesrv.send(request).code()).isZero();
+    }
+
+    /** Returns the commands of each finding, by check and object. */
+    private Map<String, List<String>> findings() {
+        String report = new CliInvocation(directory)
+                .with("adminPort", adminPort)
+                .run("doctor", "--json")
+                .out();
+        Map<String, List<String>> findings = new TreeMap<>();
+        for (JSONObject check : JSON.parseObject(report).getList("checks", JSONObject.class)) {
+            for (JSONObject finding : check.getList("findings", JSONObject.class)) {
+                findings.put(
+                        check.get("name") + " " + finding.get("object"), finding.getList("commands", String.class));
+            }
+        }
+        return findings;
+    }
+
+    /** Waits until there are exactly these findings, and returns their commands. */
+    private List<String> awaitFindings(String... expected) {
+        Map<String, List<String>> findings = await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .until(this::findings, found -> found.keySet().equals(Set.of(expected)));
+        return findings.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Runs each command unchanged in a shell. */
+    private static void fix(ApachePeers peers, List<String> commands) throws Exception {
+        Path home = peers.createHome("mqadmin");
+        String function = peers.command(home, "-Xmx192m", "org.apache.rocketmq.tools.command.MQAdminStartup").stream()
+                .collect(Collectors.joining("' '", "mqadmin() { exec '", "' \"$@\"; }; "));
+        for (String command : commands) {
+            assertThat(runInShell(home, function + command)).as(command).containsAnyOf("success", " OK");
+        }
+    }
+
+    /** Retries after a timeout, like {@link ApachePeers#mqadmin}. */
+    private static String runInShell(Path home, String script) throws Exception {
+        for (int attempt = 1; ; attempt++) {
+            try (ChildProcess shell = ChildProcess.start("mqadmin", home, Map.of(), List.of("sh", "-c", script))) {
+                shell.awaitExit(LIMIT);
+                if (attempt == ApachePeers.TOOL_ATTEMPTS || !shell.output().contains("RemotingTimeoutException")) {
+                    return shell.output();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.namesrv.system.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import io.namesrv.server.support.DaemonProcess;
+import io.namesrv.server.support.DaemonProcess.ExitResult;
+import io.namesrv.system.support.Scripts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the class data archive that {@code mqnamesrv class-archive} creates in the distribution. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class ScriptArchiveIT {
+    @TempDir
+    private Path home;
+
+    private Scripts scripts;
+
+    @BeforeEach
+    void setUp() {
+        assumeFalse(Boolean.getBoolean("skipArchive"));
+        scripts = new Scripts(home);
+    }
+
+    @Test
+    void daemon_loads_its_classes_from_the_archive() throws Exception {
+        assertThat(countArchivedClasses()).isGreaterThan(300);
+    }
+
+    /**
+     * The JVM identifies jars by path and time, so an archive does not fit a distribution that was moved or changed.
+     */
+    @Test
+    void archive_of_other_jars_is_ignored_without_a_message() throws Exception {
+        scripts.useCopyAt(home.resolve("copy"));
+
+        assertThat(countArchivedClasses()).isZero();
+    }
+
+    /** Otherwise, the server would run its previous code after an upgrade in the same directory. */
+    @Test
+    void archive_is_ignored_after_a_jar_has_changed() throws Exception {
+        Path lib = scripts.useCopyAt(home.resolve("copy")).root().resolve("lib");
+        assertThat(scripts.run("sh", "mqnamesrv", "class-archive").exitCode()).isZero();
+        assertThat(countArchivedClasses()).isPositive();
+
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib, "namesrv-server-*.jar");
+                FileSystem jar = FileSystems.newFileSystem(jars.iterator().next())) {
+            Files.writeString(jar.getPath("added"), "content");
+        }
+
+        assertThat(countArchivedClasses()).isZero();
+    }
+
+    @Test
+    void command_uses_no_settings_files_or_ports_of_the_installed_server() throws Exception {
+        Path conf = scripts.useCopyAt(home.resolve("copy")).root().resolve("conf");
+        Path data = Files.createDirectory(home.resolve("data"));
+        try (ServerSocket usedPort = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Files.writeString(conf.resolve("namesrv.properties"), """
+                    routeSnapshotDir=%1$s/routes
+                    kvConfigPath=%1$s/kvConfig.json
+                    metricsPort=%2$d
+                    """.formatted(data, usedPort.getLocalPort()));
+            Files.writeString(conf.resolve("logback.xml"), """
+                    <configuration>
+                      <appender name="file" class="ch.qos.logback.core.FileAppender">
+                        <file>%s/namesrv.log</file>
+                        <encoder><pattern>%%m%%n</pattern></encoder>
+                      </appender>
+                      <root><appender-ref ref="file"/></root>
+                    </configuration>
+                    """.formatted(data));
+            scripts.with("NAMESRV_CONF_PID_FILE", data + "/pid")
+                    .with("NAMESRV_LOG_DIR", data + "/logs")
+                    .with("JAVA_OPT", "-Duser.home=" + data)
+                    .with("JAVA_OPT_EXT", "-Xlog:gc:file=" + data + "/gc.log");
+
+            assertThat(scripts.run("sh", "mqnamesrv", "class-archive").exitCode())
+                    .isZero();
+        }
+
+        assertThat(data).isEmptyDirectory();
+    }
+
+    @Test
+    void failure_leaves_the_previous_archive_in_use() throws Exception {
+        Path root = scripts.useCopyAt(home.resolve("copy")).root();
+        assertThat(scripts.run("sh", "mqnamesrv", "class-archive").exitCode()).isZero();
+        Path script = root.resolve("bin/mqnamesrv");
+        String original = Files.readString(script);
+        Files.writeString(script, "[ $# -gt 0 ] || { echo no server >&2; exit 3; }\n" + original);
+
+        assertThat(scripts.run("sh", "mqnamesrv", "class-archive"))
+                .isEqualTo(new ExitResult(
+                        1, "", "cannot create the class data archive: the server exited with code 3: no server\n"));
+
+        Files.writeString(script, original);
+        assertThat(countArchivedClasses()).isPositive();
+    }
+
+    /** A truncated archive would crash JDK 17 with a SIGBUS. */
+    @Test
+    void truncated_archive_is_ignored_without_a_message() throws Exception {
+        Path archive = scripts.useCopyAt(home.resolve("copy")).root().resolve("lib/namesrv.jsa");
+        byte[] content = Files.readAllBytes(archive);
+        Files.delete(archive);
+        Files.write(archive, Arrays.copyOf(content, 1_000_000));
+
+        assertThat(countArchivedClasses()).isZero();
+    }
+
+    @Test
+    void invalid_archive_is_ignored_without_a_message() throws Exception {
+        Path archive = scripts.useCopyAt(home.resolve("copy")).root().resolve("lib/namesrv.jsa");
+        Files.delete(archive);
+        Files.writeString(archive, "not an archive");
+        Files.writeString(Path.of(archive + ".length"), Files.size(archive) + "\n");
+
+        assertThat(countArchivedClasses()).isZero();
+    }
+
+    /**
+     * Starts the daemon, which must print no error, and returns the number of its own classes that it loaded from the archive.
+     */
+    private long countArchivedClasses() throws IOException, InterruptedException {
+        Path classes = home.resolve("classes");
+        scripts.with("JAVA_OPT_EXT", "-Xlog:class+load:file=" + classes);
+        try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv")) {
+            daemon.awaitStarted();
+            daemon.terminate();
+
+            assertThat(daemon.awaitExit().err()).isEmpty();
+        }
+        try (var lines = Files.lines(classes)) {
+            return lines.filter(line -> line.contains(" io.namesrv.") && line.contains("source: shared objects file"))
+                    .count();
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.namesrv.system.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.server.support.DaemonProcess.ExitResult;
+import io.namesrv.system.support.Scripts;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that the start script passes on the arguments, the output and the exit code of the program unchanged. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class ScriptArgumentsIT {
+    @TempDir
+    private Path home;
+
+    private Scripts scripts;
+
+    @BeforeEach
+    void setUp() {
+        scripts = new Scripts(home);
+    }
+
+    @Test
+    void help_creates_no_files() throws Exception {
+        ExitResult result = scripts.run("sh", "mqnamesrv", "-h");
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.out()).startsWith("usage: mqnamesrv [-c FILE] [-n ADDR] [-p] [-h] [-V]\n");
+        assertThat(result.err()).isEmpty();
+        assertNoFilesCreated();
+    }
+
+    @Test
+    void version_creates_no_files() throws Exception {
+        ExitResult result = scripts.run("sh", "mqnamesrv", "-V");
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.out()).matches("namesrv \\S+ \\(commit \\S+, java \\S+\\)\n");
+        assertThat(result.err()).isEmpty();
+        assertNoFilesCreated();
+    }
+
+    @Test
+    void print_config_creates_no_files() throws Exception {
+        Path file = Files.writeString(home.resolve("a file"), "scanNotActiveBrokerInterval=4321\n");
+
+        ExitResult result = scripts.run("sh", "mqnamesrv", "-p", "-n", "localhost:9876", "-c", file.toString());
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.out())
+                .contains(
+                        "\nscanNotActiveBrokerInterval=4321\n",
+                        "\nconfigStorePath=" + file + "\n",
+                        "\nrocketmqHome=" + scripts.root() + "\n",
+                        "\nlistenPort=0\n");
+        assertThat(result.err()).isEmpty();
+        assertNoFilesCreated();
+    }
+
+    private void assertNoFilesCreated() {
+        assertThat(home.resolve("logs")).doesNotExist();
+        assertThat(home.resolve("namesrv")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*", "statuses of all", "--no such"})
+    void unknown_command_or_option_exits_with_1_and_arguments_are_not_expanded(String argument) throws Exception {
+        ExitResult result = scripts.run("sh", "mqnamesrv", argument, "-x");
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err())
+                .startsWith("unknown " + (argument.startsWith("-") ? "option " : "command ") + argument
+                        + "\nusage: mqnamesrv ");
+        assertThat(home.resolve("namesrv")).doesNotExist();
+    }
+
+    @Test
+    void port_in_use_prints_one_line_and_exits_with_255() throws Exception {
+        try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            int port = occupied.getLocalPort();
+
+            ExitResult result = scripts.with("NAMESRV_CONF_LISTEN_PORT", Integer.toString(port))
+                    .run("sh", "mqnamesrv");
+
+            assertThat(result)
+                    .isEqualTo(new ExitResult(
+                            255,
+                            scripts.configLoadedMessage(),
+                            "cannot listen on 127.0.0.1:" + port
+                                    + ": address already in use (change listenPort or stop the other process)\n"));
+        }
+    }
+
+    @Test
+    void invalid_value_prints_one_line_and_exits_with_255() throws Exception {
+        Path file = Files.writeString(home.resolve("settings"), "scanNotActiveBrokerInterval=soon\n");
+
+        ExitResult result = scripts.run("sh", "mqnamesrv", "-c", file.toString());
+
+        assertThat(result.exitCode()).isEqualTo(255);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err().lines())
+                .singleElement()
+                .asString()
+                .startsWith("scanNotActiveBrokerInterval: soon (expected: ")
+                .contains(file.toString());
+    }
+}

@@ -1,0 +1,179 @@
+package io.namesrv.system.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.server.support.DaemonProcess;
+import io.namesrv.server.support.DaemonProcess.ExitResult;
+import io.namesrv.system.support.Scripts;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the JVM options that the start script takes from environment variables, also options of old Java versions. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class ScriptJvmIT {
+    /** The options that Apache's runserver.sh passes to Java 8. */
+    private static final String JAVA_8_OPTIONS = "-server -Xms512m -Xmx512m -Xmn256m -XX:MetaspaceSize=128m"
+            + " -XX:MaxMetaspaceSize=320m -XX:PermSize=128m -XX:MaxPermSize=320m"
+            + " -XX:+UseConcMarkSweepGC -XX:+UseCMSCompactAtFullCollection -XX:CMSInitiatingOccupancyFraction=70"
+            + " -XX:+CMSParallelRemarkEnabled -XX:SoftRefLRUPolicyMSPerMB=0 -XX:+CMSClassUnloadingEnabled"
+            + " -XX:SurvivorRatio=8 -XX:-UseParNewGC -Xloggc:HOME/rmq_srv_gc_%p_%t.log -XX:+PrintGCDetails"
+            + " -XX:+PrintGCDateStamps -XX:+UseGCLogFileRotation -XX:NumberOfGCLogFiles=5 -XX:GCLogFileSize=30m"
+            + " -XX:-OmitStackTraceInFastThrow -XX:-UseLargePages -Djava.ext.dirs=/jre/lib/ext:/lib";
+
+    @TempDir
+    private Path home;
+
+    private Scripts scripts;
+
+    @BeforeEach
+    void setUp() throws URISyntaxException {
+        scripts = new Scripts(home).with("CLASSPATH", testClasses());
+    }
+
+    private static String testClasses() throws URISyntaxException {
+        return Path.of(JvmFlags.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toURI())
+                .toString();
+    }
+
+    private JvmFlags readJvmFlags() throws IOException, InterruptedException {
+        ExitResult result = runJvmFlags();
+        assertThat(result.exitCode()).as(result.toString()).isZero();
+        return JvmFlags.read(result.out());
+    }
+
+    private ExitResult runJvmFlags() throws IOException, InterruptedException {
+        return scripts.run("sh", "runserver.sh", JvmFlags.class.getName());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_OPT", "JAVA_OPT_EXT"})
+    void daemon_starts_with_options_of_java_8(String variable) throws Exception {
+        scripts.withAppended(variable, JAVA_8_OPTIONS.replace("HOME", home.toString()));
+
+        try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv")) {
+            daemon.awaitStarted();
+            daemon.terminate();
+
+            assertThat(daemon.awaitExit().exitCode()).isZero();
+            assertThat(daemon.err())
+                    .contains("runserver.sh: dropped -Djava.ext.dirs=/jre/lib/ext:/lib: Java 9 and later reject it\n");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-XX:+UseConcMarkSweepGC",
+                "-XX:+UseParNewGC -XX:+UseConcMarkSweepGC",
+                "-XX:+UseParallelGC -XX:+UseParallelOldGC",
+                "-Djava.endorsed.dirs=/lib -Xbootclasspath/p:/lib/alpn-boot.jar",
+                "-Xloggc:/no/such/folder/gc.log",
+                "-d64 -Xincgc -XX:+AggressiveOpts -XX:+UnlockExperimentalVMOptions -XX:+UseCGroupMemoryLimitForHeap",
+                "-Xverify:none -verbose:gc -XX:+PrintGCApplicationStoppedTime -XX:+PrintAdaptiveSizePolicy",
+                "-Xmn2g",
+                "-Xms2g",
+                "-XX:+UnlockExperimentalVMOptions -XX:+UseEpsilonGC"
+            })
+    void jvm_starts_with_old_options(String options) throws Exception {
+        scripts.with("JAVA_OPT_EXT", options);
+
+        assertThat(readJvmFlags().maxHeap()).isPositive();
+    }
+
+    @Test
+    void java_opt_ext_overrides_java_opt() throws Exception {
+        scripts.withAppended("JAVA_OPT", "-Dshown=first -Xmx300m").with("JAVA_OPT_EXT", "-Dshown=last");
+        JvmFlags first = readJvmFlags();
+        scripts.with("JAVA_OPT_EXT", "-Xmx320m -Dshown=*");
+        JvmFlags second = readJvmFlags();
+
+        assertThat(first.shown()).isEqualTo("last");
+        assertThat(first.maxHeap()).isEqualTo(300);
+        assertThat(second.shown()).isEqualTo("*");
+        assertThat(second.maxHeap()).isEqualTo(320);
+    }
+
+    @Test
+    void heap_opts_replaces_our_heap_size() throws Exception {
+        scripts.with("HEAP_OPTS", "-Xmx320m -Djava.ext.dirs=/lib");
+
+        assertThat(readJvmFlags().maxHeap()).isEqualTo(320);
+    }
+
+    @Test
+    void java_heap_size_sets_our_heap_size() throws Exception {
+        scripts.with("JAVA_HEAP_SIZE", "304m");
+
+        assertThat(readJvmFlags().maxHeap()).isEqualTo(304);
+    }
+
+    @Test
+    void last_of_several_collectors_is_used() throws Exception {
+        scripts.withAppended("JAVA_OPT", "-XX:+UseG1GC")
+                .with("HEAP_OPTS", "-XX:+UseSerialGC")
+                .with("JAVA_OPT_EXT", "-XX:+UseParallelGC");
+        ExitResult result = runJvmFlags();
+
+        assertThat(result.err()).isEqualTo("""
+                        runserver.sh: dropped -XX:+UseG1GC: the collector is -XX:+UseParallelGC
+                        runserver.sh: dropped -XX:+UseSerialGC: the collector is -XX:+UseParallelGC
+                        """);
+        assertThat(JvmFlags.read(result.out()).collectors()).isEqualTo("PS MarkSweep,PS Scavenge");
+    }
+
+    @Test
+    void collector_in_java_tool_options_overrides_others() throws Exception {
+        scripts.with("JAVA_OPT_EXT", "-XX:+UseParallelGC").with("JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC");
+
+        assertThat(readJvmFlags().collectors()).isEqualTo("Copy,MarkSweepCompact");
+    }
+
+    @Test
+    void class_path_of_the_environment_follows_our_jars() throws Exception {
+        String[] classPath = readJvmFlags().classPath().split(":");
+
+        assertThat(classPath[0]).startsWith(scripts.root() + "/lib/namesrv-core-");
+        assertThat(classPath).endsWith(testClasses());
+    }
+
+    @Test
+    void java_on_the_path_is_used_if_java_home_is_missing_or_wrong() throws Exception {
+        ExitResult unset = scripts.without("JAVA_HOME").run("sh", "mqnamesrv", "-V");
+        ExitResult wrong = scripts.with("JAVA_HOME", "/no/such").run("sh", "mqnamesrv", "-V");
+
+        assertThat(unset).isEqualTo(new ExitResult(0, wrong.out(), ""));
+        assertThat(wrong.err())
+                .isEqualTo("runserver.sh: JAVA_HOME is /no/such, but there is no /no/such/bin/java;"
+                        + " using the java on the PATH\n");
+        assertThat(wrong.exitCode()).isZero();
+    }
+
+    @Test
+    void old_java_is_rejected_with_a_message() throws Exception {
+        Path jdk = home.resolve("jdk8");
+        Path java = Files.createDirectories(jdk.resolve("bin")).resolve("java");
+        Files.copy(scripts.bin().resolve("mqnamesrv"), java);
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"1.8.0_392\"\n");
+
+        ExitResult result = scripts.with("JAVA_HOME", jdk.toString()).run("sh", "mqnamesrv");
+
+        assertThat(result)
+                .isEqualTo(new ExitResult(
+                        1,
+                        "",
+                        "runserver.sh: Java 17 or later is needed, but " + java + " is 1.8.0_392 (set JAVA_HOME)\n"));
+    }
+}

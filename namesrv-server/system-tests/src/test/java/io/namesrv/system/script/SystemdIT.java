@@ -1,0 +1,56 @@
+package io.namesrv.system.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.server.support.DaemonProcess;
+import io.namesrv.server.support.DaemonProcess.ExitResult;
+import io.namesrv.server.support.NotifySocket;
+import io.namesrv.system.support.Scripts;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the systemd service without a running systemd. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class SystemdIT {
+    @TempDir
+    private Path home;
+
+    private Scripts scripts;
+
+    @BeforeEach
+    void setUp() {
+        scripts = new Scripts(home);
+    }
+
+    @Test
+    void unit_file_is_valid() throws Exception {
+        scripts.assumeCommandWorks("systemd-analyze", "--version");
+        String unit = Files.readString(scripts.root().resolve("share/systemd/namesrv.service"));
+        Path installed = Files.writeString(
+                home.resolve("namesrv.service"),
+                unit.replace("/opt/namesrv", scripts.root().toString()));
+
+        assertThat(scripts.run("systemd-analyze", "verify", installed.toString()))
+                .isEqualTo(new ExitResult(0, "", ""));
+    }
+
+    @Test
+    void daemon_notifies_systemd_when_it_is_ready_and_when_it_stops() throws Exception {
+        String name = home.resolve("notify").toString();
+        try (NotifySocket socket = new NotifySocket(name);
+                DaemonProcess daemon = scripts.with("NOTIFY_SOCKET", name).start("sh", "mqnamesrv")) {
+            String ready = socket.next();
+            int port = daemon.awaitStarted();
+            daemon.terminate();
+
+            assertThat(ready).isEqualTo("READY=1\nSTATUS=listening on 127.0.0.1:" + port);
+            assertThat(socket.next()).isEqualTo("STOPPING=1\nSTATUS=stopping");
+            assertThat(daemon.awaitExit().exitCode()).isZero();
+        }
+    }
+}

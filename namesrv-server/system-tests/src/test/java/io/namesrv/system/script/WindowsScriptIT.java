@@ -1,0 +1,101 @@
+package io.namesrv.system.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.server.cli.SubCommands;
+import io.namesrv.server.support.DaemonProcess.ExitResult;
+import io.namesrv.system.support.Distribution;
+import io.namesrv.system.support.Scripts;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares {@code mqnamesrv.cmd}, which cannot run here, with {@code mqnamesrv}. */
+@DisplayNameGeneration(ReplaceUnderscores.class)
+final class WindowsScriptIT {
+    private static final Pattern COMMAND = Pattern.compile("\"%java%\" (.*?) %\\*\n", Pattern.DOTALL);
+
+    /** Paths, and options that depend on the machine. */
+    private static final Pattern MACHINE_SPECIFIC = Pattern.compile(
+            "-Xm[sx]\\w+|-Xshare:auto|-XX:(\\w+RAMPercentage=.*|\\+Use\\w+GC|SharedArchiveFile=.*)|-Duser\\.home=.*|%\\w+%");
+
+    @TempDir
+    private Path home;
+
+    private String script;
+    private List<String> windowsArguments;
+    private List<String> unixArguments;
+
+    @BeforeEach
+    void setUp() throws Exception {
+        Scripts scripts = new Scripts(home);
+        script = Files.readString(scripts.bin().resolve("mqnamesrv.cmd")).replace("\r", "");
+        Matcher command = COMMAND.matcher(script);
+        assertThat(command.find()).isTrue();
+        windowsArguments = List.of(command.group(1).replace("^\n", "").split(" +"));
+
+        Path java = Files.createDirectories(home.resolve("jdk/bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
+        ExitResult result = scripts.with("JAVA_HOME", home.resolve("jdk").toString())
+                .with("JAVA_OPT", "-Duser.home=" + home)
+                .run("sh", "mqnamesrv");
+        unixArguments = result.out().lines().toList();
+    }
+
+    @Test
+    void jvm_options_are_the_same_in_the_same_order() {
+        assertThat(comparableOptions(windowsArguments))
+                .isEqualTo(comparableOptions(unixArguments))
+                .hasSizeGreaterThan(10);
+    }
+
+    private List<String> comparableOptions(List<String> arguments) {
+        List<String> options = new ArrayList<>();
+        for (int i = 0; i < arguments.size(); i++) {
+            String argument = arguments.get(i);
+            if (argument.equals("-cp")) {
+                i++;
+            } else if (!MACHINE_SPECIFIC.matcher(argument).matches()) {
+                options.add(argument.replace("\"", "")
+                        .replace("%%", "%")
+                        .replace('\\', '/')
+                        .replace("%NAMESRV_LOG_DIR%", home + "/logs/rocketmqlogs")
+                        .replace("%install_dir%", Distribution.root().toString())
+                        .replace("%logging%", "logback.xml"));
+            }
+        }
+        return options;
+    }
+
+    /** On Windows, the class path contains all jars of the directory, so the directory must contain no others. */
+    @Test
+    void class_path_is_the_same() throws IOException {
+        List<String> jars = new ArrayList<>();
+        try (DirectoryStream<Path> lib =
+                Files.newDirectoryStream(Distribution.root().resolve("lib"), "*.jar")) {
+            lib.forEach(jar -> jars.add(jar.toString()));
+        }
+
+        assertThat(windowsArguments.get(windowsArguments.indexOf("-cp") + 1)).isEqualTo("\"%class_path%\"");
+        assertThat(script).contains("set \"class_path=%lib%\\*\"\n");
+        assertThat(unixArguments.get(unixArguments.indexOf("-cp") + 1).split(":"))
+                .containsExactlyInAnyOrderElementsOf(jars);
+    }
+
+    @Test
+    void commands_are_the_same() {
+        assertThat(script).contains(" in (" + String.join(" ", SubCommands.NAMES) + ") do ");
+    }
+}
