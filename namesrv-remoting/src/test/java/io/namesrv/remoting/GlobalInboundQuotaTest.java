@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.remoting.RemotingFakes.FakeConnection;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class GlobalInboundQuotaTest {
     @Test
     void connections_share_the_limit() {

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.remoting.protocol.RequestCode;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class PeerTypeTest {
     private static PeerType after(String codes) {
         PeerType kind = PeerType.UNKNOWN;

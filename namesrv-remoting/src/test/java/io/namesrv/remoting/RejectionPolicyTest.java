@@ -13,13 +13,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Sends every request code to a server in every state in which it rejects requests. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RejectionPolicyTest {
     private static final RemotingCommand PROCESSED = RemotingCommand.success().withExtField("processed", "yes");
 

@@ -12,12 +12,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests that records copy the collections that they are created from, and validate their values. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class DataTest {
     @Test
     void broker_group_requires_an_address() {

@@ -35,14 +35,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the removal of brokers that unregister, whose connection closes, or that expire. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class BrokerDepartureTest {
     private final TestTables tables = new TestTables();
 

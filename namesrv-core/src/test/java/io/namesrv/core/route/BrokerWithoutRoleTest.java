@@ -22,12 +22,9 @@ import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests DLedger nodes, which register with the id -1 until they have a role. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class BrokerWithoutRoleTest {
 
     private final TestTables tables = new TestTables();

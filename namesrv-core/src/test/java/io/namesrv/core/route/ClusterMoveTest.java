@@ -33,15 +33,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests broker groups that move to another cluster. All members of a group belong to the cluster of its latest
  * registration.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ClusterMoveTest {
     private final TestTables tables = new TestTables();
 

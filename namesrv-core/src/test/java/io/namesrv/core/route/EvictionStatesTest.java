@@ -28,14 +28,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the states of an expired broker from scan to scan, and who can see it in each state. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class EvictionStatesTest {
     private static final long TIMEOUT = 120_000;
     private static final long INTERVAL = 5_000;

@@ -19,15 +19,12 @@ import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests when brokers are notified about the smallest id of their group. The expected notifications were measured on
  * NameServer 5.3.3.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class MinBrokerIdChangeTest {
     private final TestTables tables = new TestTables();
 

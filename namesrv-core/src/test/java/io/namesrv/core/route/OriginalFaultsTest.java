@@ -42,15 +42,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests for faults of NameServer 4.9.7 and 5.3.3 in the route tables. The numbers are those of the fault list in
  * docs/deviations.md. Each test runs the operations that trigger the fault there.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class OriginalFaultsTest {
     private final TestTables tables = new TestTables();
 

@@ -22,12 +22,9 @@ import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a pause of this process does not remove live brokers. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class PauseTest {
     private static final String MEMBERS_TOPIC = TopicRouteData.SYNC_BROKER_MEMBER_PREFIX + BROKER;
 

@@ -43,15 +43,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests the members of groups after a registration, and rejected registrations. For topics, see
  * {@link RegistrationTopicWriterTest}.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RegisterBrokerOperationTest {
     private final TestTables tables = new TestTables();
 

@@ -16,12 +16,9 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests the first registrations after the tables were restored from a snapshot. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RegistrationAfterRestoreTest {
 
     private static final TopicConfig MORE_ORDERS = new TopicConfig("orders", 8, 8, 6, 0);

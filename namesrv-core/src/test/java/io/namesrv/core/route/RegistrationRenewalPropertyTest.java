@@ -33,15 +33,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs random operations on tables that renew identical registrations and on tables that process every registration.
  * Both must return the same results.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RegistrationRenewalPropertyTest {
     /** The number of random sequences; raise it with {@code -Dproperty.sequences=5000}. */
     private static final int SEQUENCES = Integer.getInteger("property.sequences", 150);

@@ -39,14 +39,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Tests when an identical registration is renewed without decoding its topics, and what a renewal changes. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RegistrationRenewalTest {
     private final FakeMonotonicClock ticker = new FakeMonotonicClock();
     private final PauseAwareClock clock = new PauseAwareClock(ticker);

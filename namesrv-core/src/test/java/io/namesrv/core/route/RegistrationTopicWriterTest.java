@@ -35,15 +35,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a registration changes in topics, mappings and filter servers. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RegistrationTopicWriterTest {
     private static final TopicConfig MORE_ORDERS = new TopicConfig("orders", 16, 16, 6, 0);
 

@@ -45,12 +45,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests the edits of a change, and which versions it increases. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RouteChangeTest {
     private final TestTables tables = new TestTables();
 

@@ -31,8 +31,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -40,7 +38,6 @@ import org.junit.jupiter.api.Timeout;
  * Runs concurrent operations on the same brokers. Whatever their order, the tables must end in a state that some
  * sequential order produces.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @Timeout(60)
 class RouteConcurrencyTest {
     private static final int BROKERS = 8;

@@ -58,15 +58,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs random operations on the tables and on {@link RouteTableModel}. After each operation it compares all queries,
  * replays the edits on a {@link RouteReplica}, and checks the invariants.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RouteInfoManagerPropertyTest {
     /** The number of random sequences; raise it with {@code -Dproperty.sequences=5000}. */
     private static final int SEQUENCES = Integer.getInteger("property.sequences", 60);

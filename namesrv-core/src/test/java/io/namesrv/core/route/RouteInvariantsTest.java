@@ -28,15 +28,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that {@link RouteInvariants} detects inconsistencies in each table, since other tests rely on it. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RouteInvariantsTest {
     private static RouteTables consistentTables() {
         RouteTables tables = new RouteTables(RouteTableLimits.NONE);

@@ -21,12 +21,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests the queries that do not wait for the lock. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RouteLayoutTest {
     private final TestTables tables = new TestTables();
     private final RouteInfoManager routes = tables.routes;

@@ -31,11 +31,8 @@ import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RouteTableLimitsTest {
     private static final int ANY = Integer.MAX_VALUE;
 

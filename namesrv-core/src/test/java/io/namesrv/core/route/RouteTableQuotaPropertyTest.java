@@ -14,12 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the limits let random registrations pass if they fit, and reject brokers that do not fit. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RouteTableQuotaPropertyTest {
     private static final List<String> SETTINGS = List.of(
             "topicsMax",

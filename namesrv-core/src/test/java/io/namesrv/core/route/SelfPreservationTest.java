@@ -3,13 +3,10 @@ package io.namesrv.core.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.ExpiredBrokerCount;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class SelfPreservationTest {
     private final SelfPreservation selfPreservation = new SelfPreservation();
 

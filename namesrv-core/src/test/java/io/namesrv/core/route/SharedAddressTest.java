@@ -16,12 +16,9 @@ import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests brokers of different groups that have the same address. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class SharedAddressTest {
 
     private final TestTables tables = new TestTables();

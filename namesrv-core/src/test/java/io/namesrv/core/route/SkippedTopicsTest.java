@@ -19,15 +19,12 @@ import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a topic beyond a limit costs no existing route. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class SkippedTopicsTest {
 
     private static final int ANY = Integer.MAX_VALUE;

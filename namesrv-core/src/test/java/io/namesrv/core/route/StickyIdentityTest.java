@@ -23,12 +23,9 @@ import io.namesrv.core.testing.FakeMonotonicClock;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a live broker keeps its identity under {@link BrokerIdentityPolicy#STICKY}. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class StickyIdentityTest {
     private final FakeMonotonicClock ticker = new FakeMonotonicClock();
     private final RouteInfoManager routes =

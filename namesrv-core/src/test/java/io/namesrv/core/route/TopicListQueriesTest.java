@@ -23,12 +23,9 @@ import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests the lists of topics, clusters and members. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class TopicListQueriesTest {
     private final TestTables tables = new TestTables();
 

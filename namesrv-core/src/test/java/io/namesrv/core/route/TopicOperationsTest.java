@@ -30,14 +30,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests changes of write permissions and of single topics. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class TopicOperationsTest {
     private static final QueueData TWO_QUEUES = new QueueData(BROKER, 2, 2, 6, 0);
 

@@ -27,11 +27,8 @@ import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class TopicRouteQueryTest {
     private final TestTables tables = new TestTables();
 

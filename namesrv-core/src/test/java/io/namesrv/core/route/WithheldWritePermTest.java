@@ -30,14 +30,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests write permission that is withheld by broker name, whatever the broker registers. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class WithheldWritePermTest {
     private static final int SEQUENCES = 40;
     private static final int OPERATIONS = 150;

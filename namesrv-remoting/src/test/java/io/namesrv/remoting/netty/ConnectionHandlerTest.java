@@ -10,11 +10,8 @@ import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponseEncoder;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ConnectionHandlerTest {
     private final EmbeddedChannel channel = new EmbeddedChannel();
 

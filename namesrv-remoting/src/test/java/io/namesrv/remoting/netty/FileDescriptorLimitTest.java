@@ -2,11 +2,8 @@ package io.namesrv.remoting.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class FileDescriptorLimitTest {
     @Test
     void connections_get_85_percent_of_the_limit() {

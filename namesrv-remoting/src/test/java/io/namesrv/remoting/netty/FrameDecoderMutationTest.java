@@ -7,8 +7,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -16,7 +14,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Feeds randomly damaged frames. Each of them must be decoded, be incomplete or close the connection, without an
  * exception or a leak.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @ExtendWith(LeakDetectionExtension.class)
 class FrameDecoderMutationTest {
     private static final int ROUNDS = 10_000;

@@ -11,15 +11,12 @@ import io.namesrv.remoting.protocol.SerializeType;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Decodes and encodes frames captured from Apache's programs (PROTOCOL section 8). */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @ExtendWith(LeakDetectionExtension.class)
 class GoldenFramesWireTest {
     private static final Map<String, String> UNREGISTER =

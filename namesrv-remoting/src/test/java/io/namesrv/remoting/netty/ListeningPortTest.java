@@ -9,11 +9,8 @@ import io.namesrv.remoting.Connection;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ListeningPortTest {
     @Test
     void connections_know_their_port_and_survive_its_closing() throws IOException {

@@ -8,13 +8,10 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which client address a proxied connection gets. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ProxyProtocolDetectorTest {
     /**
      * A loopback address reported by a remote proxy refers to the proxy's host. It must not count as local, because

@@ -18,12 +18,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests a connection whose handshake arrives while the TLS context is still being created. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class TlsDetectorTest {
     private final CompletableFuture<SslContext> context = new CompletableFuture<>();
     private final List<Object> events = new ArrayList<>();

@@ -8,13 +8,10 @@ import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class HeaderLimitsTest {
     private static RemotingCommand roundTrip(SerializeType type, int code, Map<String, String> fields) {
         HeaderCodec codec = HeaderCodec.of(type, HeaderLimits.DEFAULT);

@@ -9,13 +9,10 @@ import io.netty.buffer.Unpooled;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RocketMQHeaderCodecTest {
     /** Code 105, JAVA, version 479, opaque 7, flag 0. */
     private static final String FIXED = "00690001df0000000700000000";

@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,7 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Verifies signed requests that were captured from brokers, clients, proxies and {@code mqadmin} of three generations.
  * The first line of each file describes the request and names the made-up keys.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class SignedFramesTest {
     private static final Path DIRECTORY = Path.of("src/test/resources/signed");
     private static final Pattern KEYS = Pattern.compile("with (\\S+) / ([^\\s;,]+)");

@@ -15,8 +15,6 @@ import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.RSAPrivateKey;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads keys and certificates from files that OpenSSL and editors write. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class PemFileTest {
     private static final Path KEYS = Path.of("src/test/resources/keys");
     private static final String PASSWORD = "123456";

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the documentation contains the current source of the example. The build also runs the example. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ExampleTest {
     private static final Path MODULE = Path.of(System.getProperty("basedir", "."));
 

@@ -14,12 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Compares the texts in the modules of the console with their Chinese translations. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ConsoleTextsTest {
     private static final Path CONSOLE = Path.of("src/main/resources/io/namesrv/server/admin/console");
     private static final String TAGGED_TEXT = "(?<=[ (\\[])t`([^`]*)`";

@@ -20,8 +20,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,7 +28,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs small workloads against a daemon. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class BenchmarkTest {
     private static final Timing TIMING = new Timing(2, Duration.ofMillis(20), Duration.ZERO, Duration.ofSeconds(30));
     private static final Layout LAYOUT = new Layout(200, 2, 5);

@@ -13,15 +13,12 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the generator with servers that misbehave. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class LoadTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Names NAMES = new Names("b");

@@ -6,12 +6,9 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests quantiles, medians, ratios and the distributions of topics. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class StatisticsTest {
     private static Series series(Double... values) {
         return new Series(Metric.QUERY_RATE, "server", List.of(values));

@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.net.InetSocketAddress;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the check of addresses. The addresses are literals, and no test opens a connection. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class TargetTest {
     @ParameterizedTest
     @ValueSource(strings = {"192.0.2.1:9876", "[2001:db8::1]:9876", "0.0.0.0:9876"})

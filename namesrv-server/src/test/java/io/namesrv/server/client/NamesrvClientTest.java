@@ -28,15 +28,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the selection of servers and the processing of responses. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class NamesrvClientTest {
     private static final String ADDR = "10.0.0.1:10911";
     private static final Duration SHORT = Duration.ofSeconds(1);

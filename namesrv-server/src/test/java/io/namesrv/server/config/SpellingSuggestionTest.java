@@ -3,11 +3,8 @@ package io.namesrv.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class SpellingSuggestionTest {
     private static final List<String> KNOWN = List.of("enableTopicList", "listenPort", "status");
 

@@ -16,15 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Interrupts writes at each operation, by a crash or by an I/O error. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class AtomicFileFaultTest {
     /** Simulates a crash: being an error, it also skips the cleanup. */
     private static final class Crash extends Error {}

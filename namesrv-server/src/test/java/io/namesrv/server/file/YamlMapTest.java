@@ -3,14 +3,11 @@ package io.namesrv.server.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the errors for punctuation that only looks like that of YAML. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class YamlMapTest {
     @ParameterizedTest
     @ValueSource(strings = {"list:\n  - a：1\n    b: 2\n", "a: x：y\nb： 2\n\nc: 3\n", "# note：“x”\na：1\nb：2\n"})

@@ -6,12 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.namesrv.server.support.NotifySocket;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class SystemdNotifierTest {
     @TempDir
     private Path directory;

@@ -9,13 +9,10 @@ import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.support.LogLines;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class NameValidatorTest {
     private final NameValidator warn = new NameValidator(TestConfig.of());
     private final NameValidator strict = new NameValidator(TestConfig.of("nameCheck=strict"));

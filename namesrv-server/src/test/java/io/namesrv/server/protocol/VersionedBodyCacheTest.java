@@ -9,11 +9,8 @@ import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.Registration.TopicTable;
 import io.namesrv.core.route.RouteInfoManager;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class VersionedBodyCacheTest {
     private final RouteInfoManager routes = new RouteInfoManager(() -> 0);
     private final AtomicInteger encodings = new AtomicInteger();

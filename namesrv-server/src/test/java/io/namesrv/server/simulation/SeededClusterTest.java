@@ -7,8 +7,6 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -16,7 +14,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs random sequences of events in a cluster, and compares the routes of all servers with a model of the brokers.
  * {@code -Dcluster.seed} selects the first seed, and {@code -Dcluster.seeds} the number of seeds.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class SeededClusterTest {
     private static final long FIRST_SEED = Long.getLong("cluster.seed", 1);
     private static final int SEEDS = Integer.getInteger("cluster.seeds", 20);

@@ -7,11 +7,8 @@ import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import java.time.Clock;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class DepartedBrokersTest {
     private final EventLog eventLog = new EventLog(1, Clock.systemUTC());
 

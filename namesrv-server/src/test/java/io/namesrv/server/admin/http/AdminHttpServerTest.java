@@ -25,12 +25,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests slow, idle and numerous connections against a server with short timeouts. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class AdminHttpServerTest {
     private static final int BIG = 6 << 20;
     private static final String HEADERS = "Host: localhost\r\n\r\n";

@@ -10,13 +10,10 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the arguments, output and exit codes of {@code bench}. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class BenchCommandTest {
     private static final String SHORT_RUN = "-w route-16x32 --rounds 2 --seconds 0.02 --warmup 0.01";
 

@@ -15,13 +15,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the findings and exit codes of {@code check-config}. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class CheckConfigCommandTest {
     @TempDir
     private Path home;

@@ -16,12 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests the output and exit codes of {@code drain} for servers that reject or ignore it. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class DrainCommandTest {
     /** A clock that advances by 25 seconds at each reading. */
     private static final class AdvancingClock extends Clock {

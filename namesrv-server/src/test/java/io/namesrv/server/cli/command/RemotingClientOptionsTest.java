@@ -3,11 +3,8 @@ package io.namesrv.server.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RemotingClientOptionsTest {
     @Test
     void addresses_are_separated_and_get_the_default_port() {

@@ -25,13 +25,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the output and exit codes of {@code snapshot}. {@code SnapshotInspectorTest} tests the inspection itself. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class SnapshotCommandTest {
     @TempDir
     private Path home;

@@ -12,13 +12,10 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how commands process responses, including some that a real name server rarely sends. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class StubbedCommandsTest {
     private static final String EVENT = "{\"seq\":%d,\"at\":\"2026-05-01T10:00:0%d.000Z\",\"kind\":\"%s\","
             + "\"cluster\":\"C1\",\"broker\":\"%s\",\"id\":0,\"addr\":\"10.0.0.1:10911\",\"topic\":null,"

@@ -7,12 +7,9 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests colours, escaping and the alignment of tables. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class TerminalTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 

@@ -9,11 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.core.data.ClusterInfo;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class BrokerComparatorTest {
     private static List<String> texts(ClusterInfo one, ClusterInfo other) {
         DifferenceCollector differences = new DifferenceCollector(100);

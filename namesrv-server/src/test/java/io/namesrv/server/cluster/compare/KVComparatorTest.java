@@ -7,11 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class KVComparatorTest {
     private static List<String> texts(Map<String, String> one, Map<String, String> other) {
         Map<String, SortedMap<String, String>> tables = both(new TreeMap<>(one), new TreeMap<>(other));

@@ -19,12 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests which requests a comparison sends and how it treats failures, with fake servers. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ServerComparatorTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final CompareOptions QUICK = CompareOptions.DEFAULT.withRecheckDelay(Duration.ofMillis(10));

@@ -12,12 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a layout groups topics and what it retains of them. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ClusterLayoutTest {
     private static final BrokerData GROUP =
             new BrokerData("c1", "b1", new TreeMap<>(Map.of(0L, "10.0.0.1:10911")), false, "");

@@ -10,15 +10,12 @@ import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests access control by client address. The clients simulate remote addresses with headers of the PROXY protocol. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class AccessDaemonTest {
     private static final String CLIENT = "10.1.0.5";
     private static final String BROKER = "10.2.0.5";

@@ -13,8 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the events about operators' changes: the caller, the previous and the new value, and the reason of a
  * rejection.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class AuditDaemonTest {
     private static final int PORT = FreePorts.forServer();
     private static final String ACCOUNT = "ops-anna";

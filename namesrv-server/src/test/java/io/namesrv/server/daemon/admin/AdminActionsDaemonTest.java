@@ -15,8 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Tests the changes that the admin server allows, and the requests for changes that it rejects. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class AdminActionsDaemonTest {
     private static final int PORT = FreePorts.forServer();
     private static final int OTHER_PORT = FreePorts.forServer();

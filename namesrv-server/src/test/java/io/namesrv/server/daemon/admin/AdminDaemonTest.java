@@ -16,8 +16,6 @@ import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.net.http.HttpResponse;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the pages and the JSON API of the admin server, and the HTTP requests that it rejects. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class AdminDaemonTest {
     private static final int PORT = FreePorts.forServer();
 

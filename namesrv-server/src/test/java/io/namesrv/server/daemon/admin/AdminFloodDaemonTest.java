@@ -16,13 +16,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that many connections and requests to the admin server do not affect brokers and clients. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class AdminFloodDaemonTest {
     private static final int PORT = FreePorts.forServer();
     private static final int MAX_CONNECTIONS = 5;

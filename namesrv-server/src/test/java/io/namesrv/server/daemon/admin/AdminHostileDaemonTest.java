@@ -17,8 +17,6 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the admin server answers invalid HTTP requests with an error or closes the connection, and that route
  * queries are not affected.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class AdminHostileDaemonTest {
     private static final int PORT = FreePorts.forServer();
     private static final String HOST = "Host: localhost\r\n";

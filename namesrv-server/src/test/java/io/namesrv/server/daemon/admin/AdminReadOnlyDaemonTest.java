@@ -6,14 +6,11 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.TestDaemon;
 import java.net.http.HttpResponse;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the admin server rejects changes by default, without {@code adminWriteEnable} and a token. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class AdminReadOnlyDaemonTest {
     private static final int PORT = FreePorts.forServer();
 

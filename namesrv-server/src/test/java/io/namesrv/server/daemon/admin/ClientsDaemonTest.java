@@ -21,13 +21,10 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the list of connections of the admin server. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ClientsDaemonTest {
     private static final int PORT = FreePorts.forServer();
     private static final Request ROUTE = Request.of(105).with("topic", "t1");

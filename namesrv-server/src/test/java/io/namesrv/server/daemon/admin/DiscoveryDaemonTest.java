@@ -11,15 +11,12 @@ import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the service discovery for Prometheus. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class DiscoveryDaemonTest {
     private final int port = FreePorts.forServer();
 

@@ -20,13 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the event stream of the admin server. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class EventStreamDaemonTest {
     private static final int PORT = FreePorts.forServer();
 

@@ -11,13 +11,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests changes of the list at /rocketmq/nsaddr while the daemon runs. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class NameServerListDaemonTest {
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon();

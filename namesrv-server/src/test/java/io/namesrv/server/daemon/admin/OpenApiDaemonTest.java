@@ -23,13 +23,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that the OpenAPI description of the admin server matches its responses. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class OpenApiDaemonTest {
     private static final int PORT = FreePorts.forServer();
     private static final int CLOSED_PORT = FreePorts.forServer();

@@ -11,13 +11,10 @@ import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the list of removed brokers of the admin server. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RemovedBrokersDaemonTest {
     private static final int PORT = FreePorts.forServer();
 

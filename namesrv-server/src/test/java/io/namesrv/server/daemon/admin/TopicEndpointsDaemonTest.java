@@ -20,13 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the endpoints that explain a route, wait for a topic, and return the list of name servers. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class TopicEndpointsDaemonTest {
     private static final int PORT = FreePorts.forServer();
     private static final int METRICS_PORT = FreePorts.forServer();

@@ -10,13 +10,10 @@ import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.support.TestDaemon;
 import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the commands with a server that has address views. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class AddressViewToolsDaemonTest {
     private static final String VIEWS = """
             views:

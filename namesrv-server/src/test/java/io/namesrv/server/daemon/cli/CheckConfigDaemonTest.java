@@ -6,14 +6,11 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.support.TestDaemon;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code mqnamesrv check-config} on a machine where the name server that is to be replaced is still running. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class CheckConfigDaemonTest {
     @RegisterExtension
     final TestDaemon running = new TestDaemon().with("adminPort", FreePorts.forServer());

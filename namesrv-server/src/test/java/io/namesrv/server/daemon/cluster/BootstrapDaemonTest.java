@@ -27,15 +27,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the first start of a daemon beside other name servers. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class BootstrapDaemonTest {
     private static final Request ROUTE = Request.of(105).with("topic", "t1");
 

@@ -20,13 +20,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests {@code mqnamesrv compare} with three servers. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class CompareDaemonTest {
     @RegisterExtension
     final TestDaemon first = new TestDaemon();

@@ -15,13 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests {@code mqnamesrv drain --undo} with a server that changes permissions as Apache's does. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class DrainBesideApacheDaemonTest {
     private static final Map<String, Integer> DECLARED = Map.of("SELF_TEST_TOPIC", 6, "orders", 6, "archive", 4);
     private static final Map<String, Integer> ALL_OPEN = Map.of("SELF_TEST_TOPIC", 6, "orders", 6, "archive", 6);

@@ -31,15 +31,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the client library with a daemon. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class NamesrvClientDaemonTest {
     private static final NamesrvClientOptions PATIENT =
             NamesrvClientOptions.DEFAULT.withRequestTimeout(Duration.ofSeconds(20));

@@ -15,13 +15,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests a daemon that compares itself with other name servers in the background. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class PeerComparisonDaemonTest {
     private static final int ADMIN = FreePorts.forServer();
     private static final int PLAIN_ADMIN = FreePorts.forServer();

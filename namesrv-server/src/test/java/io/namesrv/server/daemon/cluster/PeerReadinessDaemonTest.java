@@ -9,13 +9,10 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.TestDaemon;
 import java.time.Duration;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that a daemon is not ready while only its peers have brokers. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class PeerReadinessDaemonTest {
     private static final int PORT = FreePorts.forServer();
 

@@ -25,8 +25,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +33,6 @@ import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the restart of a daemon that has both a snapshot and peers. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class PeerRestartDaemonTest {
     private static final Request DRAIN = Request.of(205).with("brokerName", "b1");
     private static final Request UNDO = Request.of(327).with("brokerName", "b1");

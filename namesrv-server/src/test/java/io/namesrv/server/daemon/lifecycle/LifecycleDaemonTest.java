@@ -21,15 +21,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the server starts and stops. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class LifecycleDaemonTest {
     private static final Request NO_ROUTE = Request.of(105).with("topic", "no-such");
     private static final Request PUT =

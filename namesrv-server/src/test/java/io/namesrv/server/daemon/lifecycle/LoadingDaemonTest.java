@@ -11,13 +11,10 @@ import io.namesrv.server.support.PausedSnapshotLoad;
 import io.namesrv.server.support.TestDaemon;
 import java.net.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the pages of the admin server while the server loads its route snapshot at startup. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class LoadingDaemonTest {
     private static final int PORT = FreePorts.forServer();
 

@@ -14,13 +14,10 @@ import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests which routes a restarted daemon returns before its brokers have registered again, and for how long. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class WarmRestartDaemonTest {
     private static final Request ROUTE = Request.of(105).with("topic", "t1");
 

@@ -21,8 +21,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +29,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests unknown request codes, unreadable bodies, one-way requests, unexpected responses and malformed frames. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class BadRequestsDaemonTest {
     /** All request codes that the server supports. */
     private static final List<Integer> CODES = List.of(

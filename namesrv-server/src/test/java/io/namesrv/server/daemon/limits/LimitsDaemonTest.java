@@ -21,8 +21,6 @@ import io.namesrv.server.support.TestDaemon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.LoggerFactory;
@@ -31,7 +29,6 @@ import org.slf4j.LoggerFactory;
  * Tests the limits on route tables, key/value configuration, connections and requests in progress: what exceeds them
  * is rejected, other requests still succeed.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class LimitsDaemonTest {
     private static final int ERROR = 1;
 

@@ -8,13 +8,10 @@ import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests which requests are rejected while memory is low. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class MemoryDaemonTest {
     private static final Request CLUSTERS = Request.of(106);
     private static final Request PUT =

@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +19,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Sends every request that needs fields without each of them, and with fields that are not numbers. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class MissingFieldsDaemonTest {
     /** Code 100 has its own remarks and is tested in {@link KVConfigDaemonTest}. */
     private static final List<Request> REQUESTS = List.of(

@@ -32,15 +32,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the standing checks, the impact of losing brokers, and their commands. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ChecksDaemonTest {
     private static final String ORDER = "ORDER_TOPIC_CONFIG";
 

@@ -16,15 +16,12 @@ import io.namesrv.server.support.TestDaemon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the events that the admin server returns for changes of brokers, topics and settings. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class EventsDaemonTest {
     private static final int PORT = FreePorts.forServer();
 

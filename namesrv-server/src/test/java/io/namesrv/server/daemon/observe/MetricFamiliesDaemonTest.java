@@ -24,14 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the names, types and labels of all metric families in both formats, and metrics that are rarely above 0. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class MetricFamiliesDaemonTest {
     private static final int PORT = FreePorts.forServer();
     private static final String PREFIX = "rocketmq_namesrv_";

@@ -16,13 +16,10 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the metrics page with a parser that is as strict as a scraper. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class MetricsDaemonTest {
     private static final int ADMIN_PORT = FreePorts.forServer();
     private static final int METRICS_PORT = FreePorts.forServer();

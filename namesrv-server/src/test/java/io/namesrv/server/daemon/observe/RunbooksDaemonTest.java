@@ -12,13 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that each alert has a runbook and that the commands in the runbooks work. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RunbooksDaemonTest {
     private static final int PORT = FreePorts.forServer();
     private static final String COMMAND = "    mqnamesrv ";

@@ -11,15 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the requests for the key/value configuration (100, 101, 102 and 219) and its file. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class KVConfigDaemonTest {
     private static final String ORDER_TOPICS = "ORDER_TOPIC_CONFIG";
     private static final Request LIST = Request.of(219).with("namespace", "ns");

@@ -20,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +28,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests reading and changing the daemon's settings (codes 319 and 318). */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class NamesrvConfigDaemonTest {
     private static final Request SETTINGS = Request.of(319);
     private static final Request ROUTE = Request.of(105).with("topic", "t1");

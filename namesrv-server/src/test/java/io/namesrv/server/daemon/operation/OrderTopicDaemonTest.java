@@ -9,15 +9,12 @@ import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests invalid order topic values: accepted with a warning by default, rejected with orderConfCheck=strict. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class OrderTopicDaemonTest {
     private static final Request STRICT = Request.of(318).body("orderConfCheck=strict");
 

@@ -9,13 +9,10 @@ import io.namesrv.server.support.RouteTableDump;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests a registration that claims the identity of a live broker, with brokerIdentity=sticky. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class StickyIdentityDaemonTest {
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon().with("brokerIdentity", "sticky");

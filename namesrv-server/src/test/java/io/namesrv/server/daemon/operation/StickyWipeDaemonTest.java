@@ -15,8 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +22,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests codes 205 and 327 with permWipeSticky: a broker has no write permission until an operator restores it. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class StickyWipeDaemonTest {
     private static final Request WIPE = Request.of(205).with("brokerName", "b1");
     private static final Request ADD = Request.of(327).with("brokerName", "b1");

@@ -10,8 +10,6 @@ import io.namesrv.server.support.RouteTableDump;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests topic lists and requests for single topics: codes 206, 216, 217, 224, 304 and 311 to 313. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class TopicRequestsDaemonTest {
     private static final Reply NO_TOPICS = Reply.json("{\"topicList\":[]}");
     private static final Request DELETE = Request.of(216).with("topic", "t1");

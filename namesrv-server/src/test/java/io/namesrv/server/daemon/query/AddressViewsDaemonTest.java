@@ -28,12 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class AddressViewsDaemonTest {
     private static final Request ROUTE = Request.of(105).with("topic", "t1");
     private static final Request CLUSTERS = Request.of(106);

@@ -14,8 +14,6 @@ import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +22,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Tests the cluster list (106) and the requests that wipe and restore the write permission of a broker (205 and 327).
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class ClusterDaemonTest {
     private static final Request CLUSTERS = Request.of(106);
     private static final Request WIPE = Request.of(205).with("brokerName", "b1");

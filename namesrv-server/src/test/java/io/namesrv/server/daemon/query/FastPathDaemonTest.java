@@ -13,15 +13,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that responses to code 105 from the fast path, on the I/O thread, equal those from the request threads. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class FastPathDaemonTest {
     private static final Request ROUTE = Request.of(105).with("topic", "t1");
 

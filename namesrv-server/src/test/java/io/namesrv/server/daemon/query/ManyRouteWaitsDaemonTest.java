@@ -18,15 +18,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tests route queries that wait for a change (code 105 with routeWaitMillis) with thousands of watchers. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class ManyRouteWaitsDaemonTest {
     private static final Logger log = LoggerFactory.getLogger(ManyRouteWaitsDaemonTest.class);
     private static final Request ROUTE = Request.of(105).with("topic", "t1");

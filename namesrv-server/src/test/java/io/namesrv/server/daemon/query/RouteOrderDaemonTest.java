@@ -22,13 +22,10 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the order of broker groups in responses, and the setting {@code routeOrder}. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class RouteOrderDaemonTest {
     private static final Request ROUTE = Request.of(105).with("topic", "t1").version(Request.V5_3_3);
     private static final Request IN_ZONE = ROUTE.with("__ZONE_MODE", "true").with("__ZONE_NAME", "az1");

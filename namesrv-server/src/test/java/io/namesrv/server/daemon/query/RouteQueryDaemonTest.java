@@ -10,8 +10,6 @@ import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +17,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests route queries (code 105). */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class RouteQueryDaemonTest {
     private static final Request ROUTE = Request.of(105).with("topic", "t1");
 

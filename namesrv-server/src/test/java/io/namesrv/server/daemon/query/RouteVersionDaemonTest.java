@@ -12,8 +12,6 @@ import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +19,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests route queries with a version (code 105 with routeVersion). */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class RouteVersionDaemonTest {
     private static final Request ROUTE = Request.of(105).with("topic", "t1");
     private static final Request WIPE = Request.of(205).with("brokerName", "b1");

@@ -15,15 +15,12 @@ import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests route queries that wait for a change (code 105 with routeWaitMillis). */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class RouteWaitDaemonTest {
     private static final Request ROUTE = Request.of(105).with("topic", "t1");
     private static final Request UNKNOWN = ROUTE.with("topic", "unknown");

@@ -14,13 +14,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the request that waits for a change of several topics (code 105 with routeWatch). */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class RouteWatchDaemonTest {
     private static final Request WATCH = Request.of(105)
             .with("topic", "RMQ_SYS_ROUTE_WATCH")

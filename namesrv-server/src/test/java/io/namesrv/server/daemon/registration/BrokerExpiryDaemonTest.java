@@ -10,15 +10,12 @@ import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the eviction of brokers that send no heartbeats, with a clock that the tests control. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class BrokerExpiryDaemonTest {
     private static final Request CLUSTERS = Request.of(106);
 

@@ -18,13 +18,10 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests brokers that share an address or have no role, also across a restart and a start from a peer. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class BrokerIdentityDaemonTest {
     private static final Request ROUTE =
             Request.of(RequestCode.GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");

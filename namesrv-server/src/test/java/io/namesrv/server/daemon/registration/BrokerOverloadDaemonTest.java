@@ -24,15 +24,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a live broker keeps its routes when the server is overloaded or reaches a limit. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class BrokerOverloadDaemonTest {
     private final FakeMonotonicClock clock = new FakeMonotonicClock();
     private final CompletableFuture<Void> overloadEnd = new CompletableFuture<>();

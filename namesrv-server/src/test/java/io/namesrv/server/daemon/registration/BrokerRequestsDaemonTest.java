@@ -13,8 +13,6 @@ import io.namesrv.server.support.RouteTableDump;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the other requests of brokers: unregistration (104), data version query (322), broker group query (901) and
  * heartbeat (904).
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class BrokerRequestsDaemonTest {
     private static final Request GROUP =
             Request.of(901).with("clusterName", "c1").with("brokerName", "b1");

@@ -21,8 +21,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -31,7 +29,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * one address use one connection, so their order is fixed. To prove that a broker was not notified of a change, the
  * tests check that its next notification is about a later one.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class MinBrokerIdDaemonTest {
     private static final int ONEWAY = 2;
 

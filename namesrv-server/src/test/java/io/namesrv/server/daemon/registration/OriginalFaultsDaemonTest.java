@@ -23,8 +23,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * those of {@code docs/deviations.md}. Race conditions are tested in {@link OriginalRacesDaemonTest}. Bug 20 is only
  * visible inside the process.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class OriginalFaultsDaemonTest {
     private static final Request CLUSTERS = Request.of(106);
     private static final Reply NO_CLUSTERS = Reply.json("{\"brokerAddrTable\":{},\"clusterAddrTable\":{}}");

@@ -25,8 +25,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -34,7 +32,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests the race conditions among the bugs of {@link OriginalFaultsDaemonTest}, with hundreds of rounds each.
  * NameServer 5.3.3 fails in one of three to one of fifty rounds.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class OriginalRacesDaemonTest {
     private static final int ROUNDS = 300;
     private static final RouteTableSizes EMPTY = new RouteTableSizes(0, 0, 0, 0);

@@ -15,14 +15,11 @@ import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.LoggerFactory;
 
 /** Tests that a pause of the daemon itself does not remove brokers. The test controls the clock. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class PauseDaemonTest {
     private static final Request ROUTE = Request.of(105).with("topic", "t1");
 

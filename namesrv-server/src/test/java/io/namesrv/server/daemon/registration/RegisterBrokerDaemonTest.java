@@ -14,8 +14,6 @@ import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.util.zip.CRC32;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests broker registrations (code 103): the responses and the resulting route tables. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class RegisterBrokerDaemonTest {
     private static final String BELL = "\u0007";
     private static final Request CLUSTERS = Request.of(106);

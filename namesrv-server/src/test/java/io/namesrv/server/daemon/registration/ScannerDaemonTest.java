@@ -12,13 +12,10 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the scanner for expired brokers when it fails and when it is suspended. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class ScannerDaemonTest {
     private final FakeMonotonicClock ticker = new FakeMonotonicClock();
     private volatile Runnable scannerFault = () -> {};

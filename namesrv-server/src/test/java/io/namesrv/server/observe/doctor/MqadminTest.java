@@ -6,14 +6,11 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.TestConfig;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that commands with names from peers are safe to paste into a shell. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class MqadminTest {
     private final Mqadmin mqadmin = Mqadmin.of(TestConfig.of("comparePeers=ns2:9876"), 9876, List.of());
 

@@ -17,12 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests the age of drains that are not stored with their time. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class WritePermCheckTest {
     private final WritePermCheck check =
             new WritePermCheck(new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE));

@@ -10,15 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when each alert rule fires. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class AlertRulesTest {
     /** The same test cases for {@code promtool test rules}, which checks them with Prometheus itself. */
     private static final Path FOR_PROMTOOL = Path.of("target/alerts-test.yml");

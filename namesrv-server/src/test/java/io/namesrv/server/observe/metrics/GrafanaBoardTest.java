@@ -9,12 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the dashboard can be imported, and that its queries do not grow with the number of topics. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class GrafanaBoardTest {
     private static final int COLUMNS = 24;
     private static final Map<Character, Character> BRACKETS = Map.of('(', ')', '{', '}', '[', ']');

@@ -17,14 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mockito.Mockito;
 
 /** Tests the metrics about requests. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RequestMetricsTest {
     private final NamesrvMetrics metrics = new NamesrvMetrics();
     private final DynamicConfig config;

@@ -3,14 +3,11 @@ package io.namesrv.server.observe.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the strict parser for metrics pages. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ScrapedPageTest {
     private static final String HISTOGRAM = """
             # HELP h Times

@@ -7,11 +7,8 @@ import io.namesrv.server.observe.status.ThroughputSampler.Sample;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ThroughputSamplerTest {
     private long nanos;
     private long count;

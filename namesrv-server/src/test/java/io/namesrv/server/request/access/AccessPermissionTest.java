@@ -2,11 +2,8 @@ package io.namesrv.server.request.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class AccessPermissionTest {
     @Test
     void unknown_request_code_needs_admin_permission() {

@@ -6,11 +6,8 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class SignatureFailureLimiterTest {
     private final AtomicLong now = new AtomicLong();
     private final SignatureFailureLimiter limiter = new SignatureFailureLimiter(2, now::get);

@@ -7,12 +7,9 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.namesrv.remoting.protocol.RemotingCommandException;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class OrderTopicConfPolicyTest {
     private final OrderTopicConfPolicy warn = new OrderTopicConfPolicy(() -> false);
     private final OrderTopicConfPolicy strict = new OrderTopicConfPolicy(() -> true);

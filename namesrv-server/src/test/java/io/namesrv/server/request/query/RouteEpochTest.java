@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.mockito.Mockito;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RouteEpochTest {
     private final Clock clock = Mockito.mock(Clock.class);
 

@@ -46,8 +46,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mockito.Mockito;
@@ -55,7 +53,6 @@ import org.mockito.Mockito;
 /**
  * Makes random changes of route tables, key/value configuration and settings while there is a watcher for each topic.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RouteVersionPropertyTest {
     private static final int SEQUENCES = Integer.getInteger("property.sequences", 20);
     private static final int STEPS = 80;

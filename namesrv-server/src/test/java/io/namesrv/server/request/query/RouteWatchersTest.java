@@ -39,13 +39,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mockito.Mockito;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RouteWatchersTest {
     private static final int LIMIT = 3;
     private static final BodyVariant STANDARD = new BodyVariant(Dialect.STANDARD, Optional.empty());

@@ -8,11 +8,8 @@ import io.namesrv.core.data.TopicRouteData;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ZoneFilterTest {
     private static BrokerData group(String name, long id, String zone) {
         return new BrokerData("C", name, new TreeMap<>(Map.of(id, name + ":1")), false, zone);

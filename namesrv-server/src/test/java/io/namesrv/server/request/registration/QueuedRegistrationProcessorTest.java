@@ -16,12 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.mockito.Mockito;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class QueuedRegistrationProcessorTest {
     private static final RemotingCommand REQUEST = RemotingCommand.request(
             103, Map.of("clusterName", "c1", "brokerName", "b1", "brokerId", "0", "brokerAddr", "10.0.0.1:10911"));

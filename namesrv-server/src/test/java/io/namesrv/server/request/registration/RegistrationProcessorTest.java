@@ -33,15 +33,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mockito.Mockito;
 import org.slf4j.LoggerFactory;
 
 /** Tests which registrations are decoded and which are recognized by their fingerprint. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class RegistrationProcessorTest {
     private static final int V5_3_3 = 479;
     private static final String BODY = """

@@ -16,12 +16,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class KVConfigFileTest {
     private static final Map<String, Map<String, String>> ORDERS =
             Map.of("ORDER_TOPIC_CONFIG", Map.of("T1", "broker-a:4;broker-b:4"));

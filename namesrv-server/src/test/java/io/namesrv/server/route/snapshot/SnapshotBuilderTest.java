@@ -13,14 +13,11 @@ import java.io.IOException;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the payload of a full snapshot is read in parts, within a memory limit. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class SnapshotBuilderTest {
     private static final int MAX_BYTES = 1 << 20;
 

@@ -32,13 +32,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the reports on snapshot files, and that inspecting them changes nothing. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class SnapshotInspectorTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final ConnectionId CONNECTION = new ConnectionId(1);

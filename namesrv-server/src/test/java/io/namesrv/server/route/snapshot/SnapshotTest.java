@@ -40,13 +40,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that persisted routes are restored, also after a crash at any step and with corrupt files. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class SnapshotTest {
     private static final Instant NOW = Instant.parse("2026-05-01T10:00:00Z");
     private static final ConnectionId CONNECTION = new ConnectionId(1);

@@ -14,11 +14,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class TopicQueueParseCacheTest {
     private static final List<String> NAMES = List.of("b1", "b2", "b}", "}", "b{\"x\":1}", "\u4e2d", "b\\");
 

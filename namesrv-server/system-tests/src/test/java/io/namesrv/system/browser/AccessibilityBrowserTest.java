@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +24,6 @@ import org.openqa.selenium.Keys;
 
 /** Checks each page for accessibility problems, on a phone and on a desktop, in light and dark colours, and with the keyboard. */
 @Tag("browser")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class AccessibilityBrowserTest {
     private static final int PORT = FreePorts.forServer();
     private static final int TAB_PRESSES_MAX = 40;

@@ -7,8 +7,6 @@ import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -16,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 @Tag("browser")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class AddressViewBrowserTest {
     private static final int PORT = FreePorts.forServer();
     private static final String VIEWS = "views: [{name: far, networks: 192.0.2.0/24, brokers: {b1: 'far:1'}}]";

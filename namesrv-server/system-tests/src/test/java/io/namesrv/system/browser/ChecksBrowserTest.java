@@ -8,15 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The pages for the standing checks and for the impact of losing a broker. */
 @Tag("browser")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ChecksBrowserTest {
     private final int port = FreePorts.forServer();
 

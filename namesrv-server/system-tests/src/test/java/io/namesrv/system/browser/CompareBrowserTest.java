@@ -7,15 +7,12 @@ import static org.awaitility.Awaitility.await;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.TestDaemon;
 import java.time.Duration;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The comparison of two name servers with different routes. */
 @Tag("browser")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class CompareBrowserTest {
     private static final int PORT = FreePorts.forServer();
     private static final int PEER_PORT = FreePorts.forServer();

@@ -8,8 +8,6 @@ import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +15,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Broker and topic names with markup, control characters and special words. Peers can choose any name. */
 @Tag("browser")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class HostileNamesBrowserTest {
     private static final int PORT = FreePorts.forServer();
 

@@ -7,15 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.TestDaemon;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The choice of the language, and the pages in Chinese. */
 @Tag("browser")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class LanguageBrowserTest {
     private static final int PORT = FreePorts.forServer();
 

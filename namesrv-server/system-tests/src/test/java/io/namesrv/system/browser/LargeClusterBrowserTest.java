@@ -10,15 +10,12 @@ import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A cluster that is shown in compact form, with the long names and addresses that brokers have in Kubernetes. */
 @Tag("browser")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class LargeClusterBrowserTest {
     private static final int PORT = FreePorts.forServer();
     private static final String PREFIX = "rocketmq-production-east-broker-";

@@ -10,15 +10,12 @@ import io.namesrv.server.support.PausedSnapshotLoad;
 import io.namesrv.server.support.TestDaemon;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An open page while the name server is unreachable, restarting or loading. */
 @Tag("browser")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class LostConnectionBrowserTest {
     private static final int PORT = FreePorts.forServer();
 

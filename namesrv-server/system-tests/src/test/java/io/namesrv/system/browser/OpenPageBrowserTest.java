@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.EventReader;
 import io.namesrv.server.support.TestDaemon;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,7 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The focus on a page that is updated, unknown addresses, and the limit of open pages. */
 @Tag("browser")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class OpenPageBrowserTest {
     private static final int PORT = FreePorts.forServer();
 

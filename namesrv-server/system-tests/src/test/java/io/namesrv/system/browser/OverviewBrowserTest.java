@@ -9,15 +9,12 @@ import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.TestDaemon;
 import java.time.Duration;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The overview: headline, clusters and brokers. */
 @Tag("browser")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class OverviewBrowserTest {
     private static final int PORT = FreePorts.forServer();
 

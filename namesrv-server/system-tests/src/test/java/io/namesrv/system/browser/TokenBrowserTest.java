@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.TestDaemon;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -14,7 +12,6 @@ import org.openqa.selenium.Keys;
 
 /** The token dialog of a server with an {@code adminToken}. */
 @Tag("browser")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class TokenBrowserTest {
     private static final int PORT = FreePorts.forServer();
 

@@ -9,8 +9,6 @@ import io.namesrv.server.support.TestDaemon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,7 +16,6 @@ import org.openqa.selenium.Keys;
 
 /** The topic search, with 100,000 topics and with the keyboard. */
 @Tag("browser")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class TopicSearchBrowserTest {
     private static final int PORT = FreePorts.forServer();
     private static final int BROKERS = 5;

@@ -25,8 +25,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Measures impact and checks for 100,000 topics on 64 brokers, and their effect on route queries. */
 @Tag("chaos")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class ChecksChaosIT {
     private static final int TOPICS = 100_000;
     private static final int BROKERS = 64;

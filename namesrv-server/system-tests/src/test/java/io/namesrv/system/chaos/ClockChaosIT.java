@@ -21,8 +21,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that large changes of the system time, simulated with libfaketime, neither evict live brokers nor delay the
  * eviction of expired ones.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @Tag("chaos")
 final class ClockChaosIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(6);

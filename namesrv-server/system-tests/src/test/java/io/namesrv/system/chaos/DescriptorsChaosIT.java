@@ -15,8 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that the server keeps serving existing connections, without using much CPU, when it runs out of file
  * descriptors.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class DescriptorsChaosIT {
     private static final TestBroker BROKER = TestBroker.numbered(1);
 

@@ -17,8 +17,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that the server rejects changes while its disk is full or read-only, keeps serving routes, and recovers
  * afterwards.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class DiskChaosIT {
     private static final List<String> WITH_DISK_OF_1_MIB =
             List.of("unshare", "-rm", "sh", "-c", "mount -t tmpfs -o size=1m tmpfs \"$0\" && exec sh mqnamesrv");

@@ -6,12 +6,9 @@ import static io.namesrv.system.chaos.History.PRESENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@link History} with consistent histories and with each kind of violation. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class HistoryTest {
     private final History history = new History();
 

@@ -21,8 +21,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills the server with SIGKILL at random moments while brokers register and operators write settings, and checks
  * after each restart that no acknowledged setting and no route is lost.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class KillChaosIT {
     private static final Load LOAD = new Load(4, 2, 5, EnumSet.of(Action.UNREGISTER, Action.DISCONNECT));
     private static final Duration START_LIMIT = Duration.ofSeconds(3);

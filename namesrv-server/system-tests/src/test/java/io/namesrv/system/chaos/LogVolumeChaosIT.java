@@ -17,14 +17,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that invalid input causes little log output and cannot forge log lines. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class LogVolumeChaosIT {
     private static final int FRAMES_PER_ROUND = 12;
 

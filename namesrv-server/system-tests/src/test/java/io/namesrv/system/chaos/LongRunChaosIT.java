@@ -23,8 +23,6 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs valid and invalid traffic for {@code -Dchaos.minutes} minutes, with Netty's paranoid leak detection. Checks
  * that no buffer leaks, memory stays at the level of the first rounds, and no broker is lost.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @Tag("chaos")
 final class LongRunChaosIT {
     private static final Load TRAFFIC = new Load(10, 4, 30, EnumSet.allOf(Action.class));

@@ -33,8 +33,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -47,7 +45,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("chaos")
 @Isolated("measures latencies")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class ManyWatchersChaosIT {
     private static final int CLIENTS = 20_000;
     private static final int TOPICS_PER_CLIENT = 10;

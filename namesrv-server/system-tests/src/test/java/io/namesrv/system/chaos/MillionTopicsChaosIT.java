@@ -25,8 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs a daemon with a heap of 1 GiB and one million topics, each on 4 of 256 simulated brokers. Prints the figures of
  * {@code docs/performance.md}. Needs 1.5 GB of disk space.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @Tag("chaos")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class MillionTopicsChaosIT {

@@ -23,8 +23,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests more route queries than the server can process. Heartbeats must succeed during the overload, and the response
  * time must recover after it.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class OverloadChaosIT {
     private static final Load STEADY = new Load(6, 2, 100, EnumSet.of(Action.UNREGISTER));
     private static final int TOPICS = 5_000;

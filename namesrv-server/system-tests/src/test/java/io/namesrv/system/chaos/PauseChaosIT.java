@@ -15,8 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Suspends the daemon for longer than the broker timeout. Live brokers must stay registered. A dead one must be removed
  * in time.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @Tag("chaos")
 final class PauseChaosIT {
     private static final Duration PAUSE = Duration.ofSeconds(150);

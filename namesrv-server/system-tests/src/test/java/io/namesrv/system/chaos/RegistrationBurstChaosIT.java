@@ -8,15 +8,12 @@ import io.namesrv.server.support.RegistrationBurst;
 import io.namesrv.system.support.Scripts;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests registrations that together are several times as large as the inbound quota of a daemon with 512 MiB. */
 @Tag("chaos")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class RegistrationBurstChaosIT {
     private static final int BROKERS = 64;
     private static final int TOPICS = 20_000;

@@ -20,8 +20,6 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a daemon with little memory and peers that try to use all of it. It must respond, or exit so that it can be
  * restarted. It must never run without responding.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class SmallMemoryChaosIT {
     /** The promised limit is five seconds. The rest is for a start on a busy machine. */
     private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(10);

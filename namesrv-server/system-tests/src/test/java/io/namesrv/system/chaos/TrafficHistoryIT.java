@@ -10,14 +10,11 @@ import io.namesrv.system.support.Scripts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that every response matches a state that the route tables can have had at one moment. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class TrafficHistoryIT {
     private static final Load LOAD = new Load(12, 4, 20, EnumSet.allOf(Action.class));
 

@@ -13,15 +13,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares each section of the Chinese pages with the English section, in all parts that are not translated. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class ChineseDocsTest {
     private static final Path CHINESE = DocsTest.ROOT.resolve("docs/zh-CN");
 

@@ -14,14 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the names and links in the README and in all pages under {@code docs/}. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 class DocsTest {
     static final Path ROOT =
             Path.of(System.getProperty("basedir", "."), "../..").normalize();

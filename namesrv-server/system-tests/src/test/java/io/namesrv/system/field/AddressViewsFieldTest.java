@@ -18,8 +18,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -29,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests address views with Apache's programs in separate networks that are connected only through NAT. */
 @Tag("field")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class AddressViewsFieldTest {
     private static final String INSIDE_NAMESRV = "10.1.0.1:9876";
     private static final String OUTSIDE_NAMESRV = "198.51.100.1:9876";

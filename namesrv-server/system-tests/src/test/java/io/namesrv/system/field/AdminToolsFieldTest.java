@@ -11,8 +11,6 @@ import io.namesrv.system.peers.Processes;
 import io.namesrv.system.peers.RawQuery;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the {@code mqadmin} commands that involve a name server, with the tools of each release. */
 @Tag("field")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @Execution(ExecutionMode.CONCURRENT)
 final class AdminToolsFieldTest {
     private static final Duration REMOVAL_LIMIT = Duration.ofSeconds(5);

@@ -16,8 +16,6 @@ import io.namesrv.system.peers.Traffic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +26,6 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
 
 /** Tests two masters, one of which is killed, suspended and moved to another address. */
 @Tag("field")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @Execution(ExecutionMode.CONCURRENT)
 final class BrokerFailuresFieldTest {
     private static final Duration APACHE_REMOVAL_LIMIT = Duration.ofSeconds(150);

@@ -28,8 +28,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -39,7 +37,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Compares the predictions of {@code impact} with the routes that remain after real brokers are killed. */
 @Tag("field")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @Execution(ExecutionMode.CONCURRENT)
 final class ImpactFieldTest {
     private static final int LAYOUTS = 10;

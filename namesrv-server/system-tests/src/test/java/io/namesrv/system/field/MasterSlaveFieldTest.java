@@ -16,8 +16,6 @@ import io.namesrv.system.peers.Traffic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +26,6 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
 
 /** Tests a master and a slave while the master is down. */
 @Tag("field")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @Execution(ExecutionMode.CONCURRENT)
 final class MasterSlaveFieldTest {
     private static final Duration REMOVAL_LIMIT = Duration.ofSeconds(15);

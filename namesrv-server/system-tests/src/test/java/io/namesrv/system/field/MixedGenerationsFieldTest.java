@@ -13,8 +13,6 @@ import io.namesrv.system.peers.Traffic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +23,6 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
 
 /** Tests a cluster with a broker of 4.9.7 and one of 5.5.0, and with clients of both releases. */
 @Tag("field")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @Execution(ExecutionMode.CONCURRENT)
 final class MixedGenerationsFieldTest {
     private static final Duration REMOVAL_LIMIT = Duration.ofSeconds(15);

@@ -26,8 +26,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -39,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests name servers that join a running cluster: the start from a peer, and the replacement of all servers. */
 @Tag("field")
 @Isolated("measures start times")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class NewNamesrvFieldTest {
     private static final int TOPICS = 10_000;
     private static final String ORDER_NAMESPACE = "ORDER_TOPIC_CONFIG";

@@ -11,8 +11,6 @@ import io.namesrv.system.peers.NpmClient;
 import io.namesrv.system.peers.Processes;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +21,6 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
 
 /** Tests clients that are not Apache's, and Apache's client inside a framework. */
 @Tag("field")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @Execution(ExecutionMode.CONCURRENT)
 final class OtherClientsFieldTest {
     private interface Client {

@@ -29,8 +29,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -41,7 +39,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Tests namesrv-route-watch with the clients of all tested releases, and prints how fast they follow route changes. */
 @Tag("field")
 @Isolated("measures latencies")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class RouteWatchFieldTest {
     private static final List<String> VERSIONS = List.of("4.9.7", "5.3.3", Clusters.NEWEST);
     private static final Map<String, ApachePeers> RELEASES = new LinkedHashMap<>();

@@ -20,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a real broker with more topics than its name servers allow. Each name server has another limit. */
 @Tag("field")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class TableLimitsFieldTest {
     private static final Map<String, String> LIMITS =
             Map.of("topicsMax", "25", "topicsPerBrokerMax", "25", "routeTablesMax", "8000");

@@ -17,8 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renders the chart with its defaults and with all values changed. */
 @EnabledIf(value = "io.namesrv.system.helm.Chart#isHelmInstalled", disabledReason = "helm is not on the PATH")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class HelmChartTest {
     private static final Path DEFAULT_VALUES = Chart.SOURCE.resolve("values.yaml");
     private static final Path ALL_VALUES = Path.of("src/test/resources/io/namesrv/system/helm/all-values.yaml");

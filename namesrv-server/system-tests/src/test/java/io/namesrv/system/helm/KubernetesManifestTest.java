@@ -13,14 +13,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** Checks that the parts of {@code share/k8s/namesrv.yaml} match each other and the container image. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class KubernetesManifestTest {
     private static final Path SHARE = Path.of("../distribution");
 

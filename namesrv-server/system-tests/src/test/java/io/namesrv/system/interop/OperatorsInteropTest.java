@@ -22,8 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -31,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the HTTP API and every command of the distribution with a real broker. */
 @Tag("interop")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class OperatorsInteropTest {
     private static final String CLUSTER = "OperatedCluster";
     private static final String BROKER = "operated-broker";

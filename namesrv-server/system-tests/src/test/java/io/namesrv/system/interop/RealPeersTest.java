@@ -10,8 +10,6 @@ import io.namesrv.system.peers.NamesrvProcess;
 import io.namesrv.system.peers.RawQuery;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -23,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests unmodified brokers, clients and {@code mqadmin} of each release with our daemon. */
 @Tag("interop")
-@DisplayNameGeneration(ReplaceUnderscores.class)
 @Execution(ExecutionMode.CONCURRENT)
 final class RealPeersTest {
     private static final String CLUSTER = "InteropCluster";

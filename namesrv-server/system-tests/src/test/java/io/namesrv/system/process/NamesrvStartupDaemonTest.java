@@ -21,15 +21,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the main program: its arguments, exit codes and console output. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class NamesrvStartupDaemonTest {
     private static final String SUCCESS =
             "The Name Server boot success. serializeType=%s, address 127.0.0.1:%d" + System.lineSeparator();

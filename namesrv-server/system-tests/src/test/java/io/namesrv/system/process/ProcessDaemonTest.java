@@ -20,15 +20,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that need a separate process: signals, exit codes, and two daemons with the same home directory. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class ProcessDaemonTest {
     private static final Request CLUSTERS = Request.of(106);
     private static final Request PUT =

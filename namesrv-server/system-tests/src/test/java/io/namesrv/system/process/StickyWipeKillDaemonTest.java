@@ -24,8 +24,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills the daemon (SIGKILL) while operators remove and restore write permissions and the affected brokers register
  * continuously. Acknowledged changes must stay in effect before and after each kill.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class StickyWipeKillDaemonTest {
     private static final int BROKERS = 3;
     private static final int KILLS = 3;

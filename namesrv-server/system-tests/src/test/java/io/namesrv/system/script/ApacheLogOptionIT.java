@@ -7,13 +7,10 @@ import io.namesrv.system.support.Scripts;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the option that names the Logback file of Apache's NameServer, which this server cannot use. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class ApacheLogOptionIT {
     private static final String OPTION = "-Drmq.logback.configurationFile=/opt/rocketmq/conf/rmq.namesrv.logback.xml";
     private static final String WARNING = "runserver.sh: -Drmq.logback.configurationFile has no effect:"

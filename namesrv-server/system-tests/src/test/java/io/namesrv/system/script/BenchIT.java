@@ -11,13 +11,10 @@ import io.namesrv.server.support.DaemonProcess.ExitResult;
 import io.namesrv.system.support.Scripts;
 import java.net.ConnectException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code mqnamesrv bench --start} with the server of the distribution. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class BenchIT {
     @Test
     void each_cold_round_has_a_new_process_without_the_variables_of_the_launcher(@TempDir Path home) throws Exception {

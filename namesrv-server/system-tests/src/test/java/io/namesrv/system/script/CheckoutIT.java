@@ -10,13 +10,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code bin/mqnamesrv} of a checkout that was built before. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class CheckoutIT {
     private static final Instant BUILT = Instant.parse("2026-02-03T04:05:06Z");
 

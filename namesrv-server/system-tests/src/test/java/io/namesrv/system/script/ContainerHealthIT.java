@@ -17,13 +17,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the health check of the container image. It knows the environment of the container, but not the -c file. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class ContainerHealthIT {
     private static final Pattern HEALTHCHECK = Pattern.compile("(?m)^HEALTHCHECK .* CMD (.*)$");
 

@@ -10,14 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the directories and files that the Dockerfile adds to the distribution. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class DockerfileFilesIT {
     private static final Pattern RUN = Pattern.compile("(?m)^RUN (.*)$");
 

@@ -13,8 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the instructions of the Dockerfile without a container engine, in a separate mount namespace with an empty
  * {@code /home}. This machine takes the place of the base image.
  */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class DockerfileIT {
     private static final String SEPARATE_MOUNTS = """
             set -eu

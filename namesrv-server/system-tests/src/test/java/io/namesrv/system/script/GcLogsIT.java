@@ -13,13 +13,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that repeated starts do not fill the disk with GC logs. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class GcLogsIT {
     /** Larger than any process ID on Linux. */
     private static final int UNUSED_PID = 90_000_000;

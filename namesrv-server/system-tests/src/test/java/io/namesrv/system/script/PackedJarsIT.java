@@ -19,12 +19,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the SBOM and the NOTICE file describe the jars of the distribution. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class PackedJarsIT {
     private static final Pattern CLASSIFIER = Pattern.compile("classifier=([^&]+)");
     private static final Pattern JAR_AND_LICENCE = Pattern.compile(" {4}([a-z0-9-]+) +(\\S.*)");

@@ -16,13 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the class data archive that {@code mqnamesrv class-archive} creates in the distribution. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class ScriptArchiveIT {
     @TempDir
     private Path home;

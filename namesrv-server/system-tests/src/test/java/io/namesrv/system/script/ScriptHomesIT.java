@@ -15,13 +15,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests home directories as in containers: those of Apache's image, read-only ones, and none. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class ScriptHomesIT {
     /** Runs a command with a uid that has no entry in the passwd file, and without root privileges. */
     private static final List<String> AS_UNKNOWN_USER =

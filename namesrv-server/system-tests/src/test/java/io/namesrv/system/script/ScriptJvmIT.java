@@ -10,15 +10,12 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the JVM options that the start script takes from environment variables, also options of old Java versions. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class ScriptJvmIT {
     /** The options that Apache's runserver.sh passes to Java 8. */
     private static final String JAVA_8_OPTIONS = "-server -Xms512m -Xmx512m -Xmn256m -XX:MetaspaceSize=128m"

@@ -9,13 +9,10 @@ import io.namesrv.system.support.Scripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the log of the distribution: its format, and a missing or broken Logback file. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class ScriptLoggingIT {
     @TempDir
     private Path home;

@@ -16,15 +16,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how users of Apache's scripts, images and charts start and stop a name server. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class ScriptStartIT {
     /** The command with which Apache's mqshutdown finds the processes to stop, word for word. */
     private static final String APACHES_LOOK_UP = "ps ax | grep -i 'org.apache.rocketmq.namesrv.NamesrvStartup' "

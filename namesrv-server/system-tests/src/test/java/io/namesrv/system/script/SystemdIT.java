@@ -9,13 +9,10 @@ import io.namesrv.system.support.Scripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the systemd service without a running systemd. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class SystemdIT {
     @TempDir
     private Path home;

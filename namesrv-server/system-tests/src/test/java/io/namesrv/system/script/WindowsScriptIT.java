@@ -16,13 +16,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayNameGeneration;
-import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares {@code mqnamesrv.cmd}, which cannot run here, with {@code mqnamesrv}. */
-@DisplayNameGeneration(ReplaceUnderscores.class)
 final class WindowsScriptIT {
     private static final Pattern COMMAND = Pattern.compile("\"%java%\" (.*?) %\\*\n", Pattern.DOTALL);
 
