@@ -1,5 +1,7 @@
 package io.namesrv.server;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
+import java.util.List;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
@@ -36,6 +38,38 @@ final class ArchitectureTest {
         @Override
         public boolean includes(Location location) {
             return !location.contains("-tests.jar");
+        }
+    }
+
+    private static final String SERVER = "io.namesrv.server";
+
+    /** The packages below {@link #SERVER}, from top to bottom. A layer uses only itself and the layers below it. */
+    private static final List<List<String>> LAYERS = List.of(
+            List.of("", "cli", "preflight"),
+            List.of("admin"),
+            List.of("observe"),
+            List.of("cluster"),
+            List.of("request"),
+            List.of("route"),
+            List.of("protocol", "config", "event", "file", "logging", "process"),
+            List.of("client", "bench"));
+
+    @ArchTest
+    static final ArchRule every_package_belongs_to_a_layer = classes()
+            .that()
+            .resideInAPackage(SERVER + "..")
+            .should(be(describe("in a package that LAYERS lists", type -> layerOf(type) >= 0)));
+
+    @ArchTest
+    static void layers_do_not_use_the_layers_above_them(JavaClasses classes) {
+        for (int layer = 1; layer < LAYERS.size(); layer++) {
+            int lower = layer;
+            noClasses()
+                    .that(describe("are in " + LAYERS.get(layer), (JavaClass type) -> layerOf(type) == lower))
+                    .should()
+                    .dependOnClassesThat(
+                            describe("are in a higher layer", type -> layerOf(type) >= 0 && layerOf(type) < lower))
+                    .check(classes);
         }
     }
 
@@ -125,6 +159,18 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule only_slf4j_is_used_for_logging =
             noClasses().should().dependOnClassesThat().resideInAPackage("java.util.logging..");
+
+    /** Returns the index in {@link #LAYERS}, or -1 if the class is in none of these packages. */
+    private static int layerOf(JavaClass type) {
+        for (int layer = 0; layer < LAYERS.size(); layer++) {
+            for (String name : LAYERS.get(layer)) {
+                if (resideInAPackage(name.isEmpty() ? SERVER : SERVER + "." + name + "..").test(type)) {
+                    return layer;
+                }
+            }
+        }
+        return -1;
+    }
 
     /** Matches calls of a method and references to it. */
     private static DescribedPredicate<JavaAccess<?>> method(Class<?> owner, String name) {

@@ -27,8 +27,10 @@ class DocsTest {
             "namesrv-core/src",
             "namesrv-remoting/src",
             "namesrv-server/src",
+            "namesrv-server/client/src",
             "namesrv-server/embedded/src",
-            "namesrv-server/route-watch/src");
+            "namesrv-server/route-watch/src",
+            "namesrv-server/system-tests/src");
 
     private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
 

@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Collects the results of the field tests in {@code namesrv-server/target/field-report.md}: a table with one line for
+ * Collects the results of the field tests in {@code namesrv-server/system-tests/target/field-report.md}: a table with one line for
  * each situation, release and name server. {@code docs/contributing.md} explains its columns.
  */
 public final class FieldReport {
@@ -60,7 +60,7 @@ public final class FieldReport {
 
     private static void write() throws IOException {
         synchronized (LINES) {
-            Path file = BuildPaths.home().resolve("namesrv-server/target/field-report.md");
+            Path file = BuildPaths.home().resolve("namesrv-server/system-tests/target/field-report.md");
             Files.writeString(file, HEADER + String.join("\n", LINES.values()) + "\n", StandardCharsets.UTF_8);
         }
     }
