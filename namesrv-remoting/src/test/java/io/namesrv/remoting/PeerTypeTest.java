@@ -1,5 +1,28 @@
 package io.namesrv.remoting;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.BROKER_HEARTBEAT;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_MEMBER_GROUP;
+import static io.namesrv.remoting.protocol.RequestCode.GET_HAS_UNIT_SUB_TOPIC_LIST;
+import static io.namesrv.remoting.protocol.RequestCode.GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KVLIST_BY_NAMESPACE;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS;
+import static io.namesrv.remoting.protocol.RequestCode.GET_TOPICS_BY_CLUSTER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_UNIT_TOPIC_LIST;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.QUERY_DATA_VERSION;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.UNREGISTER_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.remoting.protocol.RequestCode;
@@ -20,19 +43,44 @@ class PeerTypeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {103, 104, 217, 322, 901, 904})
+    @ValueSource(
+            ints = {
+                REGISTER_BROKER,
+                UNREGISTER_BROKER,
+                REGISTER_TOPIC_IN_NAMESRV,
+                QUERY_DATA_VERSION,
+                GET_BROKER_MEMBER_GROUP,
+                BROKER_HEARTBEAT
+            })
     void broker_requests_identify_a_broker(int code) {
         assertThat(PeerType.UNKNOWN.after(code)).isEqualTo(PeerType.BROKER);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {100, 102, 106, 205, 206, 216, 219, 224, 304, 311, 312, 313, 318, 319, 327})
+    @ValueSource(
+            ints = {
+                PUT_KV_CONFIG,
+                DELETE_KV_CONFIG,
+                GET_BROKER_CLUSTER_INFO,
+                WIPE_WRITE_PERM_OF_BROKER,
+                GET_ALL_TOPIC_LIST_FROM_NAMESERVER,
+                DELETE_TOPIC_IN_NAMESRV,
+                GET_KVLIST_BY_NAMESPACE,
+                GET_TOPICS_BY_CLUSTER,
+                GET_SYSTEM_TOPIC_LIST_FROM_NS,
+                GET_UNIT_TOPIC_LIST,
+                GET_HAS_UNIT_SUB_TOPIC_LIST,
+                GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST,
+                UPDATE_NAMESRV_CONFIG,
+                GET_NAMESRV_CONFIG,
+                ADD_WRITE_PERM_OF_BROKER
+            })
     void admin_requests_identify_an_admin_tool(int code) {
         assertThat(PeerType.UNKNOWN.after(code)).isEqualTo(PeerType.ADMIN);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {101, 105})
+    @ValueSource(ints = {GET_KV_CONFIG, GET_ROUTEINFO_BY_TOPIC})
     void route_queries_identify_a_client(int code) {
         assertThat(PeerType.UNKNOWN.after(code)).isEqualTo(PeerType.CLIENT);
     }

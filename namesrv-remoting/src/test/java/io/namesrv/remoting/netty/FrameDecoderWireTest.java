@@ -1,5 +1,7 @@
 package io.namesrv.remoting.netty;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.remoting.CloseReason;
@@ -29,7 +31,7 @@ class FrameDecoderWireTest {
 
     private static byte[] request(int opaque) {
         SerializeType type = opaque % 2 == 0 ? SerializeType.JSON : SerializeType.ROCKETMQ;
-        return Frames.encode(RemotingCommand.request(105, Map.of("topic", "T1"))
+        return Frames.encode(RemotingCommand.request(GET_ROUTEINFO_BY_TOPIC, Map.of("topic", "T1"))
                 .withBody(BODY)
                 .withSerializeType(type)
                 .withOpaque(opaque));
@@ -44,7 +46,7 @@ class FrameDecoderWireTest {
 
     private static void assertIsRequest(RemotingCommand command, int opaque) {
         assertThat(command.opaque()).isEqualTo(opaque);
-        assertThat(command.code()).isEqualTo(105);
+        assertThat(command.code()).isEqualTo(GET_ROUTEINFO_BY_TOPIC);
         assertThat(command.extFields()).isEqualTo(Map.of("topic", "T1"));
         assertThat(command.bodyBytes()).isEqualTo(BODY);
     }
@@ -396,7 +398,7 @@ class FrameDecoderWireTest {
     // ---- large frames
 
     private static byte[] largeRequest(int opaque) {
-        return Frames.encode(RemotingCommand.request(103, Map.of("brokerName", "b" + opaque))
+        return Frames.encode(RemotingCommand.request(REGISTER_BROKER, Map.of("brokerName", "b" + opaque))
                 .withBody(largeBody(opaque))
                 .withSerializeType(opaque % 2 == 0 ? SerializeType.JSON : SerializeType.ROCKETMQ)
                 .withOpaque(opaque));
@@ -410,7 +412,7 @@ class FrameDecoderWireTest {
 
     private static void assertIsLargeRequest(RemotingCommand command, int opaque) {
         assertThat(command.opaque()).isEqualTo(opaque);
-        assertThat(command.code()).isEqualTo(103);
+        assertThat(command.code()).isEqualTo(REGISTER_BROKER);
         assertThat(command.extFields()).isEqualTo(Map.of("brokerName", "b" + opaque));
         assertThat(command.bodyBytes()).isEqualTo(largeBody(opaque));
     }

@@ -1,5 +1,6 @@
 package io.namesrv.remoting.netty;
 
+import static io.namesrv.remoting.protocol.RequestCode.NOTIFY_MIN_BROKER_ID_CHANGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -227,7 +228,7 @@ class ManagedConnectionTest {
             socket.getOutputStream()
                     .write(Frames.join(
                             response(opaque + 1000, "x"),
-                            Frames.encode(SocketClient.request(905, opaque)),
+                            Frames.encode(SocketClient.request(NOTIFY_MIN_BROKER_ID_CHANGE, opaque)),
                             response(opaque, "the answer"),
                             response(opaque, "once more")));
             in.readAllBytes();

@@ -1,5 +1,6 @@
 package io.namesrv.remoting.protocol;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -44,27 +45,33 @@ class HeaderLimitsTest {
     @ParameterizedTest
     @EnumSource
     void up_to_256_fields_are_accepted(SerializeType type) {
-        assertThat(roundTrip(type, 105, numbered(256)).extFields()).hasSize(256);
-        assertThat(roundTrip(type, 105, numbered(256)).defect()).isEmpty();
-        assertRejected(roundTrip(type, 105, numbered(257)), "more than 256 header fields (extFieldsMax)");
+        assertThat(roundTrip(type, GET_ROUTEINFO_BY_TOPIC, numbered(256)).extFields())
+                .hasSize(256);
+        assertThat(roundTrip(type, GET_ROUTEINFO_BY_TOPIC, numbered(256)).defect())
+                .isEmpty();
+        assertRejected(
+                roundTrip(type, GET_ROUTEINFO_BY_TOPIC, numbered(257)), "more than 256 header fields (extFieldsMax)");
     }
 
     @ParameterizedTest
     @EnumSource
     void field_name_is_limited_to_256_bytes(SerializeType type) {
-        assertThat(roundTrip(type, 105, Map.of("é".repeat(128), "v")).defect()).isEmpty();
+        assertThat(roundTrip(type, GET_ROUTEINFO_BY_TOPIC, Map.of("é".repeat(128), "v"))
+                        .defect())
+                .isEmpty();
         assertRejected(
-                roundTrip(type, 105, Map.of("é".repeat(129), "v")),
+                roundTrip(type, GET_ROUTEINFO_BY_TOPIC, Map.of("é".repeat(129), "v")),
                 "the name of a header field is longer than 256 bytes (extFieldNameMax)");
     }
 
     @ParameterizedTest
     @EnumSource
     void field_value_is_limited_to_64_kib(SerializeType type) {
-        assertThat(roundTrip(type, 105, Map.of("topic", "é".repeat(32 << 10))).defect())
+        assertThat(roundTrip(type, GET_ROUTEINFO_BY_TOPIC, Map.of("topic", "é".repeat(32 << 10)))
+                        .defect())
                 .isEmpty();
         assertRejected(
-                roundTrip(type, 105, Map.of("topic", "é".repeat(32 << 10) + "x")),
+                roundTrip(type, GET_ROUTEINFO_BY_TOPIC, Map.of("topic", "é".repeat(32 << 10) + "x")),
                 "the custom field <topic> is longer than 65536 bytes (extFieldValueMax)");
     }
 
@@ -110,7 +117,9 @@ class HeaderLimitsTest {
             fields.put(name.toString(), "v");
         }
 
-        assertRejected(roundTrip(SerializeType.JSON, 105, fields), "more than 256 header fields (extFieldsMax)");
+        assertRejected(
+                roundTrip(SerializeType.JSON, GET_ROUTEINFO_BY_TOPIC, fields),
+                "more than 256 header fields (extFieldsMax)");
     }
 
     @Test

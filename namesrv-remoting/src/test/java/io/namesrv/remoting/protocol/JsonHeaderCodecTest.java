@@ -1,5 +1,6 @@
 package io.namesrv.remoting.protocol;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -242,7 +243,8 @@ class JsonHeaderCodecTest {
 
     @Test
     void response_has_alphabetical_members_without_nulls() {
-        RemotingCommand request = RemotingCommand.request(105, Map.of()).withOpaque(-3);
+        RemotingCommand request =
+                RemotingCommand.request(GET_ROUTEINFO_BY_TOPIC, Map.of()).withOpaque(-3);
 
         assertThat(encode(RemotingCommand.success().asResponseTo(request, 479)))
                 .isEqualTo("{\"code\":0,\"flag\":1,\"language\":\"JAVA\",\"opaque\":-3,"

@@ -1,5 +1,7 @@
 package io.namesrv.remoting.protocol;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -18,8 +20,8 @@ class RequestSignatureTest {
     private static final SecretKey KEY = RequestSignature.key("made-up-secret");
     private static final SecretKey OTHER = RequestSignature.key("another-secret");
 
-    private static final RemotingCommand QUERY =
-            RemotingCommand.request(105, Map.of("topic", "TopicTest", "acceptStandardJsonOnly", "true"));
+    private static final RemotingCommand QUERY = RemotingCommand.request(
+            GET_ROUTEINFO_BY_TOPIC, Map.of("topic", "TopicTest", "acceptStandardJsonOnly", "true"));
 
     private static FastHeaderParser parsed(SerializeType type, RemotingCommand request) {
         FastHeaderParser parser = new FastHeaderParser(HeaderLimits.DEFAULT);
@@ -43,7 +45,8 @@ class RequestSignatureTest {
 
     @Test
     void signature_covers_utf8_values_and_the_body() {
-        RemotingCommand request = RemotingCommand.request(103, Map.of("brokerName", "br\u00f6k", "Zone", "", "x", "1"))
+        RemotingCommand request = RemotingCommand.request(
+                        REGISTER_BROKER, Map.of("brokerName", "br\u00f6k", "Zone", "", "x", "1"))
                 .withBody("{\"a\":1}".getBytes(StandardCharsets.UTF_8));
         RemotingCommand signed = RequestSignature.sign(request, ACCOUNT, KEY);
 
@@ -94,7 +97,8 @@ class RequestSignatureTest {
     void last_of_repeated_fields_is_signed_on_the_fast_path() {
         FastHeaderParser parser = new FastHeaderParser(HeaderLimits.DEFAULT);
         for (String topic : List.of("A", "B", "AB")) {
-            String signature = RequestSignature.sign(RemotingCommand.request(105, Map.of("topic", topic)), ACCOUNT, KEY)
+            String signature = RequestSignature.sign(
+                            RemotingCommand.request(GET_ROUTEINFO_BY_TOPIC, Map.of("topic", topic)), ACCOUNT, KEY)
                     .extField("Signature");
             byte[] header =
                     "{\"extFields\":{\"topic\":\"A\",\"topic\":\"B\",\"AccessKey\":\"%s\",\"Signature\":\"%s\"}}"

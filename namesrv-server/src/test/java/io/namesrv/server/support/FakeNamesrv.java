@@ -1,5 +1,18 @@
 package io.namesrv.server.support;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_MEMBER_GROUP;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KVLIST_BY_NAMESPACE;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.QUERY_DATA_VERSION;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
+
 import io.namesrv.core.testing.CallingThreadPool;
 import io.namesrv.remoting.AccessControl;
 import io.namesrv.remoting.Connection;
@@ -22,7 +35,19 @@ import java.util.function.Function;
 
 /** A name server with the responses that a test sets. It records the requests, except the client's probes. */
 public final class FakeNamesrv implements AutoCloseable {
-    private static final List<Integer> CODES = List.of(100, 101, 102, 105, 106, 205, 206, 219, 319, 322, 327, 901);
+    private static final List<Integer> CODES = List.of(
+            PUT_KV_CONFIG,
+            GET_KV_CONFIG,
+            DELETE_KV_CONFIG,
+            GET_ROUTEINFO_BY_TOPIC,
+            GET_BROKER_CLUSTER_INFO,
+            WIPE_WRITE_PERM_OF_BROKER,
+            GET_ALL_TOPIC_LIST_FROM_NAMESERVER,
+            GET_KVLIST_BY_NAMESPACE,
+            GET_NAMESRV_CONFIG,
+            QUERY_DATA_VERSION,
+            ADD_WRITE_PERM_OF_BROKER,
+            GET_BROKER_MEMBER_GROUP);
 
     /** The received requests, except probes. */
     public final List<RemotingCommand> requests = new CopyOnWriteArrayList<>();

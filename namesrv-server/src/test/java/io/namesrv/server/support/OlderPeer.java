@@ -1,5 +1,7 @@
 package io.namesrv.server.support;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_MEMBER_GROUP;
+
 import io.namesrv.remoting.protocol.RemotingCommand;
 import java.io.IOException;
 import java.util.Map;
@@ -19,7 +21,7 @@ public enum OlderPeer {
     }
 
     public CompletableFuture<RemotingCommand> respond(TestDaemon daemon, RemotingCommand request) {
-        if (this == APACHE_4 && request.code() == 901) {
+        if (this == APACHE_4 && request.code() == GET_BROKER_MEMBER_GROUP) {
             return new CompletableFuture<>();
         }
         Request relayed = Request.of(request.code()).body(request.bodyBytes());

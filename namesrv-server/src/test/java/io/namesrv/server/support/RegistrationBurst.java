@@ -1,5 +1,7 @@
 package io.namesrv.server.support;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.server.support.TestBroker.Topic;
@@ -69,7 +71,7 @@ public final class RegistrationBurst implements AutoCloseable {
         for (int i = 0; i < connections.length; i++) {
             DaemonConnection connection = connections[i];
             byte[] frame = frames.get(i);
-            connection.expectResponse(Request.of(103));
+            connection.expectResponse(Request.of(REGISTER_BROKER));
             codes.add(threads.submit(() -> {
                 connection.writeBytes(frame);
                 return connection.nextReply().code();
@@ -104,7 +106,7 @@ public final class RegistrationBurst implements AutoCloseable {
     }
 
     private int occurrencesInRoute(String text) throws IOException {
-        Reply route = client.request(Request.of(105).with("topic", "topic-" + (topicCount - 1)));
+        Reply route = client.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "topic-" + (topicCount - 1)));
         assertThat(route.code()).as(route.remark()).isZero();
         return route.body().split(text, -1).length - 1;
     }

@@ -1,5 +1,6 @@
 package io.namesrv.server.support;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,7 +24,7 @@ public final class RouteQueryLoop {
 
     public RouteQueryLoop(TestDaemon daemon, String topic) throws IOException {
         peer = daemon.connect();
-        request = Request.of(105).with("topic", topic);
+        request = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", topic);
         thread.start();
     }
 

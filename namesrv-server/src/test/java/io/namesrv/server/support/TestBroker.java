@@ -1,5 +1,10 @@
 package io.namesrv.server.support;
 
+import static io.namesrv.remoting.protocol.RequestCode.BROKER_HEARTBEAT;
+import static io.namesrv.remoting.protocol.RequestCode.QUERY_DATA_VERSION;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.UNREGISTER_BROKER;
+
 import io.namesrv.core.data.DataVersion;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +142,7 @@ public record TestBroker(
     }
 
     public Request register() {
-        Request request = requestWithIdentity(103).body(body());
+        Request request = requestWithIdentity(REGISTER_BROKER).body(body());
         for (Map.Entry<String, String> field : fields.entrySet()) {
             request = request.with(field.getKey(), field.getValue());
         }
@@ -156,15 +161,15 @@ public record TestBroker(
     }
 
     public Request unregister() {
-        return requestWithIdentity(104);
+        return requestWithIdentity(UNREGISTER_BROKER);
     }
 
     public Request queryDataVersion() {
-        return requestWithIdentity(322).body(dataVersionJson());
+        return requestWithIdentity(QUERY_DATA_VERSION).body(dataVersionJson());
     }
 
     public Request heartbeat() {
-        return requestWithIdentity(904);
+        return requestWithIdentity(BROKER_HEARTBEAT);
     }
 
     private Request requestWithIdentity(int code) {

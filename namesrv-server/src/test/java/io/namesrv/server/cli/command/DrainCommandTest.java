@@ -1,5 +1,10 @@
 package io.namesrv.server.cli.command;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.remoting.protocol.RemotingCommand;
@@ -51,12 +56,13 @@ class DrainCommandTest {
         return FakeNamesrv.unresponsive()
                 .respondWith(request -> CompletableFuture.completedFuture(
                         switch (request.code()) {
-                            case 205, 327 -> drainResponse.withBody(new byte[0]);
-                            case 105 -> FakeNamesrv.route("a:1");
-                            case 106 -> FakeNamesrv.body("""
+                            case WIPE_WRITE_PERM_OF_BROKER, ADD_WRITE_PERM_OF_BROKER ->
+                                drainResponse.withBody(new byte[0]);
+                            case GET_ROUTEINFO_BY_TOPIC -> FakeNamesrv.route("a:1");
+                            case GET_BROKER_CLUSTER_INFO -> FakeNamesrv.body("""
                         {"brokerAddrTable":{"b1":{"brokerAddrs":{"0":"a:1"},"brokerName":"b1","cluster":"c1"}},
                          "clusterAddrTable":{"c1":["b1"]}}""");
-                            case 206 -> FakeNamesrv.body("{\"topicList\":[\"T1\"]}");
+                            case GET_ALL_TOPIC_LIST_FROM_NAMESERVER -> FakeNamesrv.body("{\"topicList\":[\"T1\"]}");
                             default -> RemotingCommand.error(22, "No config item");
                         }));
     }

@@ -1,5 +1,10 @@
 package io.namesrv.server.cluster.compare;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KVLIST_BY_NAMESPACE;
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -48,11 +53,11 @@ class ServerComparatorTest {
 
     private static RemotingCommand respond(RemotingCommand request, String addr) {
         return switch (request.code()) {
-            case 105 -> FakeNamesrv.route(addr);
-            case 106 -> FakeNamesrv.body("""
+            case GET_ROUTEINFO_BY_TOPIC -> FakeNamesrv.route(addr);
+            case GET_BROKER_CLUSTER_INFO -> FakeNamesrv.body("""
                     {"brokerAddrTable":{"b1":{"brokerAddrs":{"0":"%s"},"brokerName":"b1","cluster":"c1"}},
                      "clusterAddrTable":{"c1":["b1"]}}""".formatted(addr));
-            case 206 -> FakeNamesrv.body("{\"topicList\":[\"T1\",\"T2\"]}");
+            case GET_ALL_TOPIC_LIST_FROM_NAMESERVER -> FakeNamesrv.body("{\"topicList\":[\"T1\",\"T2\"]}");
             default -> RemotingCommand.error(22, "No config item");
         };
     }
@@ -67,7 +72,7 @@ class ServerComparatorTest {
     /** Returns the topics of the received route queries, without the last ones, which measure the response time. */
     private static List<String> queriedTopics(FakeNamesrv server) {
         List<String> topics = server.requests.stream()
-                .filter(request -> request.code() == 105)
+                .filter(request -> request.code() == GET_ROUTEINFO_BY_TOPIC)
                 .map(request -> request.extFields().getOrDefault("topic", ""))
                 .toList();
         return topics.subList(0, topics.size() - ResponseTimes.QUERY_COUNT);
@@ -87,7 +92,9 @@ class ServerComparatorTest {
         assertThat(comparison.equal()).isTrue();
         assertThat(comparison.at()).isEqualTo(NOW);
         assertThat(comparison.topics()).isEqualTo(2);
-        assertThat(one.requests).extracting(RemotingCommand::code).containsOnlyOnce(106, 206, 219);
+        assertThat(one.requests)
+                .extracting(RemotingCommand::code)
+                .containsOnlyOnce(GET_BROKER_CLUSTER_INFO, GET_ALL_TOPIC_LIST_FROM_NAMESERVER, GET_KVLIST_BY_NAMESPACE);
         assertThat(queriedTopics(one)).containsExactlyInAnyOrder("T1", "T2");
         ServerSummary report = comparison.servers().get(0);
         assertThat(report.server()).isEqualTo(one.address());
@@ -119,7 +126,7 @@ class ServerComparatorTest {
         AtomicInteger lists = new AtomicInteger();
         FakeNamesrv one = server("a:1");
         FakeNamesrv delayed = server(code -> {
-            int times = code == 106 ? lists.incrementAndGet() : lists.get();
+            int times = code == GET_BROKER_CLUSTER_INFO ? lists.incrementAndGet() : lists.get();
             return times > 1 ? "a:1" : "a:9";
         });
 
@@ -133,9 +140,9 @@ class ServerComparatorTest {
         FakeNamesrv one = server("a:1");
         FakeNamesrv starting = server("a:1");
         starting.respondWith(request -> CompletableFuture.completedFuture(
-                request.code() == 106 && lists.incrementAndGet() == 1
+                request.code() == GET_BROKER_CLUSTER_INFO && lists.incrementAndGet() == 1
                         ? RemotingCommand.error(1, "not yet")
-                        : respond(request, request.code() == 105 ? "a:9" : "a:1")));
+                        : respond(request, request.code() == GET_ROUTEINFO_BY_TOPIC ? "a:9" : "a:1")));
 
         ComparisonResult comparison = compare(QUICK, one.address(), starting.address());
 
@@ -162,7 +169,8 @@ class ServerComparatorTest {
         FakeNamesrv one = server("a:1");
         FakeNamesrv other = server("a:1");
         other.respondWith(request -> CompletableFuture.completedFuture(
-                request.code() == 219 && "NS".equals(request.extFields().get("namespace"))
+                request.code() == GET_KVLIST_BY_NAMESPACE
+                                && "NS".equals(request.extFields().get("namespace"))
                         ? FakeNamesrv.body("{\"table\":{\"k\":\"v\"}}")
                         : respond(request, "a:1")));
 
@@ -174,7 +182,7 @@ class ServerComparatorTest {
     private FakeNamesrv serverWithSettings(String settings) throws IOException {
         return server("a:1")
                 .respondWith(request -> CompletableFuture.completedFuture(
-                        request.code() == 319 ? FakeNamesrv.body(settings) : respond(request, "a:1")));
+                        request.code() == GET_NAMESRV_CONFIG ? FakeNamesrv.body(settings) : respond(request, "a:1")));
     }
 
     @Test
@@ -195,7 +203,9 @@ class ServerComparatorTest {
         FakeNamesrv one = serverWithSettings("supportActingMaster=true");
         FakeNamesrv other = server("a:1");
         other.respondWith(request -> CompletableFuture.completedFuture(
-                request.code() == 319 ? RemotingCommand.error(16, "access denied") : respond(request, "a:1")));
+                request.code() == GET_NAMESRV_CONFIG
+                        ? RemotingCommand.error(16, "access denied")
+                        : respond(request, "a:1")));
 
         try (ServerComparator comparator = new ServerComparator(
                 List.of(one.address(), other.address()), QUICK, Optional::empty, Clock.systemUTC())) {
@@ -208,7 +218,7 @@ class ServerComparatorTest {
                     .containsExactly(other.address() + " did not return its settings: " + other.address()
                             + " refused: NO_PERMISSION, access denied");
         }
-        assertThat(other.requests).extracting(RemotingCommand::code).containsOnlyOnce(319);
+        assertThat(other.requests).extracting(RemotingCommand::code).containsOnlyOnce(GET_NAMESRV_CONFIG);
     }
 
     @Test
@@ -264,7 +274,9 @@ class ServerComparatorTest {
         FakeNamesrv one = server("a:1");
         FakeNamesrv withoutTopicList = server("a:1");
         withoutTopicList.respondWith(request -> CompletableFuture.completedFuture(
-                request.code() == 206 ? RemotingCommand.error(1, "disa\u001bble") : respond(request, "a:1")));
+                request.code() == GET_ALL_TOPIC_LIST_FROM_NAMESERVER
+                        ? RemotingCommand.error(1, "disa\u001bble")
+                        : respond(request, "a:1")));
 
         ComparisonResult comparison = compare(QUICK, one.address(), withoutTopicList.address());
 
@@ -283,10 +295,10 @@ class ServerComparatorTest {
                 java.util.stream.IntStream.range(0, 500).mapToObj(i -> "T" + i).toList());
         List<FakeNamesrv> both = List.of(server("a:1"), server("a:1"));
         for (FakeNamesrv server : both) {
-            server.respondWith(request -> request.code() == 105 && server == both.get(1)
+            server.respondWith(request -> request.code() == GET_ROUTEINFO_BY_TOPIC && server == both.get(1)
                     ? new CompletableFuture<>()
                     : CompletableFuture.completedFuture(
-                            request.code() == 206
+                            request.code() == GET_ALL_TOPIC_LIST_FROM_NAMESERVER
                                     ? FakeNamesrv.body("{\"topicList\":[\"" + topics + "\"]}")
                                     : respond(request, "a:1")));
         }
@@ -299,7 +311,7 @@ class ServerComparatorTest {
                 .singleElement()
                 .asString()
                 .startsWith(both.get(1).address() + " did not return all routes: 500 of 500 queries failed, first: ");
-        assertThat(both.get(1).requests.stream().filter(request -> request.code() == 105))
+        assertThat(both.get(1).requests.stream().filter(request -> request.code() == GET_ROUTEINFO_BY_TOPIC))
                 .hasSizeLessThan(2 * (20 + options.concurrency()) + 2);
     }
 

@@ -1,5 +1,17 @@
 package io.namesrv.server.daemon.access;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_MEMBER_GROUP;
+import static io.namesrv.remoting.protocol.RequestCode.GET_HAS_UNIT_SUB_TOPIC_LIST;
+import static io.namesrv.remoting.protocol.RequestCode.GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KVLIST_BY_NAMESPACE;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS;
+import static io.namesrv.remoting.protocol.RequestCode.GET_TOPICS_BY_CLUSTER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_UNIT_TOPIC_LIST;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,9 +35,10 @@ class AccessDaemonTest {
     private static final String STRANGER = "192.0.2.5";
     private static final String LOCAL = "127.0.0.1";
 
-    private static final Request QUERY = Request.of(105).with("topic", "t1").with("acceptStandardJsonOnly", true);
+    private static final Request QUERY =
+            Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1").with("acceptStandardJsonOnly", true);
     private static final Request PUT =
-            Request.of(100).with("namespace", "n").with("key", "k").with("value", "v");
+            Request.of(PUT_KV_CONFIG).with("namespace", "n").with("key", "k").with("value", "v");
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon()
@@ -78,7 +91,18 @@ class AccessDaemonTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {101, 106, 206, 219, 224, 304, 311, 312, 313})
+    @ValueSource(
+            ints = {
+                GET_KV_CONFIG,
+                GET_BROKER_CLUSTER_INFO,
+                GET_ALL_TOPIC_LIST_FROM_NAMESERVER,
+                GET_KVLIST_BY_NAMESPACE,
+                GET_TOPICS_BY_CLUSTER,
+                GET_SYSTEM_TOPIC_LIST_FROM_NS,
+                GET_UNIT_TOPIC_LIST,
+                GET_HAS_UNIT_SUB_TOPIC_LIST,
+                GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST
+            })
     void queries_from_unlisted_addresses_are_denied(int code) throws IOException {
         assertThat(responseCode(STRANGER, Request.of(code))).isEqualTo(16);
     }
@@ -86,7 +110,7 @@ class AccessDaemonTest {
     @Test
     void group_query_from_an_unlisted_address_closes_the_connection() throws IOException {
         try (DaemonConnection stranger = connectFrom(STRANGER)) {
-            stranger.send(Request.of(901));
+            stranger.send(Request.of(GET_BROKER_MEMBER_GROUP));
 
             assertThat(stranger.isClosedByServer()).isTrue();
         }
@@ -97,7 +121,7 @@ class AccessDaemonTest {
         assertThat(List.of(
                         responseCode(LOCAL, TestBroker.master().register()),
                         responseCode(LOCAL, PUT),
-                        responseCode(LOCAL, Request.of(106))))
+                        responseCode(LOCAL, Request.of(GET_BROKER_CLUSTER_INFO))))
                 .containsOnly(0);
     }
 
@@ -110,9 +134,13 @@ class AccessDaemonTest {
                         responseCode(STRANGER, TestBroker.master().register()),
                         responseCode(
                                 STRANGER,
-                                Request.of(901).with("clusterName", "c").with("brokerName", "b")),
-                        responseCode(STRANGER, Request.of(105).with("topic", "rmq_sys_SYNC_BROKER_MEMBER_b")),
-                        responseCode(STRANGER, Request.of(106)),
+                                Request.of(GET_BROKER_MEMBER_GROUP)
+                                        .with("clusterName", "c")
+                                        .with("brokerName", "b")),
+                        responseCode(
+                                STRANGER,
+                                Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "rmq_sys_SYNC_BROKER_MEMBER_b")),
+                        responseCode(STRANGER, Request.of(GET_BROKER_CLUSTER_INFO)),
                         responseCode(STRANGER, PUT)))
                 .containsExactly(0, 0, 17, 16, 16);
     }

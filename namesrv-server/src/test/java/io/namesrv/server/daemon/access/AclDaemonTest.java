@@ -1,5 +1,7 @@
 package io.namesrv.server.daemon.access;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,9 +34,10 @@ class AclDaemonTest {
             - {accessKey: other, secretKey: another-secret}
             """;
 
-    private static final Request QUERY = Request.of(105).with("topic", "t1").with("acceptStandardJsonOnly", true);
+    private static final Request QUERY =
+            Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1").with("acceptStandardJsonOnly", true);
     private static final Request PUT =
-            Request.of(100).with("namespace", "n").with("key", "k").with("value", "v");
+            Request.of(PUT_KV_CONFIG).with("namespace", "n").with("key", "k").with("value", "v");
     private static final Reply WRONG_SIGNATURE = Reply.error(16, "access denied: wrong AccessKey or Signature");
 
     @TempDir

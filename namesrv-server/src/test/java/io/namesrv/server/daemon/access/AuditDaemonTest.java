@@ -1,5 +1,10 @@
 package io.namesrv.server.daemon.access;
 
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSONObject;
@@ -64,16 +69,18 @@ class AuditDaemonTest {
 
     @Test
     void change_events_contain_the_previous_value() throws Exception {
-        Request put = Request.of(100).with("namespace", "ns").with("key", "k");
+        Request put = Request.of(PUT_KV_CONFIG).with("namespace", "ns").with("key", "k");
         responseCode(TestBroker.master().register());
 
         assertThat(List.of(
                         responseCode(put.with("value", "one")),
                         responseCode(put.with("value", "two\n")),
-                        responseCode(Request.of(102).with("namespace", "ns").with("key", "k")),
-                        responseCode(Request.of(318).body("evictionMisses=2\n")),
-                        responseCode(Request.of(205).with("brokerName", "b1")),
-                        responseCode(Request.of(216).with("topic", "t1"))))
+                        responseCode(Request.of(DELETE_KV_CONFIG)
+                                .with("namespace", "ns")
+                                .with("key", "k")),
+                        responseCode(Request.of(UPDATE_NAMESRV_CONFIG).body("evictionMisses=2\n")),
+                        responseCode(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1")),
+                        responseCode(Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", "t1"))))
                 .containsOnly(0);
 
         assertThat(eventTexts("kv_changed"))
@@ -91,14 +98,14 @@ class AuditDaemonTest {
     @Test
     void rejected_changes_are_recorded_with_the_reason() throws Exception {
         assertThat(List.of(
-                        responseCode(Request.of(318).body("listenPort=1\n")),
-                        responseCode(Request.of(100)
+                        responseCode(Request.of(UPDATE_NAMESRV_CONFIG).body("listenPort=1\n")),
+                        responseCode(Request.of(PUT_KV_CONFIG)
                                 .with("namespace", "ns")
                                 .with("key", "k")
                                 .with("value", "x".repeat(21))),
-                        responseCode(Request.of(102).with("namespace", "ns")),
-                        responseCode(Request.of(205)),
-                        responseCode(Request.of(216))))
+                        responseCode(Request.of(DELETE_KV_CONFIG).with("namespace", "ns")),
+                        responseCode(Request.of(WIPE_WRITE_PERM_OF_BROKER)),
+                        responseCode(Request.of(DELETE_TOPIC_IN_NAMESRV))))
                 .containsExactly(16, 1, 1, 1, 1);
 
         assertThat(eventTexts("change_refused"))

@@ -1,5 +1,7 @@
 package io.namesrv.server.daemon.access;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,10 +40,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests access control by client certificates. */
 class CertificatesDaemonTest {
     private static final int PORT = FreePorts.forServer();
-    private static final Request QUERY = Request.of(106);
+    private static final Request QUERY = Request.of(GET_BROKER_CLUSTER_INFO);
     private static final Request REGISTER = TestBroker.master().register();
     private static final Request PUT =
-            Request.of(100).with("namespace", "n").with("key", "k").with("value", "v");
+            Request.of(PUT_KV_CONFIG).with("namespace", "n").with("key", "k").with("value", "v");
 
     @TempDir
     static Path directory;

@@ -1,5 +1,7 @@
 package io.namesrv.server.daemon.admin;
 
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
@@ -209,7 +211,7 @@ class AdminDaemonTest {
     @Test
     void topic_page_shows_effective_and_declared_permissions() throws Exception {
         daemon.register(master());
-        daemon.request(Request.of(205).with("brokerName", "b1"));
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
 
         JSONObject topic = http.json("/api/v1/topics/t1");
 
@@ -278,7 +280,10 @@ class AdminDaemonTest {
 
     @Test
     void kv_page_shows_the_kv_configuration() throws Exception {
-        daemon.request(Request.of(100).with("namespace", "ns").with("key", "k").with("value", "v"));
+        daemon.request(Request.of(PUT_KV_CONFIG)
+                .with("namespace", "ns")
+                .with("key", "k")
+                .with("value", "v"));
 
         assertThat(http.json("/api/v1/kv").getJSONObject("ns")).containsEntry("k", "v");
     }

@@ -1,5 +1,10 @@
 package io.namesrv.server.daemon.admin;
 
+import static io.namesrv.remoting.protocol.RequestCode.BROKER_HEARTBEAT;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,8 +32,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests the list of connections of the admin server. */
 class ClientsDaemonTest {
     private static final int PORT = FreePorts.forServer();
-    private static final Request ROUTE = Request.of(105).with("topic", "t1");
-    private static final Request NO_ROUTE = Request.of(105).with("topic", "nobody");
+    private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
+    private static final Request NO_ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "nobody");
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon().with("adminPort", PORT);
@@ -68,7 +73,7 @@ class ClientsDaemonTest {
         Instant startTime = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         try (CountingConnection connection = connect()) {
             connection.request(master().register());
-            connection.request(slave().register(), ROUTE, Request.of(106));
+            connection.request(slave().register(), ROUTE, Request.of(GET_BROKER_CLUSTER_INFO));
 
             JSONObject entry = awaitEntry(connection, 4);
 
@@ -133,8 +138,8 @@ class ClientsDaemonTest {
         Arrays.setAll(topics, i -> new TestBroker.Topic("a-topic-with-a-long-name-" + i));
         daemon.register(master().topics(topics));
         try (CountingConnection connection = connect()) {
-            connection.request(Request.of(206));
-            connection.send(Request.of(904).oneway());
+            connection.request(Request.of(GET_ALL_TOPIC_LIST_FROM_NAMESERVER));
+            connection.send(Request.of(BROKER_HEARTBEAT).oneway());
 
             assertThat(connection.bytesReceived()).isGreaterThan(8 << 10);
             awaitEntry(connection, 2);
@@ -144,7 +149,7 @@ class ClientsDaemonTest {
     @Test
     void connection_with_admin_requests_has_kind_admin() throws Exception {
         try (CountingConnection connection = connect()) {
-            connection.request(NO_ROUTE, Request.of(106));
+            connection.request(NO_ROUTE, Request.of(GET_BROKER_CLUSTER_INFO));
 
             assertThat(awaitEntry(connection, 2).getString("kind")).isEqualTo("admin");
         }
@@ -154,7 +159,7 @@ class ClientsDaemonTest {
     void tls_connection_is_counted_in_unencrypted_bytes() throws Exception {
         try (CountingConnection connection = CountingConnection.tls(daemon.port())) {
             connection.request(NO_ROUTE.encodedAs(SerializeType.ROCKETMQ), NO_ROUTE);
-            connection.request(Request.of(106));
+            connection.request(Request.of(GET_BROKER_CLUSTER_INFO));
 
             JSONObject entry = awaitEntry(connection, 3);
 
@@ -234,7 +239,7 @@ class ClientsDaemonTest {
         Arrays.setAll(topics, i -> new TestBroker.Topic("a-topic-with-a-long-name-" + i));
         daemon.register(master().topics(topics));
         Request[] lists = new Request[200];
-        Arrays.fill(lists, Request.of(206));
+        Arrays.fill(lists, Request.of(GET_ALL_TOPIC_LIST_FROM_NAMESERVER));
         try (CountingConnection connection = connect()) {
             connection.send(lists);
 
@@ -250,7 +255,7 @@ class ClientsDaemonTest {
                 CountingConnection third = connect()) {
             first.request(NO_ROUTE);
             second.request(NO_ROUTE);
-            third.request(Request.of(106));
+            third.request(Request.of(GET_BROKER_CLUSTER_INFO));
             await().untilAsserted(() -> assertThat(items("?kind=client")).hasSize(2));
 
             JSONObject page = http.json("/api/v1/clients?kind=client&limit=1");
@@ -312,7 +317,7 @@ class ClientsDaemonTest {
             broker.request(master().register());
             client.request(ROUTE);
             secure.request(ROUTE);
-            tool.request(Request.of(319));
+            tool.request(Request.of(GET_NAMESRV_CONFIG));
 
             await().untilAsserted(() ->
                     assertThat(kinds()).containsExactlyInAnyOrder("admin 1", "broker 1", "client 2", "unknown 1"));

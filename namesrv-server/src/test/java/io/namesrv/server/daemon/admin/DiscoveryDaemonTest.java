@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.admin;
 
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -49,7 +50,7 @@ class DiscoveryDaemonTest {
     @Test
     void announced_proxies_with_valid_addresses_are_targets() throws Exception {
         for (String address : List.of("proxy-1:5557", "no-port", "host/path:80")) {
-            daemon.request(Request.of(100)
+            daemon.request(Request.of(PUT_KV_CONFIG)
                     .with("namespace", "PROXY_EXPORTERS")
                     .with("key", address)
                     .with("value", "c1"));

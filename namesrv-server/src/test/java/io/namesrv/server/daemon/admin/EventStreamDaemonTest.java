@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.admin;
 
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,8 +39,10 @@ class EventStreamDaemonTest {
 
     private void putValues(int number) throws IOException {
         for (int i = 0; i < number; i++) {
-            daemon.request(
-                    Request.of(100).with("namespace", "ns").with("key", "k" + i).with("value", "v"));
+            daemon.request(Request.of(PUT_KV_CONFIG)
+                    .with("namespace", "ns")
+                    .with("key", "k" + i)
+                    .with("value", "v"));
         }
     }
 

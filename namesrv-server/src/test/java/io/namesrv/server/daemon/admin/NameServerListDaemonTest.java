@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.admin;
 
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,10 +29,10 @@ final class NameServerListDaemonTest {
         assertThat(http.get("/rocketmq/nsaddr").body().strip()).isEqualTo("10.0.0.1:9876");
 
         Files.writeString(file, "10.0.0.2:9876\n10.0.0.3:9876\n");
-        daemon.request(Request.of(318).body("nsaddrList=10.0.0.9:9876"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("nsaddrList=10.0.0.9:9876"));
         assertThat(http.get("/rocketmq/nsaddr").body().strip()).isEqualTo("10.0.0.9:9876");
 
-        daemon.request(Request.of(318).body("nsaddrList="));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("nsaddrList="));
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> http.get("/rocketmq/nsaddr").body().strip(), "10.0.0.2:9876;10.0.0.3:9876"::equals);
     }

@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.admin;
 
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,8 +51,10 @@ class RemovedBrokersDaemonTest {
         daemon.request(master().unregister());
 
         for (int i = 0; i < 120; i++) {
-            daemon.request(
-                    Request.of(100).with("namespace", "ns").with("key", "k" + i).with("value", "v"));
+            daemon.request(Request.of(PUT_KV_CONFIG)
+                    .with("namespace", "ns")
+                    .with("key", "k" + i)
+                    .with("value", "v"));
         }
 
         assertThat(http.get("/api/v1/events?limit=1000").body()).doesNotContain("broker_unregistered");

@@ -1,5 +1,9 @@
 package io.namesrv.server.daemon.admin;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,7 +81,8 @@ class TopicEndpointsDaemonTest {
                 .last()
                 .asString()
                 .startsWith("answer true code 0, route with ");
-        Reply wire = daemon.request(Request.of(105).with("topic", "t1").with("acceptStandardJsonOnly", true));
+        Reply wire = daemon.request(
+                Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1").with("acceptStandardJsonOnly", true));
         assertThat(explanation.getIntValue("bytes")).isEqualTo(wire.body().length());
         assertThat(explanation.getIntValue("code")).isZero();
         assertThat(explanation).doesNotContainKey("body");
@@ -92,7 +97,7 @@ class TopicEndpointsDaemonTest {
         JSONObject explanation = explain("topic=nobody");
 
         assertThat(steps(explanation)).contains("topic false no broker has registered this topic");
-        Reply wire = daemon.request(Request.of(105).with("topic", "nobody"));
+        Reply wire = daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "nobody"));
         assertThat(explanation.getIntValue("code")).isEqualTo(wire.code()).isEqualTo(17);
         assertThat(explanation.getString("remark")).isEqualTo(wire.remark());
         assertThat(http.get("/api/v1/explain").statusCode()).isEqualTo(400);
@@ -101,8 +106,8 @@ class TopicEndpointsDaemonTest {
     @Test
     void wiped_permission_and_order_configuration_are_explained() throws Exception {
         daemon.register(master());
-        daemon.request(Request.of(205).with("brokerName", "b1"));
-        daemon.request(Request.of(100)
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
+        daemon.request(Request.of(PUT_KV_CONFIG)
                 .with("namespace", "ORDER_TOPIC_CONFIG")
                 .with("key", "t1")
                 .with("value", "b1:4"));
@@ -228,8 +233,8 @@ class TopicEndpointsDaemonTest {
         daemon.register(master());
         assertThat(listedPerm()).isEqualTo("RW");
 
-        daemon.request(Request.of(318).body("permWipeSticky=true\n"));
-        daemon.request(Request.of(205).with("brokerName", "b1"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("permWipeSticky=true\n"));
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
         daemon.register(master().counter(9)); // registers the write permission again
         assertThat(explain("topic=t1&route")
                         .getJSONObject("route")

@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.cli;
 
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
@@ -108,7 +109,7 @@ final class ToolsDaemonTest {
     @Test
     void drained_and_offline_brokers_are_marked() throws Exception {
         daemon.register(master());
-        daemon.request(Request.of(205).with("brokerName", "b1"));
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
         try (DaemonConnection connection = daemon.connect()) {
             TestDaemon.register(connection, numbered(2));
         }
@@ -127,7 +128,7 @@ final class ToolsDaemonTest {
     void route_is_printed_as_clients_get_it() throws Exception {
         daemon.register(master());
         daemon.register(slave());
-        daemon.request(Request.of(205).with("brokerName", "b1"));
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
 
         assertThat(out("route", "t1"))
                 .startsWith("topic    t1\nkind     normal\nversion  ")

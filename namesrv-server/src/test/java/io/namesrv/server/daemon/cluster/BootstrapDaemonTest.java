@@ -1,5 +1,13 @@
 package io.namesrv.server.daemon.cluster;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_MEMBER_GROUP;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KVLIST_BY_NAMESPACE;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
@@ -34,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the first start of a daemon beside other name servers. */
 final class BootstrapDaemonTest {
-    private static final Request ROUTE = Request.of(105).with("topic", "t1");
+    private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
 
     @RegisterExtension
     final TestDaemon peer = new TestDaemon()
@@ -60,7 +68,7 @@ final class BootstrapDaemonTest {
     }
 
     private static void put(TestDaemon server, String namespace) throws IOException {
-        assertThat(server.request(Request.of(100)
+        assertThat(server.request(Request.of(PUT_KV_CONFIG)
                         .with("namespace", namespace)
                         .with("key", "k")
                         .with("value", "v")))
@@ -84,8 +92,8 @@ final class BootstrapDaemonTest {
         for (Request query : List.of(
                 ROUTE,
                 ROUTE.with("topic", "t1099"),
-                Request.of(106),
-                Request.of(219).with("namespace", "custom"))) {
+                Request.of(GET_BROKER_CLUSTER_INFO),
+                Request.of(GET_KVLIST_BY_NAMESPACE).with("namespace", "custom"))) {
             assertThat(daemon.request(query))
                     .isEqualTo(peer.request(query))
                     .extracting(Reply::code)
@@ -204,7 +212,7 @@ final class BootstrapDaemonTest {
     @EnumSource
     void older_peer_provides_routes_and_order_configurations(OlderPeer version) throws Exception {
         peer.register(master().filterServers("10.0.0.9:1"), slave());
-        peer.request(Request.of(100)
+        peer.request(Request.of(PUT_KV_CONFIG)
                 .with("namespace", "ORDER_TOPIC_CONFIG")
                 .with("key", "t1")
                 .with("value", "b1:4"));
@@ -212,7 +220,7 @@ final class BootstrapDaemonTest {
         try (FakeNamesrv older = version.relaying(peer)) {
             bootstrapFrom(older.address());
 
-            assertThat(older.requests.stream().anyMatch(request -> request.code() == 901))
+            assertThat(older.requests.stream().anyMatch(request -> request.code() == GET_BROKER_MEMBER_GROUP))
                     .isEqualTo(version != OlderPeer.APACHE_4);
         }
         assertThat(daemon.request(ROUTE)).isEqualTo(peer.request(ROUTE));
@@ -237,7 +245,8 @@ final class BootstrapDaemonTest {
 
     @Test
     void malformed_list_of_topic_names_is_rejected() throws Exception {
-        Reply reply = peer.request(Request.of(106).with("routeTable", "topics").body("{}"));
+        Reply reply = peer.request(
+                Request.of(GET_BROKER_CLUSTER_INFO).with("routeTable", "topics").body("{}"));
 
         assertThat(reply.code()).isEqualTo(1);
         assertThat(reply.remark()).startsWith("topic names: ");
@@ -267,7 +276,7 @@ final class BootstrapDaemonTest {
     void peer_that_rejects_the_topic_list_provides_only_its_key_values() throws Exception {
         otherPeer.register(master(), numbered(5));
         put(otherPeer, "custom");
-        otherPeer.request(Request.of(318).body("enableAllTopicList=false"));
+        otherPeer.request(Request.of(UPDATE_NAMESRV_CONFIG).body("enableAllTopicList=false"));
         peer.register(master());
 
         bootstrapFrom(address(otherPeer), address(peer));
@@ -279,7 +288,7 @@ final class BootstrapDaemonTest {
     @Test
     void sticky_drain_lasts_after_the_broker_has_registered() throws Exception {
         peer.register(master());
-        peer.request(Request.of(205).with("brokerName", "b1"));
+        peer.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
         daemon.with("comparePeers", address(peer)).restart();
 
         daemon.register(master());
@@ -322,7 +331,9 @@ final class BootstrapDaemonTest {
         try (FakeNamesrv invalid = FakeNamesrv.responding(FakeNamesrv.body(validExceptAsRoute))) {
             bootstrapFrom(invalid.address());
 
-            assertThat(invalid.requests).extracting(RemotingCommand::code).containsSequence(206, 105);
+            assertThat(invalid.requests)
+                    .extracting(RemotingCommand::code)
+                    .containsSequence(GET_ALL_TOPIC_LIST_FROM_NAMESERVER, GET_ROUTEINFO_BY_TOPIC);
             assertThat(daemon.routes().allTopicList()).isEmpty();
         }
     }

@@ -1,5 +1,8 @@
 package io.namesrv.server.daemon.cluster;
 
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
@@ -91,12 +94,15 @@ class CompareDaemonTest {
     void different_queues_permissions_and_kv_settings_are_reported() throws Exception {
         registerAtAll(master());
         first.register(master().counter(2).topics(new Topic("t1").queues(8), new Topic("t2"), new Topic("t3")));
-        second.request(Request.of(205).with("brokerName", "b1"));
-        third.request(Request.of(100)
+        second.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
+        third.request(Request.of(PUT_KV_CONFIG)
                 .with("namespace", "ORDER_TOPIC_CONFIG")
                 .with("key", "t1")
                 .with("value", "b1:4"));
-        third.request(Request.of(100).with("namespace", "NS").with("key", "k").with("value", "v"));
+        third.request(Request.of(PUT_KV_CONFIG)
+                .with("namespace", "NS")
+                .with("key", "k")
+                .with("value", "v"));
 
         assertThat(compare("--namespace", "NS").lines())
                 .contains(
@@ -161,7 +167,7 @@ class CompareDaemonTest {
     @Test
     void different_setting_of_the_servers_is_a_difference() throws Exception {
         registerAtAll(master());
-        first.request(Request.of(318).body("supportActingMaster=true"));
+        first.request(Request.of(UPDATE_NAMESRV_CONFIG).body("supportActingMaster=true"));
 
         CommandResult result = compare();
 

@@ -1,5 +1,10 @@
 package io.namesrv.server.daemon.cluster;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,21 +52,22 @@ final class DrainBesideApacheDaemonTest {
         String group = """
                 {"brokerAddrs":{"0":"10.0.0.1:10911"},"brokerName":"b1","cluster":"c1"}""";
         return switch (request.code()) {
-            case 205, 327 -> changePerms(request);
-            case 105 ->
+            case WIPE_WRITE_PERM_OF_BROKER, ADD_WRITE_PERM_OF_BROKER -> changePerms(request);
+            case GET_ROUTEINFO_BY_TOPIC ->
                 FakeNamesrv.body(
                         """
                     {"brokerDatas":[%s],"queueDatas":[
                       {"brokerName":"b1","perm":%d,"readQueueNums":4,"topicSysFlag":0,"writeQueueNums":4}]}""".formatted(group, apachePerms.get(request.extFields().get("topic"))));
-            case 106 -> FakeNamesrv.body("""
+            case GET_BROKER_CLUSTER_INFO -> FakeNamesrv.body("""
                     {"brokerAddrTable":{"b1":%s},"clusterAddrTable":{"c1":["b1"]}}""".formatted(group));
-            case 206 -> FakeNamesrv.body(JSON.toJSONString(Map.of("topicList", apachePerms.keySet())));
+            case GET_ALL_TOPIC_LIST_FROM_NAMESERVER ->
+                FakeNamesrv.body(JSON.toJSONString(Map.of("topicList", apachePerms.keySet())));
             default -> RemotingCommand.error(22, "No config item");
         };
     }
 
     private RemotingCommand changePerms(RemotingCommand request) {
-        boolean add = request.code() == 327;
+        boolean add = request.code() == ADD_WRITE_PERM_OF_BROKER;
         boolean known = "b1".equals(request.extFields().get("brokerName"));
         if (known) {
             apachePerms.replaceAll((topic, perm) -> add ? 6 : perm & ~2);
@@ -166,7 +172,7 @@ final class DrainBesideApacheDaemonTest {
 
     @Test
     void undo_works_without_a_topic_list() {
-        rejectedCode = 206;
+        rejectedCode = GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
         undo(apache.address());
         assertThat(apachePerms).isEqualTo(DECLARED);
 
@@ -177,7 +183,7 @@ final class DrainBesideApacheDaemonTest {
 
     @Test
     void undo_changes_nothing_if_the_routes_cannot_be_read() {
-        rejectedCode = 105;
+        rejectedCode = GET_ROUTEINFO_BY_TOPIC;
 
         CommandResult result = undo(apache.address());
 

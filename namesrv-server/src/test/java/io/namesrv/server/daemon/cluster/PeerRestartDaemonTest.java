@@ -1,5 +1,12 @@
 package io.namesrv.server.daemon.cluster;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
@@ -34,8 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the restart of a daemon that has both a snapshot and peers. */
 final class PeerRestartDaemonTest {
-    private static final Request DRAIN = Request.of(205).with("brokerName", "b1");
-    private static final Request UNDO = Request.of(327).with("brokerName", "b1");
+    private static final Request DRAIN = Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1");
+    private static final Request UNDO = Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1");
 
     @RegisterExtension
     final TestDaemon peer = newDaemon();
@@ -74,9 +81,9 @@ final class PeerRestartDaemonTest {
     private static Map<String, Reply> routes(TestDaemon server) throws IOException {
         Map<String, Reply> routes = new TreeMap<>();
         for (String topic : server.routes().allTopicList()) {
-            routes.put(topic, server.request(Request.of(105).with("topic", topic)));
+            routes.put(topic, server.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", topic)));
         }
-        routes.put("", server.request(Request.of(106)));
+        routes.put("", server.request(Request.of(GET_BROKER_CLUSTER_INFO)));
         return routes;
     }
 
@@ -92,7 +99,10 @@ final class PeerRestartDaemonTest {
     }
 
     private static void put(TestDaemon server, String key, String value) throws IOException {
-        Request put = Request.of(100).with("namespace", "n").with("key", key).with("value", value);
+        Request put = Request.of(PUT_KV_CONFIG)
+                .with("namespace", "n")
+                .with("key", key)
+                .with("value", value);
         assertThat(server.request(put)).isEqualTo(Reply.SUCCESS);
     }
 
@@ -180,7 +190,7 @@ final class PeerRestartDaemonTest {
                 .topics(new Topic("t1").queues(8), new Topic("t3"))
                 .queueMapping("{\"topic\":\"t1\",\"bname\":\"b1\",\"totalQueues\":1,\"currIdMap\":{\"0\":0}}");
         peer.register(changed);
-        peer.request(Request.of(216).with("topic", "t2"));
+        peer.request(Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", "t2"));
 
         restartBeside(address(peer));
 
@@ -230,7 +240,7 @@ final class PeerRestartDaemonTest {
                 peer.home().resolve("namesrv/kvConfig.json"),
                 FileTime.from(Instant.now().minusSeconds(60)));
         put(daemon, "changed", "new");
-        daemon.request(Request.of(102).with("namespace", "n").with("key", "deleted"));
+        daemon.request(Request.of(DELETE_KV_CONFIG).with("namespace", "n").with("key", "deleted"));
         daemon.request(DRAIN);
         peer.restart();
         registerAtBoth(master());

@@ -1,5 +1,7 @@
 package io.namesrv.server.daemon.lifecycle;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,9 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the server starts and stops. */
 final class LifecycleDaemonTest {
-    private static final Request NO_ROUTE = Request.of(105).with("topic", "no-such");
+    private static final Request NO_ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "no-such");
     private static final Request PUT =
-            Request.of(100).with("namespace", "ns").with("key", "k").with("value", "v");
+            Request.of(PUT_KV_CONFIG).with("namespace", "ns").with("key", "k").with("value", "v");
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon();
@@ -39,8 +41,10 @@ final class LifecycleDaemonTest {
     void stop_answers_all_received_requests() throws Exception {
         List<Request> requests = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            requests.add(
-                    Request.of(100).with("namespace", "ns").with("key", "k" + i).with("value", "v"));
+            requests.add(Request.of(PUT_KV_CONFIG)
+                    .with("namespace", "ns")
+                    .with("key", "k" + i)
+                    .with("value", "v"));
         }
         requests.add(NO_ROUTE);
         try (DaemonConnection peer = daemon.connect()) {
@@ -178,7 +182,8 @@ final class LifecycleDaemonTest {
             broker.close();
 
             for (int i = 0; i < 50; i++) {
-                assertThat(client.request(Request.of(105).with("topic", "t1")).code())
+                assertThat(client.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1"))
+                                .code())
                         .isZero();
                 Thread.sleep(10);
             }

@@ -1,5 +1,10 @@
 package io.namesrv.server.daemon.lifecycle;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_MEMBER_GROUP;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
@@ -19,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests which routes a restarted daemon returns before its brokers have registered again, and for how long. */
 final class WarmRestartDaemonTest {
-    private static final Request ROUTE = Request.of(105).with("topic", "t1");
+    private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
 
     private final FakeMonotonicClock ticker = new FakeMonotonicClock();
 
@@ -30,14 +35,16 @@ final class WarmRestartDaemonTest {
     void clients_get_the_previous_routes_immediately_after_a_restart() throws Exception {
         daemon.register(master(), slave(), numbered(2));
         Reply route = daemon.request(ROUTE);
-        Reply clusters = daemon.request(Request.of(106));
-        Reply topics = daemon.request(Request.of(206));
+        Reply clusters = daemon.request(Request.of(GET_BROKER_CLUSTER_INFO));
+        Reply topics = daemon.request(Request.of(GET_ALL_TOPIC_LIST_FROM_NAMESERVER));
 
         daemon.restart();
 
         assertThat(daemon.request(ROUTE)).isEqualTo(route);
-        assertThat(daemon.request(Request.of(106))).isEqualTo(clusters);
-        assertThat(daemon.request(Request.of(206)).code()).isEqualTo(topics.code());
+        assertThat(daemon.request(Request.of(GET_BROKER_CLUSTER_INFO))).isEqualTo(clusters);
+        assertThat(daemon.request(Request.of(GET_ALL_TOPIC_LIST_FROM_NAMESERVER))
+                        .code())
+                .isEqualTo(topics.code());
         assertThat(daemon.brokerGroups()).containsExactlyInAnyOrder("b1", "b2");
     }
 
@@ -48,9 +55,10 @@ final class WarmRestartDaemonTest {
 
         daemon.restart();
 
-        Request members = Request.of(901).with("clusterName", "c1").with("brokerName", "b1");
+        Request members =
+                Request.of(GET_BROKER_MEMBER_GROUP).with("clusterName", "c1").with("brokerName", "b1");
         assertThat(daemon.request(members).body()).contains("\"brokerAddrs\":{}");
-        assertThat(daemon.request(Request.of(105).with("topic", "rmq_sys_SYNC_BROKER_MEMBER_b1"))
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "rmq_sys_SYNC_BROKER_MEMBER_b1"))
                         .code())
                 .isEqualTo(17);
         assertThat(daemon.request(slave().register()).fields()).doesNotContainKey("masterAddr");
@@ -88,7 +96,9 @@ final class WarmRestartDaemonTest {
         daemon.internals().scanNow();
 
         assertThat(daemon.brokerGroups()).containsExactly("b2");
-        assertThat(daemon.request(Request.of(105).with("topic", "t2a")).code()).isZero();
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t2a"))
+                        .code())
+                .isZero();
     }
 
     @Test
@@ -98,14 +108,20 @@ final class WarmRestartDaemonTest {
         daemon.register(master().counter(2).topics(new Topic("t1"), new Topic("t2")));
         ticker.advance(60_000);
         daemon.register(master().counter(2).topics(new Topic("t1"), new Topic("t2")));
-        assertThat(daemon.request(Request.of(105).with("topic", "t3")).code()).isZero();
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t3"))
+                        .code())
+                .isZero();
 
         ticker.advance(60_001);
         daemon.internals().scanNow();
 
-        assertThat(daemon.request(Request.of(105).with("topic", "t3")).code()).isEqualTo(17);
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t3"))
+                        .code())
+                .isEqualTo(17);
         assertThat(daemon.request(ROUTE).code()).isZero();
-        assertThat(daemon.request(Request.of(105).with("topic", "t2")).code()).isZero();
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t2"))
+                        .code())
+                .isZero();
     }
 
     @Test
@@ -145,7 +161,7 @@ final class WarmRestartDaemonTest {
     @Test
     void wiped_permission_survives_a_restart_until_the_broker_registers() throws Exception {
         daemon.register(master());
-        daemon.request(Request.of(205).with("brokerName", "b1"));
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
         daemon.restart();
         assertThat(daemon.request(ROUTE).body()).contains("\"perm\":4");
 
@@ -185,7 +201,9 @@ final class WarmRestartDaemonTest {
 
         assertThat(daemon.brokerGroups()).isEmpty();
         daemon.register(numbered(7));
-        assertThat(daemon.request(Request.of(105).with("topic", "t7a")).code()).isZero();
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t7a"))
+                        .code())
+                .isZero();
         daemon.restart();
         assertThat(daemon.brokerGroups()).containsExactly("b1");
     }

@@ -1,5 +1,10 @@
 package io.namesrv.server.daemon.limits;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.QUERY_DATA_VERSION;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -35,7 +40,7 @@ final class BadRequestsDaemonTest {
             100, 101, 102, 103, 104, 105, 106, 205, 206, 216, 217, 219, 224, 304, 311, 312, 313, 318, 319, 322, 327,
             901, 904);
 
-    private static final Request QUEUES = Request.of(217).with("topic", "t1");
+    private static final Request QUEUES = Request.of(REGISTER_TOPIC_IN_NAMESRV).with("topic", "t1");
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon();
@@ -56,7 +61,7 @@ final class BadRequestsDaemonTest {
     void response_has_the_opaque_of_its_request(SerializeType serializeType) throws Exception {
         for (int opaque : new int[] {0, -1, Integer.MIN_VALUE, Integer.MAX_VALUE}) {
             try (DaemonConnection peer = daemon.connect()) {
-                peer.sendUnmodified(Request.of(105)
+                peer.sendUnmodified(Request.of(GET_ROUTEINFO_BY_TOPIC)
                         .with("topic", "t9")
                         .encodedAs(serializeType)
                         .opaque(opaque));
@@ -180,15 +185,15 @@ final class BadRequestsDaemonTest {
         requests.add(master().register().body("{nope"));
         requests.add(
                 master().topics(new Topic("t1")).name("b2").addr("10.0.0.2:1").register());
-        requests.add(Request.of(105).with("topic", "t1"));
-        requests.add(Request.of(105).with("topic", "no-such"));
-        requests.add(Request.of(318).body("kvConfigPath=x"));
+        requests.add(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1"));
+        requests.add(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "no-such"));
+        requests.add(Request.of(UPDATE_NAMESRV_CONFIG).body("kvConfigPath=x"));
 
         try (DaemonConnection peer = daemon.connect()) {
             peer.sendAll(requests.stream()
                     .map(request -> request.oneway().encodedAs(serializeType))
                     .toList());
-            Reply firstReply = peer.request(Request.of(322).encodedAs(serializeType));
+            Reply firstReply = peer.request(Request.of(QUERY_DATA_VERSION).encodedAs(serializeType));
             // A graceful stop sends all outstanding responses, so no further response can follow.
             daemon.stop();
 
@@ -206,7 +211,7 @@ final class BadRequestsDaemonTest {
                     master().register().flag(1).encodedAs(serializeType),
                     Request.of(9999).flag(1).encodedAs(serializeType),
                     master().register().flag(3).encodedAs(serializeType)));
-            Reply firstReply = peer.request(Request.of(322).encodedAs(serializeType));
+            Reply firstReply = peer.request(Request.of(QUERY_DATA_VERSION).encodedAs(serializeType));
             daemon.stop();
 
             assertThat(firstReply.code()).isEqualTo(1);
@@ -222,7 +227,7 @@ final class BadRequestsDaemonTest {
             peer.writeBytes(bytes);
             assertThat(peer.isClosedByServer()).as(description).isTrue();
         }
-        assertThat(daemon.request(Request.of(106)).code()).isZero();
+        assertThat(daemon.request(Request.of(GET_BROKER_CLUSTER_INFO)).code()).isZero();
     }
 
     static Stream<Object[]> malformedFrames() {

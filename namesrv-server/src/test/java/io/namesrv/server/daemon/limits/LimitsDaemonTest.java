@@ -1,5 +1,9 @@
 package io.namesrv.server.daemon.limits;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_TOPIC_IN_NAMESRV;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -95,7 +99,7 @@ final class LimitsDaemonTest {
     @Test
     void single_topic_registration_above_the_limit_is_rejected() throws Exception {
         daemon.register(master().topics(topics("a", 5)));
-        Request request = Request.of(217)
+        Request request = Request.of(REGISTER_TOPIC_IN_NAMESRV)
                 .with("topic", "sixth")
                 .body("{\"queueDatas\":[{\"brokerName\":\"b1\",\"perm\":6,\"readQueueNums\":1,\"writeQueueNums\":1}]}");
 
@@ -197,8 +201,10 @@ final class LimitsDaemonTest {
     // Key/value configuration.
 
     private Reply put(String namespace, String key, String value) throws Exception {
-        return daemon.request(
-                Request.of(100).with("namespace", namespace).with("key", key).with("value", value));
+        return daemon.request(Request.of(PUT_KV_CONFIG)
+                .with("namespace", namespace)
+                .with("key", key)
+                .with("value", value));
     }
 
     @Test
@@ -215,14 +221,15 @@ final class LimitsDaemonTest {
         assertThat(put("B", "b", "v".repeat(100)))
                 .isEqualTo(Reply.error(ERROR, "kvTotalMax: the limit of 200 is reached"));
         assertThat(put("B", "b", "2")).isEqualTo(Reply.SUCCESS);
-        assertThat(daemon.request(Request.of(101).with("namespace", "B").with("key", "b")))
+        assertThat(daemon.request(
+                        Request.of(GET_KV_CONFIG).with("namespace", "B").with("key", "b")))
                 .isEqualTo(Reply.SUCCESS.with("value", "2"));
     }
 
     @Test
     void remark_contains_at_most_512_characters_of_the_request() throws Exception {
         Reply reply = daemon.request(
-                Request.of(101).with("namespace", "n".repeat(5000)).with("key", "k".repeat(5000)));
+                Request.of(GET_KV_CONFIG).with("namespace", "n".repeat(5000)).with("key", "k".repeat(5000)));
 
         assertThat(reply.remark().replaceAll("[^nk]", "").length()).isBetween(400, 530);
     }
@@ -264,13 +271,17 @@ final class LimitsDaemonTest {
             for (int i = 0; i < 11; i++) {
                 DaemonConnection peer = daemon.connect();
                 peers.add(peer);
-                assertThat(peer.request(Request.of(106)).code()).isZero();
+                assertThat(peer.request(Request.of(GET_BROKER_CLUSTER_INFO)).code())
+                        .isZero();
             }
             try (DaemonConnection excess = daemon.connect()) {
                 assertThat(excess.isClosedByServer()).isTrue();
             }
             daemon.register(master());
-            assertThat(peers.get(10).request(Request.of(106)).code()).isZero();
+            assertThat(peers.get(10)
+                            .request(Request.of(GET_BROKER_CLUSTER_INFO))
+                            .code())
+                    .isZero();
         } finally {
             for (DaemonConnection peer : peers) {
                 peer.close();

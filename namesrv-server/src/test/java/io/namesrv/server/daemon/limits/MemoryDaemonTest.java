@@ -1,5 +1,11 @@
 package io.namesrv.server.daemon.limits;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,9 +19,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests which requests are rejected while memory is low. */
 final class MemoryDaemonTest {
-    private static final Request CLUSTERS = Request.of(106);
+    private static final Request CLUSTERS = Request.of(GET_BROKER_CLUSTER_INFO);
     private static final Request PUT =
-            Request.of(100).with("namespace", "ns").with("key", "k").with("value", "v");
+            Request.of(PUT_KV_CONFIG).with("namespace", "ns").with("key", "k").with("value", "v");
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon();
@@ -25,14 +31,17 @@ final class MemoryDaemonTest {
         daemon.register(master());
 
         daemon.internals().setMemoryPressure(true);
-        List<Request> bulk = List.of(CLUSTERS, PUT, Request.of(206), Request.of(319));
+        List<Request> bulk =
+                List.of(CLUSTERS, PUT, Request.of(GET_ALL_TOPIC_LIST_FROM_NAMESERVER), Request.of(GET_NAMESRV_CONFIG));
         for (Request request : bulk) {
             assertThat(daemon.request(request))
                     .isEqualTo(Reply.error(
                             2, "[OVERLOAD]system busy, requests of this type are rejected because memory is low"));
         }
         daemon.register(master());
-        assertThat(daemon.request(Request.of(105).with("topic", "t1")).code()).isZero();
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1"))
+                        .code())
+                .isZero();
         assertThat(daemon.request(master().heartbeat())).isEqualTo(Reply.SUCCESS);
         daemon.internals().setMemoryPressure(false);
 
@@ -41,7 +50,9 @@ final class MemoryDaemonTest {
                         request -> assertThat(daemon.request(request).code()).isZero());
         assertThat(Map.of(
                         "k",
-                        daemon.request(Request.of(101).with("namespace", "ns").with("key", "k"))
+                        daemon.request(Request.of(GET_KV_CONFIG)
+                                        .with("namespace", "ns")
+                                        .with("key", "k"))
                                 .code()))
                 .isEqualTo(Map.of("k", 0));
     }

@@ -1,5 +1,17 @@
 package io.namesrv.server.daemon.limits;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.BROKER_HEARTBEAT;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_MEMBER_GROUP;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KVLIST_BY_NAMESPACE;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.GET_TOPICS_BY_CLUSTER;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.remoting.protocol.SerializeType;
@@ -25,18 +37,21 @@ final class MissingFieldsDaemonTest {
             TestBroker.slave().register(),
             TestBroker.master().unregister(),
             TestBroker.master().queryDataVersion(),
-            Request.of(904).with("clusterName", "c1").with("brokerName", "b1").with("brokerAddr", TestBroker.ADDR),
-            Request.of(901).with("clusterName", "c1").with("brokerName", "b1"),
-            Request.of(105).with("topic", "t1"),
-            Request.of(205).with("brokerName", "b1"),
-            Request.of(327).with("brokerName", "b1"),
-            Request.of(216).with("topic", "t1"),
-            Request.of(217).with("topic", "t9").body("""
+            Request.of(BROKER_HEARTBEAT)
+                    .with("clusterName", "c1")
+                    .with("brokerName", "b1")
+                    .with("brokerAddr", TestBroker.ADDR),
+            Request.of(GET_BROKER_MEMBER_GROUP).with("clusterName", "c1").with("brokerName", "b1"),
+            Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1"),
+            Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"),
+            Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1"),
+            Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", "t1"),
+            Request.of(REGISTER_TOPIC_IN_NAMESRV).with("topic", "t9").body("""
                     {"queueDatas":[{"brokerName":"b1","perm":6,"readQueueNums":2,"writeQueueNums":3}]}"""),
-            Request.of(101).with("namespace", "ns").with("key", "k"),
-            Request.of(102).with("namespace", "ns").with("key", "k"),
-            Request.of(219).with("namespace", "ns"),
-            Request.of(224).with("cluster", "c1"));
+            Request.of(GET_KV_CONFIG).with("namespace", "ns").with("key", "k"),
+            Request.of(DELETE_KV_CONFIG).with("namespace", "ns").with("key", "k"),
+            Request.of(GET_KVLIST_BY_NAMESPACE).with("namespace", "ns"),
+            Request.of(GET_TOPICS_BY_CLUSTER).with("cluster", "c1"));
 
     /** Fields of {@link #REQUESTS} that are optional. */
     private static final List<String> OPTIONAL = List.of("haServerAddr");
@@ -135,13 +150,16 @@ final class MissingFieldsDaemonTest {
 
     private RouteTableDump populate() throws Exception {
         daemon.register(TestBroker.master());
-        daemon.request(Request.of(100).with("namespace", "ns").with("key", "k").with("value", "v"));
+        daemon.request(Request.of(PUT_KV_CONFIG)
+                .with("namespace", "ns")
+                .with("key", "k")
+                .with("value", "v"));
         return daemon.dumpTables();
     }
 
     private void assertUnchanged(RouteTableDump before) throws Exception {
         assertThat(daemon.dumpTables()).isEqualTo(before);
-        assertThat(daemon.request(Request.of(219).with("namespace", "ns")))
+        assertThat(daemon.request(Request.of(GET_KVLIST_BY_NAMESPACE).with("namespace", "ns")))
                 .isEqualTo(Reply.json("{\"table\":{\"k\":\"v\"}}"));
     }
 }

@@ -1,5 +1,8 @@
 package io.namesrv.server.daemon.observe;
 
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
@@ -52,8 +55,10 @@ class ChecksDaemonTest {
     }
 
     private void put(String namespace, String key, String value) throws IOException {
-        Request request =
-                Request.of(100).with("namespace", namespace).with("key", key).with("value", value);
+        Request request = Request.of(PUT_KV_CONFIG)
+                .with("namespace", namespace)
+                .with("key", key)
+                .with("value", value);
         assertThat(daemon.request(request).code()).isZero();
     }
 
@@ -153,14 +158,14 @@ class ChecksDaemonTest {
                 "broker_without_topics b3: lacks 1 of the topics of cluster c1 [t2]",
                 "mqadmin updateTopic -t t2 -r 4 -w 4 -p 6 -b 10.1.0.4:10911");
 
-        daemon.request(Request.of(318).body("checksSilenced=broker_without_topics:t2"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("checksSilenced=broker_without_topics:t2"));
         awaitFindings();
     }
 
     @Test
     void commands_do_not_change_a_drained_broker() throws Exception {
         daemon.register(broker(1, "t1", "t2"), broker(2, "t1"), broker(3));
-        daemon.request(Request.of(205).with("brokerName", "b3"));
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b3"));
 
         awaitFindings(
                 "topic_on_one_broker t2: is only on b1, although cluster c1 has more broker groups [b1]",
@@ -230,7 +235,7 @@ class ChecksDaemonTest {
         put(ORDER, "deleted", "b3:4");
         assertThat(run("impact", "b1").exitCode()).isZero();
 
-        daemon.request(Request.of(318).body("orderMessageEnable=true"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("orderMessageEnable=true"));
         assertThat(run("impact", "b1").exitCode()).isEqualTo(1);
         assertThat(run("impact", "b3").exitCode()).isZero();
         assertThat(run("drain", "b1", "--on", "127.0.0.1:" + daemon.port()).err())
@@ -241,7 +246,7 @@ class ChecksDaemonTest {
     void incomplete_tables_do_not_count_as_healthy() throws Exception {
         assertThat(run("doctor").out()).contains("topic_on_one_broker    skipped: no broker is registered\n");
 
-        daemon.request(Request.of(318).body("needWaitForService=true\nwaitSecondsForService=600"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("needWaitForService=true\nwaitSecondsForService=600"));
         assertThat(run("doctor").err()).isEqualTo("the name server is starting or stopping (retry later)\n");
         assertThat(new Http(port).get("/api/v1/discovery/brokers").statusCode()).isEqualTo(503);
     }
@@ -311,14 +316,14 @@ class ChecksDaemonTest {
                 broker(1, IntStream.rangeClosed(0, 150).mapToObj(i -> "t" + i).toArray(String[]::new)),
                 broker(2, "t0"));
 
-        daemon.request(Request.of(318).body("checksSilenced=" + silences));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("checksSilenced=" + silences));
 
         assertThat(run("doctor").out()).contains("\ntopic_on_one_broker    " + result + "\n");
     }
 
     @Test
     void unknown_check_cannot_be_silenced() throws Exception {
-        assertThat(daemon.request(Request.of(318).body("checksSilenced=uneven:t1"))
+        assertThat(daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("checksSilenced=uneven:t1"))
                         .remark())
                 .contains(
                         "checksSilenced: uneven:t1 (expected: CHECK or CHECK:OBJECT, with a check that mqnamesrv doctor lists)");
@@ -353,7 +358,7 @@ class ChecksDaemonTest {
 
     @Test
     void impact_counts_only_the_queues_that_producers_use() throws Exception {
-        daemon.request(Request.of(318).body("orderMessageEnable=true"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("orderMessageEnable=true"));
         daemon.register(broker(1, "ordered", "drained", "safe"), broker(2, "ordered", "safe"), broker(3, "drained"));
         put(ORDER, "ordered", "b1:4");
         put("WRITE_PERM_WIPED", "b3", "maintenance");

@@ -1,5 +1,11 @@
 package io.namesrv.server.daemon.observe;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.BROKER_HEARTBEAT;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -129,13 +135,13 @@ class EventsDaemonTest {
 
     @Test
     void each_state_of_a_broker_without_heartbeats_is_recorded_until_it_recovers() throws Exception {
-        daemon.request(Request.of(318).body("evictionMisses=3\n"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("evictionMisses=3\n"));
         daemon.register(master());
         clock.advance(121_000);
 
         daemon.internals().scanNow();
         daemon.internals().scanNow();
-        daemon.request(Request.of(904)
+        daemon.request(Request.of(BROKER_HEARTBEAT)
                 .with("clusterName", "c1")
                 .with("brokerName", "b1")
                 .with("brokerAddr", TestBroker.ADDR));
@@ -166,11 +172,14 @@ class EventsDaemonTest {
     void changes_of_operators_are_recorded_with_their_address() throws Exception {
         daemon.register(master());
 
-        daemon.request(Request.of(205).with("brokerName", "b1"));
-        daemon.request(Request.of(327).with("brokerName", "b1"));
-        daemon.request(Request.of(100).with("namespace", "ns").with("key", "k").with("value", "v"));
-        daemon.request(Request.of(318).body("evictionMisses=2\n"));
-        daemon.request(Request.of(216).with("topic", "t1"));
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
+        daemon.request(Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
+        daemon.request(Request.of(PUT_KV_CONFIG)
+                .with("namespace", "ns")
+                .with("key", "k")
+                .with("value", "v"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("evictionMisses=2\n"));
+        daemon.request(Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", "t1"));
 
         assertThat(singleEvent("&kind=perm_wiped").getString("text")).isEqualTo("write permission of 2 topics removed");
         assertThat(singleEvent("&kind=perm_restored").getString("broker")).isEqualTo("b1");

@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.observe;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
@@ -208,7 +209,7 @@ class MetricFamiliesDaemonTest {
     @Test
     void watchers_and_connections_are_counted() throws Exception {
         daemon.register(master());
-        Request route = Request.of(105).with("topic", "t1");
+        Request route = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
         String version =
                 daemon.request(route.with("routeVersion", "0")).fields().get("routeVersion");
 

@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.observe;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -101,9 +102,9 @@ class MetricsDaemonTest {
     @Test
     void requests_and_table_sizes_are_counted() throws Exception {
         daemon.register(master());
-        daemon.request(Request.of(105).with("topic", "t1"));
-        daemon.request(Request.of(105).with("topic", "t1"));
-        daemon.request(Request.of(105).with("topic", "none"));
+        daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1"));
+        daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1"));
+        daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "none"));
         daemon.request(Request.of(4711));
 
         await().untilAsserted(() -> assertThat(scrape())

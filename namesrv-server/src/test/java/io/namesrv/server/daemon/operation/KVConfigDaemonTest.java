@@ -1,5 +1,9 @@
 package io.namesrv.server.daemon.operation;
 
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KVLIST_BY_NAMESPACE;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.remoting.protocol.SerializeType;
@@ -19,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests the requests for the key/value configuration (100, 101, 102 and 219) and its file. */
 final class KVConfigDaemonTest {
     private static final String ORDER_TOPICS = "ORDER_TOPIC_CONFIG";
-    private static final Request LIST = Request.of(219).with("namespace", "ns");
+    private static final Request LIST = Request.of(GET_KVLIST_BY_NAMESPACE).with("namespace", "ns");
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon();
@@ -68,7 +72,7 @@ final class KVConfigDaemonTest {
             assertThat(daemon.request(put("ns", "k", "v").without(field).encodedAs(serializeType)))
                     .isEqualTo(Reply.error(1, "namespace or key is null"));
         }
-        assertThat(daemon.request(Request.of(100).encodedAs(serializeType)))
+        assertThat(daemon.request(Request.of(PUT_KV_CONFIG).encodedAs(serializeType)))
                 .isEqualTo(Reply.error(1, "namespace or key is null"));
         assertThat(daemon.request(put("ns", "k", "v").without("value").encodedAs(serializeType)))
                 .isEqualTo(Reply.error(1, "value is null"));
@@ -175,14 +179,17 @@ final class KVConfigDaemonTest {
     }
 
     private static Request put(String namespace, String key, String value) {
-        return Request.of(100).with("namespace", namespace).with("key", key).with("value", value);
+        return Request.of(PUT_KV_CONFIG)
+                .with("namespace", namespace)
+                .with("key", key)
+                .with("value", value);
     }
 
     private static Request get(String namespace, String key) {
-        return Request.of(101).with("namespace", namespace).with("key", key);
+        return Request.of(GET_KV_CONFIG).with("namespace", namespace).with("key", key);
     }
 
     private static Request delete(String namespace, String key) {
-        return Request.of(102).with("namespace", namespace).with("key", key);
+        return Request.of(DELETE_KV_CONFIG).with("namespace", namespace).with("key", key);
     }
 }

@@ -1,5 +1,16 @@
 package io.namesrv.server.daemon.operation;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_HAS_UNIT_SUB_TOPIC_LIST;
+import static io.namesrv.remoting.protocol.RequestCode.GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST;
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS;
+import static io.namesrv.remoting.protocol.RequestCode.GET_TOPICS_BY_CLUSTER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_UNIT_TOPIC_LIST;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -29,8 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests reading and changing the daemon's settings (codes 319 and 318). */
 final class NamesrvConfigDaemonTest {
-    private static final Request SETTINGS = Request.of(319);
-    private static final Request ROUTE = Request.of(105).with("topic", "t1");
+    private static final Request SETTINGS = Request.of(GET_NAMESRV_CONFIG);
+    private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
     private static final String BLACK_LIST = "Can not update config in black list.";
 
     private final FakeMonotonicClock ticker = new FakeMonotonicClock();
@@ -96,11 +107,11 @@ final class NamesrvConfigDaemonTest {
     @Test
     void order_message_enable_adds_the_order_configuration_to_routes() throws Exception {
         daemon.register(master());
-        daemon.request(Request.of(100)
+        daemon.request(Request.of(PUT_KV_CONFIG)
                 .with("namespace", "ORDER_TOPIC_CONFIG")
                 .with("key", "t1")
                 .with("value", "b1:4"));
-        daemon.request(Request.of(100)
+        daemon.request(Request.of(PUT_KV_CONFIG)
                 .with("namespace", "ORDER_TOPIC_CONFIG")
                 .with("key", "t2")
                 .with("value", ""));
@@ -115,7 +126,7 @@ final class NamesrvConfigDaemonTest {
 
     @Test
     void return_order_topic_config_to_broker_adds_it_to_registration_responses() throws Exception {
-        daemon.request(Request.of(100)
+        daemon.request(Request.of(PUT_KV_CONFIG)
                 .with("namespace", "ORDER_TOPIC_CONFIG")
                 .with("key", "t1")
                 .with("value", "b1:4"));
@@ -161,10 +172,12 @@ final class NamesrvConfigDaemonTest {
 
         change("enableAllTopicList=false");
 
-        assertThat(daemon.request(Request.of(206))).isEqualTo(Reply.error(1, "disable"));
-        assertThat(daemon.request(Request.of(311)).code()).isZero();
+        assertThat(daemon.request(Request.of(GET_ALL_TOPIC_LIST_FROM_NAMESERVER)))
+                .isEqualTo(Reply.error(1, "disable"));
+        assertThat(daemon.request(Request.of(GET_UNIT_TOPIC_LIST)).code()).isZero();
         change("enableAllTopicList=true");
-        assertThat(daemon.request(Request.of(206))).isEqualTo(Reply.json("{\"topicList\":[\"t1\",\"t2\"]}"));
+        assertThat(daemon.request(Request.of(GET_ALL_TOPIC_LIST_FROM_NAMESERVER)))
+                .isEqualTo(Reply.json("{\"topicList\":[\"t1\",\"t2\"]}"));
     }
 
     @Test
@@ -173,10 +186,14 @@ final class NamesrvConfigDaemonTest {
 
         change("enableTopicList=false");
 
-        for (int code : List.of(224, 311, 312, 313)) {
+        for (int code : List.of(
+                GET_TOPICS_BY_CLUSTER,
+                GET_UNIT_TOPIC_LIST,
+                GET_HAS_UNIT_SUB_TOPIC_LIST,
+                GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST)) {
             assertThat(daemon.request(Request.of(code).with("cluster", "c1"))).isEqualTo(Reply.error(1, "disable"));
         }
-        for (int code : List.of(206, 304)) {
+        for (int code : List.of(GET_ALL_TOPIC_LIST_FROM_NAMESERVER, GET_SYSTEM_TOPIC_LIST_FROM_NS)) {
             assertThat(daemon.request(Request.of(code)).code()).isZero();
         }
     }
@@ -206,7 +223,7 @@ final class NamesrvConfigDaemonTest {
         change("needWaitForService=true\nwaitSecondsForService=10");
         Reply early = daemon.request(ROUTE);
         Reply earlyForMissing = daemon.request(ROUTE.with("topic", "no-such"));
-        Reply clusters = daemon.request(Request.of(106));
+        Reply clusters = daemon.request(Request.of(GET_BROKER_CLUSTER_INFO));
         ticker.advance(1);
         Reply late = daemon.request(ROUTE);
 
@@ -217,7 +234,7 @@ final class NamesrvConfigDaemonTest {
 
     @Test
     void broker_can_query_its_group_while_routes_are_withheld() throws Exception {
-        Request members = Request.of(105).with("topic", "rmq_sys_SYNC_BROKER_MEMBER_b1");
+        Request members = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "rmq_sys_SYNC_BROKER_MEMBER_b1");
         change("needWaitForService=true\nwaitSecondsForService=10");
 
         try (DaemonConnection broker = daemon.connect()) {
@@ -294,7 +311,8 @@ final class NamesrvConfigDaemonTest {
     void body_that_is_not_utf8_is_rejected() throws Exception {
         Map<String, String> before = settings();
 
-        Reply reply = daemon.request(Request.of(318).body("orderMessageEnable=true\nx=\u00ff".getBytes(ISO_8859_1)));
+        Reply reply = daemon.request(
+                Request.of(UPDATE_NAMESRV_CONFIG).body("orderMessageEnable=true\nx=\u00ff".getBytes(ISO_8859_1)));
 
         assertThat(reply).isEqualTo(Reply.error(1, "the body is not UTF-8"));
         assertThat(settings()).isEqualTo(before);
@@ -355,7 +373,7 @@ final class NamesrvConfigDaemonTest {
     }
 
     private static Request update(String body) {
-        return Request.of(318).body(body);
+        return Request.of(UPDATE_NAMESRV_CONFIG).body(body);
     }
 
     private void change(String body) throws Exception {

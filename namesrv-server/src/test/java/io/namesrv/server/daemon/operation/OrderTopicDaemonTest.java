@@ -1,5 +1,10 @@
 package io.namesrv.server.daemon.operation;
 
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests invalid order topic values: accepted with a warning by default, rejected with orderConfCheck=strict. */
 final class OrderTopicDaemonTest {
-    private static final Request STRICT = Request.of(318).body("orderConfCheck=strict");
+    private static final Request STRICT = Request.of(UPDATE_NAMESRV_CONFIG).body("orderConfCheck=strict");
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon().with("orderMessageEnable", true);
@@ -33,7 +38,8 @@ final class OrderTopicDaemonTest {
         }
 
         assertThat(put).isEqualTo(Reply.SUCCESS);
-        assertThat(daemon.request(Request.of(105).with("topic", "t1")).body())
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1"))
+                        .body())
                 .contains("\"orderTopicConf\":\"b1:4;b2\"");
         assertThat(lines).hasSize(1);
         assertThat(lines.get(0))
@@ -49,7 +55,7 @@ final class OrderTopicDaemonTest {
 
         Reply rejected = daemon.request(put("t1", "b1:4;b2:x"));
         Reply stored = daemon.request(get("t1"));
-        daemon.request(Request.of(318).body("orderConfCheck=warn"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("orderConfCheck=warn"));
         Reply accepted = daemon.request(put("t1", "b1:4;b2:x"));
 
         assertThat(rejected)
@@ -71,8 +77,9 @@ final class OrderTopicDaemonTest {
         daemon.request(STRICT);
 
         assertThat(daemon.request(put("t1", value))).isEqualTo(Reply.SUCCESS);
-        assertThat(daemon.request(
-                        Request.of(102).with("namespace", "ORDER_TOPIC_CONFIG").with("key", "t1")))
+        assertThat(daemon.request(Request.of(DELETE_KV_CONFIG)
+                        .with("namespace", "ORDER_TOPIC_CONFIG")
+                        .with("key", "t1")))
                 .isEqualTo(Reply.SUCCESS);
     }
 
@@ -103,13 +110,13 @@ final class OrderTopicDaemonTest {
     }
 
     private static Request put(String topic, String value) {
-        return Request.of(100)
+        return Request.of(PUT_KV_CONFIG)
                 .with("namespace", "ORDER_TOPIC_CONFIG")
                 .with("key", topic)
                 .with("value", value);
     }
 
     private static Request get(String topic) {
-        return Request.of(101).with("namespace", "ORDER_TOPIC_CONFIG").with("key", topic);
+        return Request.of(GET_KV_CONFIG).with("namespace", "ORDER_TOPIC_CONFIG").with("key", topic);
     }
 }

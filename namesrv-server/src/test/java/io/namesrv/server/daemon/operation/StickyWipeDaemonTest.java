@@ -1,5 +1,12 @@
 package io.namesrv.server.daemon.operation;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KVLIST_BY_NAMESPACE;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,11 +30,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests codes 205 and 327 with permWipeSticky: a broker has no write permission until an operator restores it. */
 final class StickyWipeDaemonTest {
-    private static final Request WIPE = Request.of(205).with("brokerName", "b1");
-    private static final Request ADD = Request.of(327).with("brokerName", "b1");
-    private static final Request MARKS = Request.of(219).with("namespace", "WRITE_PERM_WIPED");
+    private static final Request WIPE = Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1");
+    private static final Request ADD = Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1");
+    private static final Request MARKS = Request.of(GET_KVLIST_BY_NAMESPACE).with("namespace", "WRITE_PERM_WIPED");
     private static final Reply NO_MARKS = Reply.error(22, "No config item, Namespace: WRITE_PERM_WIPED");
-    private static final Request NOT_STICKY = Request.of(318).body("permWipeSticky=false");
+    private static final Request NOT_STICKY = Request.of(UPDATE_NAMESRV_CONFIG).body("permWipeSticky=false");
     private static final String NOT_WRITTEN =
             "cannot write the key/value configuration, nothing was changed: cannot write ";
 
@@ -57,7 +64,7 @@ final class StickyWipeDaemonTest {
         daemon.request(WIPE);
 
         daemon.register(master().counter(2).topics(new Topic("t1"), new Topic("t3")));
-        daemon.request(Request.of(217).with("topic", "t4").body("""
+        daemon.request(Request.of(REGISTER_TOPIC_IN_NAMESRV).with("topic", "t4").body("""
                 {"queueDatas":[{"brokerName":"b1","perm":6,"readQueueNums":2,"topicSysFlag":0,"writeQueueNums":2}]}"""));
 
         assertThat(perms("b1")).isEqualTo(Map.of("t1", 4, "t2", 4, "t3", 4, "t4", 4));
@@ -170,8 +177,10 @@ final class StickyWipeDaemonTest {
         daemon.register(master(), TestBroker.numbered(2));
         daemon.request(WIPE);
 
-        daemon.request(Request.of(102).with("namespace", "WRITE_PERM_WIPED").with("key", "b1"));
-        daemon.request(Request.of(100)
+        daemon.request(Request.of(DELETE_KV_CONFIG)
+                .with("namespace", "WRITE_PERM_WIPED")
+                .with("key", "b1"));
+        daemon.request(Request.of(PUT_KV_CONFIG)
                 .with("namespace", "WRITE_PERM_WIPED")
                 .with("key", "b2")
                 .with("value", "night shift"));

@@ -1,5 +1,10 @@
 package io.namesrv.server.daemon.operation;
 
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS;
+import static io.namesrv.remoting.protocol.RequestCode.GET_TOPICS_BY_CLUSTER;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_TOPIC_IN_NAMESRV;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,8 +24,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests topic lists and requests for single topics: codes 206, 216, 217, 224, 304 and 311 to 313. */
 final class TopicRequestsDaemonTest {
     private static final Reply NO_TOPICS = Reply.json("{\"topicList\":[]}");
-    private static final Request DELETE = Request.of(216).with("topic", "t1");
-    private static final Request REGISTER = Request.of(217).with("topic", "t9");
+    private static final Request DELETE = Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", "t1");
+    private static final Request REGISTER =
+            Request.of(REGISTER_TOPIC_IN_NAMESRV).with("topic", "t9");
     private static final String QUEUES = """
             {"brokerDatas":[],"filterServerTable":{},"queueDatas":[
               {"brokerName":"b1","perm":6,"readQueueNums":2,"topicSysFlag":1,"writeQueueNums":3}]}""";
@@ -60,7 +66,8 @@ final class TopicRequestsDaemonTest {
     void unknown_cluster_has_no_topics(SerializeType serializeType) throws Exception {
         daemon.register(master());
 
-        assertThat(daemon.request(Request.of(224).with("cluster", "c2").encodedAs(serializeType)))
+        assertThat(daemon.request(
+                        Request.of(GET_TOPICS_BY_CLUSTER).with("cluster", "c2").encodedAs(serializeType)))
                 .isEqualTo(NO_TOPICS);
     }
 
@@ -68,10 +75,10 @@ final class TopicRequestsDaemonTest {
     @EnumSource
     void system_topic_list_contains_clusters_brokers_and_a_broker_address(SerializeType serializeType)
             throws Exception {
-        Reply empty = daemon.request(Request.of(304).encodedAs(serializeType));
+        Reply empty = daemon.request(Request.of(GET_SYSTEM_TOPIC_LIST_FROM_NS).encodedAs(serializeType));
         daemon.register(master());
 
-        Reply reply = daemon.request(Request.of(304).encodedAs(serializeType));
+        Reply reply = daemon.request(Request.of(GET_SYSTEM_TOPIC_LIST_FROM_NS).encodedAs(serializeType));
 
         assertThat(empty).isEqualTo(NO_TOPICS);
         assertThat(reply).isEqualTo(Reply.json("{\"brokerAddr\":\"10.0.0.1:10911\",\"topicList\":[\"b1\",\"c1\"]}"));
@@ -96,7 +103,8 @@ final class TopicRequestsDaemonTest {
         Reply reply = daemon.request(DELETE.with("clusterName", "c1").encodedAs(serializeType));
 
         assertThat(reply).isEqualTo(Reply.SUCCESS);
-        assertThat(daemon.request(Request.of(105).with("topic", "t1"))).isEqualTo(Reply.json("""
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1")))
+                .isEqualTo(Reply.json("""
                 {"brokerDatas":[{"brokerAddrs":{"0":"10.1.0.3:10911"},"brokerName":"b2","cluster":"c2",
                   "enableActingMaster":false}],
                  "filterServerTable":{},
@@ -135,7 +143,8 @@ final class TopicRequestsDaemonTest {
         Reply reply = daemon.request(REGISTER.body(QUEUES).encodedAs(serializeType));
 
         assertThat(reply).isEqualTo(Reply.SUCCESS);
-        assertThat(daemon.request(Request.of(105).with("topic", "t9"))).isEqualTo(Reply.json("""
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t9")))
+                .isEqualTo(Reply.json("""
                 {"brokerDatas":[{"brokerAddrs":{"0":"10.0.0.1:10911"},"brokerName":"b1","cluster":"c1",
                   "enableActingMaster":false}],
                  "filterServerTable":{},

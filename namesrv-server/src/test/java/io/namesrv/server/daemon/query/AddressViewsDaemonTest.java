@@ -1,5 +1,10 @@
 package io.namesrv.server.daemon.query;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_MEMBER_GROUP;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
@@ -32,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 final class AddressViewsDaemonTest {
-    private static final Request ROUTE = Request.of(105).with("topic", "t1");
-    private static final Request CLUSTERS = Request.of(106);
+    private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
+    private static final Request CLUSTERS = Request.of(GET_BROKER_CLUSTER_INFO);
     private static final Pattern ADDRESS = Pattern.compile("\"([\\w.-]+:\\d+)\"");
     private static final String LOCAL = "- {name: local, networks: 127.0.0.0/8, pattern: '{broker}-{id}.mq:{port}'}\n";
 
@@ -99,9 +104,11 @@ final class AddressViewsDaemonTest {
             assertThat(query(request.with("addressView", "other")))
                     .isEqualTo(Reply.error(1, "unknown address view: other"));
         }
-        assertThat(addresses(query(Request.of(304)))).containsExactly("b1-0.mq:10911");
+        assertThat(addresses(query(Request.of(GET_SYSTEM_TOPIC_LIST_FROM_NS)))).containsExactly("b1-0.mq:10911");
         assertThat(addresses(query(ROUTE.with("topic", syncTopic)))).isEqualTo(registered);
-        assertThat(addresses(query(Request.of(901).with("clusterName", "c1").with("brokerName", "b1"))))
+        assertThat(addresses(query(Request.of(GET_BROKER_MEMBER_GROUP)
+                        .with("clusterName", "c1")
+                        .with("brokerName", "b1"))))
                 .isEqualTo(registered);
         assertThat(daemon.request(slave().register()).fields())
                 .isEqualTo(Map.of("masterAddr", TestBroker.ADDR, "haServerAddr", TestBroker.HA));
@@ -139,7 +146,7 @@ final class AddressViewsDaemonTest {
     void omitted_group_is_invisible_except_in_the_order_configuration() throws Exception {
         daemon.with("orderMessageEnable", true);
         start("- {name: local, networks: 127.0.0.1, brokers: {b1: 'mq:1'}, unmapped: omit}");
-        daemon.request(Request.of(100)
+        daemon.request(Request.of(PUT_KV_CONFIG)
                 .with("namespace", "ORDER_TOPIC_CONFIG")
                 .with("key", "t1")
                 .with("value", "b0:4;b1:4"));
@@ -150,7 +157,7 @@ final class AddressViewsDaemonTest {
 
         assertThat(List.of(query(ROUTE), query(CLUSTERS), query(onlyOmitted))).isEqualTo(before);
         assertThat(query(ROUTE).body()).contains("\"brokerAddrs\":{\"0\":\"mq:1\"}", "\"b0:4;b1:4\"");
-        assertThat(addresses(query(Request.of(304)))).containsExactly("mq:1");
+        assertThat(addresses(query(Request.of(GET_SYSTEM_TOPIC_LIST_FROM_NS)))).containsExactly("mq:1");
         assertThat(addresses(daemon.request(onlyOmitted))).containsExactly("10.1.0.1:10911");
     }
 

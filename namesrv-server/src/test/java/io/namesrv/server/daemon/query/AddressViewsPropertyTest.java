@@ -1,5 +1,7 @@
 package io.namesrv.server.daemon.query;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
@@ -91,9 +93,9 @@ final class AddressViewsPropertyTest {
     }
 
     private static Request randomQuery(Random random) {
-        Request route = Request.of(105).with("topic", "t" + random.nextInt(5));
+        Request route = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t" + random.nextInt(5));
         Request query = switch (random.nextInt(5)) {
-            case 0 -> Request.of(106);
+            case 0 -> Request.of(GET_BROKER_CLUSTER_INFO);
             case 1 -> route.with("__ZONE_MODE", true).with("__ZONE_NAME", "z0");
             default -> route;
         };

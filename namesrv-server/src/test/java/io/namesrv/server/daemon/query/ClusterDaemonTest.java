@@ -1,5 +1,8 @@
 package io.namesrv.server.daemon.query;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,9 +26,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests the cluster list (106) and the requests that wipe and restore the write permission of a broker (205 and 327).
  */
 final class ClusterDaemonTest {
-    private static final Request CLUSTERS = Request.of(106);
-    private static final Request WIPE = Request.of(205).with("brokerName", "b1");
-    private static final Request ADD = Request.of(327).with("brokerName", "b1");
+    private static final Request CLUSTERS = Request.of(GET_BROKER_CLUSTER_INFO);
+    private static final Request WIPE = Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1");
+    private static final Request ADD = Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1");
 
     /** Topics with all combinations of the read and write bits, and one with the inherit bit. */
     private static final Topic[] TOPICS = {

@@ -1,5 +1,7 @@
 package io.namesrv.server.daemon.query;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that responses to code 105 from the fast path, on the I/O thread, equal those from the request threads. */
 final class FastPathDaemonTest {
-    private static final Request ROUTE = Request.of(105).with("topic", "t1");
+    private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon();
@@ -50,7 +52,7 @@ final class FastPathDaemonTest {
                 ROUTE.encodedAs(serializeType).with("topic", "t2"),
                 ROUTE.encodedAs(serializeType).with("topic", "unknown"),
                 ROUTE.encodedAs(serializeType).with("routeVersion", "0"),
-                Request.of(106).encodedAs(serializeType),
+                Request.of(GET_BROKER_CLUSTER_INFO).encodedAs(serializeType),
                 Request.of(4711).encodedAs(serializeType));
         List<Reply> expected = new ArrayList<>();
         for (Request kind : kinds) {

@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.query;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /** Tests route queries that wait for a change (code 105 with routeWaitMillis) with thousands of watchers. */
 final class ManyRouteWaitsDaemonTest {
     private static final Logger log = LoggerFactory.getLogger(ManyRouteWaitsDaemonTest.class);
-    private static final Request ROUTE = Request.of(105).with("topic", "t1");
+    private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
     private static final int WATCHERS = 10_000;
 
     /** The number of queries that are sent at once. */
@@ -112,7 +113,8 @@ final class ManyRouteWaitsDaemonTest {
 
             assertThat(threads()).isLessThanOrEqualTo(threadsBefore);
             assertThat(usedHeap() - heapBefore).isLessThan(30L << 20); // the requests contained 100 MB of fields
-            assertThat(first.request(Request.of(105).with("topic", "t2")).code())
+            assertThat(first.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t2"))
+                            .code())
                     .isZero();
             first.reset();
             awaitWatchers(WATCHERS / 2);

@@ -1,5 +1,10 @@
 package io.namesrv.server.daemon.query;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS;
+import static io.namesrv.remoting.protocol.RequestCode.GET_UNIT_TOPIC_LIST;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,9 +32,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the order of broker groups in responses, and the setting {@code routeOrder}. */
 final class RouteOrderDaemonTest {
-    private static final Request ROUTE = Request.of(105).with("topic", "t1").version(Request.V5_3_3);
+    private static final Request ROUTE =
+            Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1").version(Request.V5_3_3);
     private static final Request IN_ZONE = ROUTE.with("__ZONE_MODE", "true").with("__ZONE_NAME", "az1");
-    private static final Request ORDER_BY_NAME = Request.of(318).body("routeOrder=name");
+    private static final Request ORDER_BY_NAME =
+            Request.of(UPDATE_NAMESRV_CONFIG).body("routeOrder=name");
     private static final TestBroker A = broker("broker-a", 1);
     private static final TestBroker B = broker("broker-b", 2);
 
@@ -77,7 +84,7 @@ final class RouteOrderDaemonTest {
         startWithView();
         Topic[] topics = {new Topic("t1"), new Topic("ordered")};
         daemon.register(A.topics(topics), B.topics(topics));
-        daemon.request(Request.of(100)
+        daemon.request(Request.of(PUT_KV_CONFIG)
                 .with("namespace", "ORDER_TOPIC_CONFIG")
                 .with("key", "ordered")
                 .with("value", "broker-a:4;broker-b:4"));
@@ -132,21 +139,23 @@ final class RouteOrderDaemonTest {
     void unit_topics_have_the_flag_of_the_first_broker_in_the_route() throws Exception {
         daemon.register(A, B.topics(new Topic("t1", 4, 4, 6, 1), new Topic("t2")));
 
-        assertThat(daemon.request(Request.of(311)).body()).isEqualTo("{\"topicList\":[\"t1\"]}");
+        assertThat(daemon.request(Request.of(GET_UNIT_TOPIC_LIST)).body()).isEqualTo("{\"topicList\":[\"t1\"]}");
         daemon.request(ORDER_BY_NAME);
-        assertThat(daemon.request(Request.of(311)).body()).isEqualTo("{\"topicList\":[]}");
+        assertThat(daemon.request(Request.of(GET_UNIT_TOPIC_LIST)).body()).isEqualTo("{\"topicList\":[]}");
     }
 
     @Test
     void system_topics_name_the_first_group_with_and_without_a_view() throws Exception {
         startWithView();
         daemon.register(A, broker("RaftNode00", 2), broker("broker-g0", 3), B.addr("10.0.0.4:10911"));
-        Request inView = Request.of(304).with("addressView", "outside");
+        Request inView = Request.of(GET_SYSTEM_TOPIC_LIST_FROM_NS).with("addressView", "outside");
 
-        assertThat(daemon.request(Request.of(304)).body()).contains("\"10.0.0.4:10911\"");
+        assertThat(daemon.request(Request.of(GET_SYSTEM_TOPIC_LIST_FROM_NS)).body())
+                .contains("\"10.0.0.4:10911\"");
         assertThat(daemon.request(inView).body()).contains("\"broker-b.mq:10911\"");
         daemon.request(ORDER_BY_NAME);
-        assertThat(daemon.request(Request.of(304)).body()).contains("\"10.0.0.2:10911\"");
+        assertThat(daemon.request(Request.of(GET_SYSTEM_TOPIC_LIST_FROM_NS)).body())
+                .contains("\"10.0.0.2:10911\"");
         assertThat(daemon.request(inView).body()).contains("\"RaftNode00.mq:10911\"");
     }
 

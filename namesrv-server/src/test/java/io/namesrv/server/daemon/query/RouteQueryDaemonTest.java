@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.query;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests route queries (code 105). */
 final class RouteQueryDaemonTest {
-    private static final Request ROUTE = Request.of(105).with("topic", "t1");
+    private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
 
     /** The route of t1 after {@link TestBroker#master()} has registered. */
     private static final String MASTERS_ROUTE = """

@@ -1,5 +1,12 @@
 package io.namesrv.server.daemon.query;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,9 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests route queries with a version (code 105 with routeVersion). */
 final class RouteVersionDaemonTest {
-    private static final Request ROUTE = Request.of(105).with("topic", "t1");
-    private static final Request WIPE = Request.of(205).with("brokerName", "b1");
-    private static final Request ADD = Request.of(327).with("brokerName", "b1");
+    private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
+    private static final Request WIPE = Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1");
+    private static final Request ADD = Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1");
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon();
@@ -126,7 +133,8 @@ final class RouteVersionDaemonTest {
                 "another address",
                 () -> daemon.register(master().addr("10.0.0.7:10911").stateVersion(1)));
         assertVersionChanges(
-                "the topic is deleted", () -> daemon.request(Request.of(216).with("topic", "t1")));
+                "the topic is deleted",
+                () -> daemon.request(Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", "t1")));
         assertVersionChanges(
                 "the topic returns",
                 () -> daemon.register(master().addr("10.0.0.7:10911").stateVersion(2)));
@@ -148,9 +156,13 @@ final class RouteVersionDaemonTest {
     @Test
     void order_configuration_is_part_of_the_version() throws Exception {
         daemon.register(master());
-        Request put = Request.of(100).with("namespace", "ORDER_TOPIC_CONFIG").with("key", "t1");
-        Request delete = Request.of(102).with("namespace", "ORDER_TOPIC_CONFIG").with("key", "t1");
-        daemon.request(Request.of(318).body("orderMessageEnable=true"));
+        Request put = Request.of(PUT_KV_CONFIG)
+                .with("namespace", "ORDER_TOPIC_CONFIG")
+                .with("key", "t1");
+        Request delete = Request.of(DELETE_KV_CONFIG)
+                .with("namespace", "ORDER_TOPIC_CONFIG")
+                .with("key", "t1");
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("orderMessageEnable=true"));
 
         assertVersionChanges("put", () -> daemon.request(put.with("value", "b1:4")));
         assertVersionChanges("changed value", () -> daemon.request(put.with("value", "b1:8")));
@@ -168,13 +180,14 @@ final class RouteVersionDaemonTest {
         daemon.register(master());
         Reply unknown = daemon.request(ROUTE.with("topic", "unknown").with("routeVersion", "0"));
 
-        assertVersionChanges(setting, () -> daemon.request(Request.of(318).body(setting)));
+        assertVersionChanges(
+                setting, () -> daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body(setting)));
 
         assertThat(daemon.request(ROUTE.with("topic", "unknown").with("routeVersion", version(unknown))))
                 .isNotEqualTo(unknown);
         String before = version();
-        daemon.request(Request.of(318).body(setting));
-        daemon.request(Request.of(318).body("slowRequestMillis=7"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body(setting));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("slowRequestMillis=7"));
         assertThat(version()).isEqualTo(before);
     }
 
@@ -186,14 +199,14 @@ final class RouteVersionDaemonTest {
         Request query = ROUTE.encodedAs(serializeType).with("routeVersion", before);
         Reply plain = daemon.request(ROUTE.encodedAs(serializeType));
 
-        daemon.request(Request.of(318).body("routeDiffEnable=false"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("routeDiffEnable=false"));
 
         assertThat(daemon.request(query)).isEqualTo(plain);
         assertThat(daemon.request(query.with("routeWaitMillis", "30000"))).isEqualTo(plain);
         assertThat(daemon.request(query.with("routeWaitMillis", "soon"))).isEqualTo(plain);
         assertThat(daemon.request(query.with("topic", "unknown")).fields()).isEmpty();
 
-        daemon.request(Request.of(318).body("routeDiffEnable=true"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("routeDiffEnable=true"));
         assertThat(version()).isNotEqualTo(before);
     }
 

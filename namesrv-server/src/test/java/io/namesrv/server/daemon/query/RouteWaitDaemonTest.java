@@ -1,5 +1,12 @@
 package io.namesrv.server.daemon.query;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests route queries that wait for a change (code 105 with routeWaitMillis). */
 final class RouteWaitDaemonTest {
-    private static final Request ROUTE = Request.of(105).with("topic", "t1");
+    private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
     private static final Request UNKNOWN = ROUTE.with("topic", "unknown");
 
     @RegisterExtension
@@ -88,26 +95,35 @@ final class RouteWaitDaemonTest {
         daemon.register(master().topics(new Topic("t2"), new Topic("t3")));
 
         assertNotifiedAfter("the topic appears", () -> daemon.register(master().counter(2)));
-        assertNotifiedAfter("a wipe", () -> daemon.request(Request.of(205).with("brokerName", "b1")));
-        assertNotifiedAfter("an add", () -> daemon.request(Request.of(327).with("brokerName", "b1")));
+        assertNotifiedAfter(
+                "a wipe",
+                () -> daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1")));
+        assertNotifiedAfter(
+                "an add",
+                () -> daemon.request(Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1")));
         assertNotifiedAfter(
                 "filter servers", () -> daemon.register(master().counter(2).filterServers("10.0.0.9:1")));
         assertNotifiedAfter("a zone", () -> daemon.register(master().counter(2).with("__ZONE_NAME", "z")));
         assertNotifiedAfter(
                 "one topic",
-                () -> daemon.request(Request.of(217).with("topic", "t1").body("""
+                () -> daemon.request(Request.of(REGISTER_TOPIC_IN_NAMESRV)
+                        .with("topic", "t1")
+                        .body("""
                         {"queueDatas":[{"brokerName":"b1","perm":6,"readQueueNums":2,"topicSysFlag":0,\
                         "writeQueueNums":2}]}""")));
-        daemon.request(Request.of(318).body("orderMessageEnable=true"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("orderMessageEnable=true"));
         assertNotifiedAfter(
                 "the order configuration",
-                () -> daemon.request(Request.of(100)
+                () -> daemon.request(Request.of(PUT_KV_CONFIG)
                         .with("namespace", "ORDER_TOPIC_CONFIG")
                         .with("key", "t1")
                         .with("value", "b1:4")));
-        assertNotifiedAfter("settings", () -> daemon.request(Request.of(318).body("orderMessageEnable=false")));
         assertNotifiedAfter(
-                "the topic is deleted", () -> daemon.request(Request.of(216).with("topic", "t1")));
+                "settings",
+                () -> daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("orderMessageEnable=false")));
+        assertNotifiedAfter(
+                "the topic is deleted",
+                () -> daemon.request(Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", "t1")));
         daemon.register(master().counter(9));
         try (DaemonConnection broker = daemon.connect()) {
             TestDaemon.register(broker, slave());
@@ -130,7 +146,7 @@ final class RouteWaitDaemonTest {
 
             daemon.register(master().counter(2).topics(new Topic("t1"), new Topic("t2").queues(16)));
             daemon.register(TestBroker.numbered(2));
-            daemon.request(Request.of(318).body("slowRequestMillis=7"));
+            daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("slowRequestMillis=7"));
             daemon.request(TestBroker.numbered(2).unregister());
 
             assertThat(daemon.controller().routeWatchers().watcherCount()).isEqualTo(2);
@@ -195,7 +211,7 @@ final class RouteWaitDaemonTest {
             peer.send(current);
             awaitWatchers(1);
 
-            daemon.request(Request.of(318).body("routeDiffEnable=false"));
+            daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("routeDiffEnable=false"));
 
             assertThat(peer.nextReply()).isEqualTo(daemon.request(ROUTE));
         }

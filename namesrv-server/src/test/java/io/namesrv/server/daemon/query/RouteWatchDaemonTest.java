@@ -1,5 +1,7 @@
 package io.namesrv.server.daemon.query;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the request that waits for a change of several topics (code 105 with routeWatch). */
 final class RouteWatchDaemonTest {
-    private static final Request WATCH = Request.of(105)
+    private static final Request WATCH = Request.of(GET_ROUTEINFO_BY_TOPIC)
             .with("topic", "RMQ_SYS_ROUTE_WATCH")
             .with("routeWatch", 7)
             .with("routeWaitMillis", 30_000);
@@ -28,7 +30,8 @@ final class RouteWatchDaemonTest {
     final TestDaemon daemon = new TestDaemon();
 
     private String currentLine(String topic) throws IOException {
-        Reply route = daemon.request(Request.of(105).with("topic", topic).with("routeVersion", "0"));
+        Reply route = daemon.request(
+                Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", topic).with("routeVersion", "0"));
         return topic + " " + route.fields().get("routeVersion") + "\n";
     }
 
@@ -130,7 +133,7 @@ final class RouteWatchDaemonTest {
 
     @Test
     void server_without_route_versions_responds_like_apaches() throws Exception {
-        daemon.request(Request.of(318).body("routeDiffEnable=false"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("routeDiffEnable=false"));
 
         assertThat(daemon.request(WATCH.body("t1 0\n"))).isEqualTo(daemon.request(WATCH.without("routeWatch")));
     }

@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.registration;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the eviction of brokers that send no heartbeats, with a clock that the tests control. */
 final class BrokerExpiryDaemonTest {
-    private static final Request CLUSTERS = Request.of(106);
+    private static final Request CLUSTERS = Request.of(GET_BROKER_CLUSTER_INFO);
 
     private final FakeMonotonicClock clock = new FakeMonotonicClock();
 

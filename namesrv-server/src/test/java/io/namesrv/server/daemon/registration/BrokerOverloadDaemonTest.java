@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.registration;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.server.support.RegistrationBurst.BROKER_TIMEOUT;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
@@ -71,7 +72,9 @@ final class BrokerOverloadDaemonTest {
             await().until(() -> daemon.routes().membersOfGroup("b1").get(0).silentMillis(clock.millis()) < 70_000);
             daemon.internals().scanNow();
         }
-        assertThat(daemon.request(Request.of(105).with("topic", "t1")).code()).isZero();
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1"))
+                        .code())
+                .isZero();
     }
 
     @FunctionalInterface
@@ -180,7 +183,7 @@ final class BrokerOverloadDaemonTest {
     @ValueSource(strings = {"connectionsMax", "connectionsPerIpMax"})
     void broker_connects_after_clients_have_used_up_the_limit(String setting) throws Exception {
         daemon.with(setting, 1).restart();
-        Request query = Request.of(105).with("topic", "t1");
+        Request query = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
         assertThat(daemon.request(query).code()).isEqualTo(17);
 
         for (int i = 0; i < 10; i++) {

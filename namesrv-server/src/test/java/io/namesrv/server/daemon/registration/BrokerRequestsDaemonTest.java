@@ -1,5 +1,7 @@
 package io.namesrv.server.daemon.registration;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_MEMBER_GROUP;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class BrokerRequestsDaemonTest {
     private static final Request GROUP =
-            Request.of(901).with("clusterName", "c1").with("brokerName", "b1");
+            Request.of(GET_BROKER_MEMBER_GROUP).with("clusterName", "c1").with("brokerName", "b1");
 
     private final FakeMonotonicClock clock = new FakeMonotonicClock();
 
@@ -194,7 +196,7 @@ final class BrokerRequestsDaemonTest {
         clock.advance(119_000);
 
         daemon.request(GROUP);
-        daemon.request(Request.of(105).with("topic", "t1"));
+        daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1"));
 
         clock.advance(2_000);
         daemon.internals().scanNow();

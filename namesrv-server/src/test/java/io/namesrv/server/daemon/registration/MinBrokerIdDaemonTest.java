@@ -1,5 +1,7 @@
 package io.namesrv.server.daemon.registration;
 
+import static io.namesrv.remoting.protocol.RequestCode.NOTIFY_MIN_BROKER_ID_CHANGE;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -175,7 +177,7 @@ final class MinBrokerIdDaemonTest {
         daemon.with("notifyMinBrokerIdChanged", false).restart();
         daemon.register(broker2, broker1);
 
-        daemon.request(Request.of(318).body("notifyMinBrokerIdChanged=true"));
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("notifyMinBrokerIdChanged=true"));
         daemon.register(broker0);
 
         assertThat(listener2.nextFrame()).isEqualTo(joined(0, broker0));
@@ -214,6 +216,7 @@ final class MinBrokerIdDaemonTest {
         fields.put("brokerName", "b1");
         fields.put("minBrokerId", Long.toString(minBrokerId));
         fields.put("minBrokerAddr", smallest.addr());
-        return new Frame(SerializeType.JSON, 905, "JAVA", Request.V5_3_3, 0, ONEWAY, "", fields, "");
+        return new Frame(
+                SerializeType.JSON, NOTIFY_MIN_BROKER_ID_CHANGE, "JAVA", Request.V5_3_3, 0, ONEWAY, "", fields, "");
     }
 }

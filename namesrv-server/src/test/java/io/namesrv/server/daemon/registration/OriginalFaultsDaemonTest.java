@@ -1,5 +1,16 @@
 package io.namesrv.server.daemon.registration;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KVLIST_BY_NAMESPACE;
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
@@ -34,9 +45,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * visible inside the process.
  */
 final class OriginalFaultsDaemonTest {
-    private static final Request CLUSTERS = Request.of(106);
+    private static final Request CLUSTERS = Request.of(GET_BROKER_CLUSTER_INFO);
     private static final Reply NO_CLUSTERS = Reply.json("{\"brokerAddrTable\":{},\"clusterAddrTable\":{}}");
-    private static final Request ROUTE = Request.of(105).with("topic", "t1");
+    private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
     private static final String ORDER = "ORDER_TOPIC_CONFIG";
 
     private final FakeMonotonicClock ticker = new FakeMonotonicClock();
@@ -67,7 +78,8 @@ final class OriginalFaultsDaemonTest {
         daemon.request(master().topics(new Topic("t1")).with("__ZONE_NAME", "z").register());
 
         assertThat(daemon.request(CLUSTERS)).isEqualTo(NO_CLUSTERS);
-        assertThat(daemon.request(Request.of(304))).isEqualTo(Reply.json("{\"topicList\":[]}"));
+        assertThat(daemon.request(Request.of(GET_SYSTEM_TOPIC_LIST_FROM_NS)))
+                .isEqualTo(Reply.json("{\"topicList\":[]}"));
     }
 
     @Test
@@ -188,8 +200,8 @@ final class OriginalFaultsDaemonTest {
         daemon.register(master().topics(new Topic("t1").perm(7), new Topic("t2").perm(4), new Topic("t3").perm(0)));
         RouteTableDump before = daemon.dumpTables();
 
-        daemon.request(Request.of(205).with("brokerName", "b1"));
-        daemon.request(Request.of(327).with("brokerName", "b1"));
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
+        daemon.request(Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
 
         assertThat(daemon.dumpTables().routes()).isEqualTo(before.routes());
     }
@@ -208,7 +220,7 @@ final class OriginalFaultsDaemonTest {
     void fault_15_mapping_of_a_static_topic_is_removed_with_the_topic() throws Exception {
         daemon.register(staticTopic());
 
-        daemon.request(Request.of(216).with("topic", "t1"));
+        daemon.request(Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", "t1"));
         daemon.register(master());
 
         assertThat(daemon.request(ROUTE).body()).contains("queueDatas").doesNotContain("topicQueueMappingByBroker");
@@ -275,7 +287,8 @@ final class OriginalFaultsDaemonTest {
         Reply reply = daemon.request(put("ns", "k", "v").without("value"));
 
         assertThat(reply).isEqualTo(Reply.error(1, "value is null"));
-        assertThat(daemon.request(Request.of(219).with("namespace", "ns")).code())
+        assertThat(daemon.request(Request.of(GET_KVLIST_BY_NAMESPACE).with("namespace", "ns"))
+                        .code())
                 .isEqualTo(22);
     }
 
@@ -292,12 +305,12 @@ final class OriginalFaultsDaemonTest {
     @ParameterizedTest
     @ValueSource(strings = {"rocketmqHome=/x", "listenPort=1", "serverSocketBacklog=7", "waitSecondsForService=soon"})
     void fault_22_setting_without_effect_is_rejected_and_stays_unchanged(String line) throws Exception {
-        Reply before = daemon.request(Request.of(319));
+        Reply before = daemon.request(Request.of(GET_NAMESRV_CONFIG));
 
-        Reply reply = daemon.request(Request.of(318).body(line));
+        Reply reply = daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body(line));
 
         assertThat(reply.code()).isIn(1, 16);
-        assertThat(daemon.request(Request.of(319))).isEqualTo(before);
+        assertThat(daemon.request(Request.of(GET_NAMESRV_CONFIG))).isEqualTo(before);
         assertThat(daemon.dataFile("namesrv.properties")).doesNotExist();
         daemon.restart();
     }
@@ -306,7 +319,8 @@ final class OriginalFaultsDaemonTest {
     void fault_23_empty_namespace_is_removed_unless_it_is_the_one_of_order_topics() throws Exception {
         for (String namespace : List.of("ns", ORDER)) {
             daemon.request(put(namespace, "t1", "b1:4"));
-            daemon.request(Request.of(102).with("namespace", namespace).with("key", "t1"));
+            daemon.request(
+                    Request.of(DELETE_KV_CONFIG).with("namespace", namespace).with("key", "t1"));
         }
         assertEmptied();
 
@@ -317,12 +331,16 @@ final class OriginalFaultsDaemonTest {
     }
 
     private void assertEmptied() throws IOException {
-        assertThat(daemon.request(Request.of(219).with("namespace", "ns")))
+        assertThat(daemon.request(Request.of(GET_KVLIST_BY_NAMESPACE).with("namespace", "ns")))
                 .isEqualTo(Reply.error(22, "No config item, Namespace: ns"));
-        assertThat(daemon.request(Request.of(219).with("namespace", ORDER))).isEqualTo(Reply.json("{\"table\":{}}"));
+        assertThat(daemon.request(Request.of(GET_KVLIST_BY_NAMESPACE).with("namespace", ORDER)))
+                .isEqualTo(Reply.json("{\"table\":{}}"));
     }
 
     private static Request put(String namespace, String key, String value) {
-        return Request.of(100).with("namespace", namespace).with("key", key).with("value", value);
+        return Request.of(PUT_KV_CONFIG)
+                .with("namespace", namespace)
+                .with("key", key)
+                .with("value", value);
     }
 }

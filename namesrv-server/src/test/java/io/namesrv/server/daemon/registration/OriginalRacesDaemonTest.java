@@ -1,5 +1,9 @@
 package io.namesrv.server.daemon.registration;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
@@ -185,7 +189,7 @@ final class OriginalRacesDaemonTest {
         }
         // Connections are accepted in order, so this one is served after all others.
         try (DaemonConnection last = daemon.connect()) {
-            last.request(Request.of(106));
+            last.request(Request.of(GET_BROKER_CLUSTER_INFO));
         }
 
         daemon.awaitTableSizes(EMPTY);
@@ -227,11 +231,12 @@ final class OriginalRacesDaemonTest {
 
     @Test
     void fault_10_route_is_consistent_while_permissions_change() throws Exception {
-        Request wipe = Request.of(205).with("brokerName", "b1");
-        Request add = Request.of(327).with("brokerName", "b1");
+        Request wipe = Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1");
+        Request add = Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1");
         daemon.register(master());
 
-        assertThat(responsesWhileSwitching(wipe, add, Request.of(105).with("topic", "t1")))
+        assertThat(responsesWhileSwitching(
+                        wipe, add, Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1")))
                 .isSubsetOf(route(6), route(4));
     }
 
@@ -247,7 +252,8 @@ final class OriginalRacesDaemonTest {
     void fault_10_clusters_are_consistent_while_brokers_join_and_leave() throws Exception {
         daemon.register(master());
 
-        assertThat(responsesWhileSwitching(slave().register(), slave().unregister(), Request.of(106)))
+        assertThat(responsesWhileSwitching(
+                        slave().register(), slave().unregister(), Request.of(GET_BROKER_CLUSTER_INFO)))
                 .isSubsetOf(clusters("0:\"10.0.0.1:10911\""), clusters("0:\"10.0.0.1:10911\",1:\"10.0.0.2:10911\""));
     }
 

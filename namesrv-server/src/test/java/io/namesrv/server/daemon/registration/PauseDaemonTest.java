@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.registration;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /** Tests that a pause of the daemon itself does not remove brokers. The test controls the clock. */
 final class PauseDaemonTest {
-    private static final Request ROUTE = Request.of(105).with("topic", "t1");
+    private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
 
     private final FakeMonotonicClock ticker = new FakeMonotonicClock();
 
@@ -59,7 +60,9 @@ final class PauseDaemonTest {
                 daemon.request(numbered(1).queryDataVersion()).equals(Reply.SUCCESS.with("changed", "true")));
         await().until(() ->
                 daemon.request(numbered(2).queryDataVersion()).equals(Reply.SUCCESS.with("changed", "true")));
-        assertThat(daemon.request(Request.of(105).with("topic", "t1a")).code()).isZero();
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1a"))
+                        .code())
+                .isZero();
         daemon.register(numbered(2));
         ticker.advance(60_000);
         daemon.request(numbered(2).heartbeat());

@@ -1,5 +1,8 @@
 package io.namesrv.server.daemon.registration;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests broker registrations (code 103): the responses and the resulting route tables. */
 final class RegisterBrokerDaemonTest {
     private static final String BELL = "\u0007";
-    private static final Request CLUSTERS = Request.of(106);
+    private static final Request CLUSTERS = Request.of(GET_BROKER_CLUSTER_INFO);
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon();
@@ -75,7 +78,7 @@ final class RegisterBrokerDaemonTest {
     @EnumSource
     void response_contains_order_topics_if_there_are_any(SerializeType serializeType) throws Exception {
         Reply without = daemon.request(master().register().encodedAs(serializeType));
-        daemon.request(Request.of(100)
+        daemon.request(Request.of(PUT_KV_CONFIG)
                 .with("namespace", "ORDER_TOPIC_CONFIG")
                 .with("key", "t1")
                 .with("value", "b1:4"));
@@ -104,7 +107,8 @@ final class RegisterBrokerDaemonTest {
         daemon.request(
                 master().register().body(wrapTopics("{\"t1\":{\"topicName\":\"t1\"},\"x\":{\"topicName\":\"t2\"}}")));
 
-        assertThat(daemon.request(Request.of(105).with("topic", "t2"))).isEqualTo(Reply.json("""
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t2")))
+                .isEqualTo(Reply.json("""
                 {"brokerDatas":[{"brokerAddrs":{"0":"10.0.0.1:10911"},"brokerName":"b1","cluster":"c1",
                   "enableActingMaster":false}],
                  "filterServerTable":{},
@@ -200,7 +204,8 @@ final class RegisterBrokerDaemonTest {
                 .with("__ZONE_NAME", "z1")
                 .filterServers("10.0.0.9:1", "10.0.0.9:2"));
 
-        assertThat(daemon.request(Request.of(105).with("topic", "t1"))).isEqualTo(Reply.json("""
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1")))
+                .isEqualTo(Reply.json("""
                 {"brokerDatas":[{"brokerAddrs":{"0":"10.0.0.1:10911"},"brokerName":"b1","cluster":"c1",
                   "enableActingMaster":true,"zoneName":"z1"}],
                  "filterServerTable":{"10.0.0.1:10911":["10.0.0.9:1","10.0.0.9:2"]},
@@ -219,7 +224,8 @@ final class RegisterBrokerDaemonTest {
 
         assertThat(declared).isEqualTo(Reply.SUCCESS);
         assertThat(undeclared).isEqualTo(Reply.SUCCESS);
-        assertThat(daemon.request(Request.of(105).with("topic", "t1"))).isEqualTo(Reply.json("""
+        assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1")))
+                .isEqualTo(Reply.json("""
                 {"brokerDatas":[{"brokerAddrs":{"0":"10.0.0.1:10911"},"brokerName":"b1","cluster":"c1",
                   "enableActingMaster":false}],
                  "filterServerTable":{},

@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.registration;
 
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -90,7 +91,8 @@ final class ScannerDaemonTest {
 
     @Test
     void eviction_brake_delays_the_removal_of_most_brokers_by_thirty_seconds() throws Exception {
-        assertThat(daemon.request(Request.of(318).body("evictionBrake=true")).code())
+        assertThat(daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("evictionBrake=true"))
+                        .code())
                 .isZero();
         for (int i = 1; i <= 4; i++) {
             daemon.register(numbered(i));

@@ -1,5 +1,8 @@
 package io.namesrv.server.observe.metrics;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.remoting.Connection;
@@ -71,7 +74,7 @@ class RequestMetricsTest {
     void fast_path_batch_counts_each_request_with_an_equal_share_of_the_time() {
         requests.onCompleted(new RequestOutcome(
                 Mockito.mock(Connection.class),
-                105,
+                GET_ROUTEINFO_BY_TOPIC,
                 "",
                 0,
                 TimeUnit.MICROSECONDS.toNanos(8_000),
@@ -82,7 +85,7 @@ class RequestMetricsTest {
                 3));
         requests.onCompleted(new RequestOutcome(
                 Mockito.mock(Connection.class),
-                105,
+                GET_ROUTEINFO_BY_TOPIC,
                 "",
                 0,
                 TimeUnit.MICROSECONDS.toNanos(3_000),
@@ -113,10 +116,10 @@ class RequestMetricsTest {
     void changed_limit_for_slow_requests_applies_immediately() throws Exception {
         try (config;
                 LogLines log = new LogLines(RequestStats.class)) {
-            observe(105, "routes", 0, 8_000, 0, false);
+            observe(GET_ROUTEINFO_BY_TOPIC, "routes", 0, 8_000, 0, false);
             config.update(new TreeMap<>(Map.of("slowRequestMillis", "7")));
-            observe(105, "routes", 0, 6_999, 0, false);
-            observe(105, "routes", 2_000, 5_000, 0, false);
+            observe(GET_ROUTEINFO_BY_TOPIC, "routes", 0, 6_999, 0, false);
+            observe(GET_ROUTEINFO_BY_TOPIC, "routes", 2_000, 5_000, 0, false);
 
             assertThat(log.lines())
                     .filteredOn(line -> line.contains("slow request"))
@@ -128,10 +131,10 @@ class RequestMetricsTest {
 
     @Test
     void bucket_bounds_are_inclusive() {
-        observe(206, "", 0, 500, 0, false);
-        observe(206, "", 0, 501, 0, false);
-        observe(206, "", 0, 2_500_000, 0, false);
-        observe(206, "", 0, 2_500_001, 0, false);
+        observe(GET_ALL_TOPIC_LIST_FROM_NAMESERVER, "", 0, 500, 0, false);
+        observe(GET_ALL_TOPIC_LIST_FROM_NAMESERVER, "", 0, 501, 0, false);
+        observe(GET_ALL_TOPIC_LIST_FROM_NAMESERVER, "", 0, 2_500_000, 0, false);
+        observe(GET_ALL_TOPIC_LIST_FROM_NAMESERVER, "", 0, 2_500_001, 0, false);
 
         assertThat(samples("rocketmq_namesrv_request_seconds"))
                 .containsEntry(bucket("OTHER", "5.0E-4"), 1.0)
@@ -143,8 +146,8 @@ class RequestMetricsTest {
 
     @Test
     void queue_wait_is_measured_separately() {
-        observe(103, "liveness", 2_000, 20_000, 0, false);
-        observe(105, "routes", 100, 0, 2, false);
+        observe(REGISTER_BROKER, "liveness", 2_000, 20_000, 0, false);
+        observe(GET_ROUTEINFO_BY_TOPIC, "routes", 100, 0, 2, false);
 
         assertThat(samples("rocketmq_namesrv_queue_wait_seconds"))
                 .containsEntry("rocketmq_namesrv_queue_wait_seconds_sum{lane=liveness}", 0.002)
@@ -162,8 +165,8 @@ class RequestMetricsTest {
         observe(4711, "", 0, 1, 3, false);
         observe(4712, "", 0, 1, 3, false);
         observe(4713, "", 0, 1, 3, true);
-        observe(103, "liveness", 0, 1, 0, true);
-        observe(103, "liveness", 0, 1, 1, true);
+        observe(REGISTER_BROKER, "liveness", 0, 1, 0, true);
+        observe(REGISTER_BROKER, "liveness", 0, 1, 1, true);
 
         assertThat(samples("rocketmq_namesrv_requests_total"))
                 .hasSize(6)

@@ -1,5 +1,6 @@
 package io.namesrv.server.request.query;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.ActingMasterSupport;
@@ -99,7 +100,8 @@ class RouteResponseCacheTest {
 
     private static FastHeaderParser parseHeader(Map<String, String> fields) {
         ByteBuf out = Unpooled.buffer();
-        HeaderCodec.of(SerializeType.JSON, HeaderLimits.DEFAULT).encode(RemotingCommand.request(105, fields), out);
+        HeaderCodec.of(SerializeType.JSON, HeaderLimits.DEFAULT)
+                .encode(RemotingCommand.request(GET_ROUTEINFO_BY_TOPIC, fields), out);
         byte[] header = new byte[out.readableBytes()];
         out.readBytes(header);
         FastHeaderParser parser = new FastHeaderParser(HeaderLimits.DEFAULT);

@@ -1,5 +1,6 @@
 package io.namesrv.server.request.registration;
 
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
@@ -21,7 +22,8 @@ import org.mockito.Mockito;
 
 class QueuedRegistrationProcessorTest {
     private static final RemotingCommand REQUEST = RemotingCommand.request(
-            103, Map.of("clusterName", "c1", "brokerName", "b1", "brokerId", "0", "brokerAddr", "10.0.0.1:10911"));
+            REGISTER_BROKER,
+            Map.of("clusterName", "c1", "brokerName", "b1", "brokerId", "0", "brokerAddr", "10.0.0.1:10911"));
 
     private final GlobalInboundQuota inboundQuota = new GlobalInboundQuota(4 << 20, "registrationInFlightMax");
     private final GlobalInboundQuota.DecodeReservation otherReservation = inboundQuota.newReservation();

@@ -1,5 +1,6 @@
 package io.namesrv.system.browser;
 
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
@@ -45,7 +46,7 @@ class AccessibilityBrowserTest {
         Topic[] topics =
                 IntStream.range(0, 150).mapToObj(i -> new Topic("t" + i)).toArray(Topic[]::new);
         daemon.register(master().topics(topics), slave(), numbered(2).cluster("c2"), numbered(3));
-        daemon.request(Request.of(205).with("brokerName", "b2"));
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b2"));
         daemon.request(numbered(3).unregister());
     }
 

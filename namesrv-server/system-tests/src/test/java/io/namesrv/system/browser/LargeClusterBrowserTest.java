@@ -1,5 +1,6 @@
 package io.namesrv.system.browser;
 
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,7 +39,7 @@ class LargeClusterBrowserTest {
         for (int i = 0; i < 13; i++) {
             daemon.register(master().name(PREFIX + i).addr(PREFIX + i + ".brokers.mq.svc.example.test:10911"));
         }
-        daemon.request(Request.of(205).with("brokerName", DRAINED));
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", DRAINED));
     }
 
     @Test

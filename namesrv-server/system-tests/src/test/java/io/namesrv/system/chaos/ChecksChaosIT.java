@@ -1,5 +1,7 @@
 package io.namesrv.system.chaos;
 
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -132,7 +134,7 @@ final class ChecksChaosIT {
     /** Changes the tables, so that the next analysis must read them again. */
     private static void deleteTopic(DaemonConnection connection, int number) throws IOException {
         assertThat(connection
-                        .request(Request.of(216).with("topic", "t" + number))
+                        .request(Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", "t" + number))
                         .code())
                 .isZero();
     }
@@ -143,7 +145,7 @@ final class ChecksChaosIT {
         try (DaemonConnection client = new DaemonConnection(port)) {
             long end = System.nanoTime() + PHASE.toNanos();
             while (System.nanoTime() < end) {
-                Request query = Request.of(105).with("topic", "t" + (1000 + nanos.size() % 1000));
+                Request query = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t" + (1000 + nanos.size() % 1000));
                 long start = System.nanoTime();
                 int code = client.requestCode(query);
                 nanos.add(System.nanoTime() - start);

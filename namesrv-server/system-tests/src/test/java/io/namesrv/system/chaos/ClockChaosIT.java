@@ -1,5 +1,6 @@
 package io.namesrv.system.chaos;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -89,7 +90,7 @@ final class ClockChaosIT {
     }
 
     private static boolean isListed(DaemonConnection client, int number) throws IOException {
-        return client.request(Request.of(106)).body().contains("\"b" + number + "\"");
+        return client.request(Request.of(GET_BROKER_CLUSTER_INFO)).body().contains("\"b" + number + "\"");
     }
 
     /** Returns the time of the last log line, in the server's own clock. The last line is the eviction. */

@@ -1,5 +1,7 @@
 package io.namesrv.system.chaos;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.server.support.DaemonConnection;
@@ -168,7 +170,7 @@ final class ClusterTraffic implements AutoCloseable {
         }
         try (DaemonConnection peer = new DaemonConnection(port)) {
             while (true) {
-                Reply reply = peer.request(Request.of(105).with("topic", ownTopicName(broker)));
+                Reply reply = peer.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", ownTopicName(broker)));
                 long now = System.nanoTime();
                 if (reply.code() == NO_ROUTE) {
                     return now;
@@ -305,7 +307,7 @@ final class ClusterTraffic implements AutoCloseable {
         private void queryRoute(DaemonConnection peer, String topic, Map<String, Integer> allAbsent)
                 throws IOException {
             long start = System.nanoTime();
-            Reply reply = peer.request(Request.of(105).with("topic", topic));
+            Reply reply = peer.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", topic));
             long end = System.nanoTime();
             Map<String, Integer> states = new HashMap<>(allAbsent);
             if (reply.code() == BUSY) {
@@ -325,7 +327,7 @@ final class ClusterTraffic implements AutoCloseable {
 
         private void queryClusters(DaemonConnection peer) throws IOException {
             long start = System.nanoTime();
-            Reply reply = peer.request(Request.of(106));
+            Reply reply = peer.request(Request.of(GET_BROKER_CLUSTER_INFO));
             long end = System.nanoTime();
             if (reply.code() == BUSY) {
                 rejectedQueries.incrementAndGet();

@@ -1,5 +1,8 @@
 package io.namesrv.system.chaos;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -48,7 +51,7 @@ final class DescriptorsChaosIT {
                     Thread.sleep(100);
                 }
                 assertThat(daemon.cpuTime().minus(cpuTimeBefore)).isLessThan(Duration.ofMillis(1_500));
-                assertThat(first.request(Request.of(100)
+                assertThat(first.request(Request.of(PUT_KV_CONFIG)
                                 .with("namespace", "ns")
                                 .with("key", "k")
                                 .with("value", "v")))
@@ -65,12 +68,14 @@ final class DescriptorsChaosIT {
 
     private static void assertServed(DaemonConnection peer) throws IOException {
         assertThat(peer.request(BROKER.heartbeat())).isEqualTo(Reply.SUCCESS);
-        assertThat(peer.request(Request.of(105).with("topic", "t1a")).code()).isZero();
+        assertThat(peer.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1a"))
+                        .code())
+                .isZero();
     }
 
     private static boolean isServed(int port) {
         try (DaemonConnection peer = new DaemonConnection(port)) {
-            return peer.request(Request.of(106)).code() == 0;
+            return peer.request(Request.of(GET_BROKER_CLUSTER_INFO)).code() == 0;
         } catch (IOException ignored) {
             return false;
         }

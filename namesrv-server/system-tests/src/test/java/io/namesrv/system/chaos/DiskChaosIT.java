@@ -1,5 +1,10 @@
 package io.namesrv.system.chaos;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.server.support.DaemonConnection;
@@ -29,7 +34,8 @@ final class DiskChaosIT {
             List.of("unshare", "-rm", "sh", "-c", "mount -t tmpfs -o size=1m tmpfs \"$0\" && exec sh mqnamesrv");
     private static final List<String> WITHOUT_PRIVILEGES =
             List.of("unshare", "--user", "--map-user=12345", "--map-group=12345");
-    private static final Request GET = Request.of(101).with("namespace", "ns").with("key", "k");
+    private static final Request GET =
+            Request.of(GET_KV_CONFIG).with("namespace", "ns").with("key", "k");
 
     @TempDir
     private Path home;
@@ -50,11 +56,14 @@ final class DiskChaosIT {
     }
 
     private static Request put(String value) {
-        return Request.of(100).with("namespace", "ns").with("key", "k").with("value", value);
+        return Request.of(PUT_KV_CONFIG)
+                .with("namespace", "ns")
+                .with("key", "k")
+                .with("value", value);
     }
 
     private static Request changeSetting(boolean value) {
-        return Request.of(318).body("orderMessageEnable=" + value);
+        return Request.of(UPDATE_NAMESRV_CONFIG).body("orderMessageEnable=" + value);
     }
 
     @Test
@@ -126,8 +135,10 @@ final class DiskChaosIT {
         assertThat(unchanged.code()).isOne();
         assertThat(unchanged.remark()).containsIgnoringCase(reason);
         assertThat(peer.request(GET)).isEqualTo(Reply.SUCCESS.with("value", "before"));
-        assertThat(peer.request(Request.of(319)).body()).contains("\norderMessageEnable=true\n");
-        assertThat(peer.request(Request.of(105).with("topic", "t1a")).code()).isZero();
+        assertThat(peer.request(Request.of(GET_NAMESRV_CONFIG)).body()).contains("\norderMessageEnable=true\n");
+        assertThat(peer.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1a"))
+                        .code())
+                .isZero();
         TestDaemon.register(peer, TestBroker.numbered(2));
         assertThat(disk.resolve("kvConfig.json")).hasBinaryContent(kvConfig);
         assertThat(disk.resolve("namesrv.properties")).hasBinaryContent(settings);

@@ -1,5 +1,8 @@
 package io.namesrv.system.chaos;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -101,7 +104,9 @@ final class KillChaosIT {
      * unregisters the brokers of the previous round, because the next history must start without them.
      */
     private void checkRoutes(DaemonConnection peer, boolean first) throws IOException {
-        assertThat(peer.request(Request.of(105).with("topic", "t500a")).code()).isEqualTo(first ? 17 : 0);
+        assertThat(peer.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t500a"))
+                        .code())
+                .isEqualTo(first ? 17 : 0);
         TestDaemon.register(peer, STEADY_BROKER);
         for (int broker = 0; broker < LOAD.brokers(); broker++) {
             Request unregister = TestBroker.numbered(broker)
@@ -125,7 +130,7 @@ final class KillChaosIT {
         private Optional<Throwable> failure = Optional.empty();
 
         Operator(String key) {
-            this.key = Request.of(100).with("namespace", "chaos").with("key", key);
+            this.key = Request.of(PUT_KV_CONFIG).with("namespace", "chaos").with("key", key);
         }
 
         Thread start(int port) {
@@ -151,7 +156,7 @@ final class KillChaosIT {
 
         void check(int port) throws IOException {
             try (DaemonConnection peer = new DaemonConnection(port)) {
-                Reply reply = peer.request(Request.of(101)
+                Reply reply = peer.request(Request.of(GET_KV_CONFIG)
                         .with("namespace", "chaos")
                         .with("key", key.fields().get("key")));
                 long value = reply.code() == 0 ? Long.parseLong(reply.fields().get("value")) : 0;

@@ -1,5 +1,6 @@
 package io.namesrv.system.chaos;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -108,7 +109,7 @@ final class LongRunChaosIT {
             long start = System.nanoTime();
             while (System.nanoTime() - start < ROUND.toNanos()) {
                 assertThat(steady.request(steadyBroker().heartbeat())).isEqualTo(Reply.SUCCESS);
-                assertThat(steady.request(Request.of(105).with("topic", "t500a"))
+                assertThat(steady.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t500a"))
                                 .code())
                         .isZero();
                 Thread.sleep(200);

@@ -1,5 +1,6 @@
 package io.namesrv.system.chaos;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -112,7 +113,7 @@ final class ManyWatchersChaosIT {
 
     private static void sendWatch(Socket socket, int id, String lines) throws IOException {
         RawQuery.of(
-                        105,
+                        GET_ROUTEINFO_BY_TOPIC,
                         Map.of(
                                 "topic",
                                 "RMQ_SYS_ROUTE_WATCH",

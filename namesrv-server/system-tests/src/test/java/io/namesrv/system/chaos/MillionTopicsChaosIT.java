@@ -1,5 +1,7 @@
 package io.namesrv.system.chaos;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -160,7 +162,7 @@ final class MillionTopicsChaosIT {
         try (DaemonConnection client = new DaemonConnection(port)) {
             for (int number : new Random(1).ints(QUERIES, 0, topics).toArray()) {
                 long start = System.nanoTime();
-                Reply reply = client.request(Request.of(105).with("topic", topic(number)));
+                Reply reply = client.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", topic(number)));
                 nanos.add(System.nanoTime() - start);
                 assertThat(reply.code()).as(reply.remark()).isZero();
                 assertThat(JSON.parseObject(reply.body()).getList("queueDatas", JSONObject.class))
@@ -180,7 +182,8 @@ final class MillionTopicsChaosIT {
         assertThat(timed("next list of the admin API", () -> admin.json("/api/v1/brokers")))
                 .containsEntry("total", BROKERS);
         try (DaemonConnection client = new DaemonConnection(port)) {
-            String list = client.request(Request.of(206)).body();
+            String list = client.request(Request.of(GET_ALL_TOPIC_LIST_FROM_NAMESERVER))
+                    .body();
             System.out.println("list of all topics: " + list.length() + " bytes");
             assertThat(JSON.parseObject(list).getJSONArray("topicList").size()).isEqualTo(TOPICS);
         }

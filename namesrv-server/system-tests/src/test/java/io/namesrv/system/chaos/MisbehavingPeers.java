@@ -1,5 +1,9 @@
 package io.namesrv.system.chaos;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.namesrv.server.support.DaemonConnection;
@@ -47,8 +51,8 @@ enum MisbehavingPeers {
                         TestBroker.master().register().body("{\"topicConfigSerializeWrapper\":" + "[".repeat(1000)),
                         TestBroker.master().addr("nowhere").register(),
                         Request.of(random.nextInt(1, 20_000) + 10_000),
-                        Request.of(103),
-                        Request.of(318).body("a=b"))) {
+                        Request.of(REGISTER_BROKER),
+                        Request.of(UPDATE_NAMESRV_CONFIG).body("a=b"))) {
                     peer.request(request);
                 }
             }
@@ -118,7 +122,12 @@ enum MisbehavingPeers {
                 for (int i = 0; i < 20; i++) {
                     DaemonConnection peer = new DaemonConnection(port);
                     peers.add(peer);
-                    peer.sendAll(Collections.nCopies(500, Request.of(random.nextBoolean() ? 206 : 106)));
+                    peer.sendAll(Collections.nCopies(
+                            500,
+                            Request.of(
+                                    random.nextBoolean()
+                                            ? GET_ALL_TOPIC_LIST_FROM_NAMESERVER
+                                            : GET_BROKER_CLUSTER_INFO)));
                 }
                 peers.get(peers.size() - 1).isClosedByServer(); // waits for the first byte of a response
             } finally {

@@ -1,5 +1,7 @@
 package io.namesrv.system.chaos;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,7 +37,7 @@ final class OverloadChaosIT {
     private static final Load STEADY = new Load(6, 2, 100, EnumSet.of(Action.UNREGISTER));
     private static final int TOPICS = 5_000;
     private static final int FLOODS = 32;
-    private static final Request ROUTE = Request.of(105).with("topic", "t1a");
+    private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1a");
 
     @TempDir
     private Path home;
@@ -117,7 +119,9 @@ final class OverloadChaosIT {
     private static final class Flood implements AutoCloseable {
         private static final byte[] QUERIES = Request.bytes(out -> {
             for (int i = 0; i < 64; i++) {
-                out.write((i % 8 == 0 ? Request.of(206) : ROUTE).opaque(i).frame());
+                out.write((i % 8 == 0 ? Request.of(GET_ALL_TOPIC_LIST_FROM_NAMESERVER) : ROUTE)
+                        .opaque(i)
+                        .frame());
             }
         });
 

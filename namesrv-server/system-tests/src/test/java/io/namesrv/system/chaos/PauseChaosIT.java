@@ -1,5 +1,6 @@
 package io.namesrv.system.chaos;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -119,7 +120,7 @@ final class PauseChaosIT {
     }
 
     private static boolean isInRoute(DaemonConnection client, int number) throws IOException {
-        Reply route = client.request(Request.of(105).with("topic", "t" + number + "a"));
+        Reply route = client.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t" + number + "a"));
         return route.code() == 0 && route.body().contains("\"b" + number + "\"");
     }
 }

@@ -1,5 +1,6 @@
 package io.namesrv.system.chaos;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -149,7 +150,9 @@ final class SmallMemoryChaosIT {
         TestBroker broker = TestBroker.numbered(1).topics(topics);
         try (DaemonConnection peer = new DaemonConnection(port)) {
             return peer.request(broker.register()).code() == 0
-                    && peer.request(Request.of(105).with("topic", "topic-7")).code() == 0;
+                    && peer.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "topic-7"))
+                                    .code()
+                            == 0;
         } catch (IOException ignored) {
             return false;
         }

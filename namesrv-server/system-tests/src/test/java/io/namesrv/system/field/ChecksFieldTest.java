@@ -1,5 +1,6 @@
 package io.namesrv.system.field;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -67,7 +68,9 @@ final class ChecksFieldTest {
                 namesrv.awaitCondition(
                         "a retry topic",
                         LIMIT,
-                        () -> namesrv.send(RawQuery.of(206, Map.of())).body().contains("%RETRY%"));
+                        () -> namesrv.send(RawQuery.of(GET_ALL_TOPIC_LIST_FROM_NAMESERVER, Map.of()))
+                                .body()
+                                .contains("%RETRY%"));
                 traffic.awaitFlow();
                 assertThat(findings()).isEmpty();
             }

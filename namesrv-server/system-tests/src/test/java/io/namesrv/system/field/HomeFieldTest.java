@@ -1,5 +1,7 @@
 package io.namesrv.system.field;
 
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
@@ -67,7 +69,7 @@ final class HomeFieldTest {
 
             changeWithMqadmin(tools, "T2", "broker-a:4", "false");
             put(ours, "ODD", "new", "\u6d88");
-            assertThat(ours.send(RawQuery.of(102, Map.of("namespace", "GOES", "key", "k")))
+            assertThat(ours.send(RawQuery.of(DELETE_KV_CONFIG, Map.of("namespace", "GOES", "key", "k")))
                             .code())
                     .isZero();
             ours.stopCleanly();
@@ -116,7 +118,8 @@ final class HomeFieldTest {
     }
 
     private static Map<String, String> settings(NamesrvProcess namesrv) throws IOException {
-        return properties(namesrv.send(RawQuery.of(319, Map.of())).body());
+        return properties(
+                namesrv.send(RawQuery.of(GET_NAMESRV_CONFIG, Map.of())).body());
     }
 
     private static Map<String, String> properties(String text) throws IOException {

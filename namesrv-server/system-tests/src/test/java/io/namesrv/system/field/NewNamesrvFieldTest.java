@@ -1,5 +1,6 @@
 package io.namesrv.system.field;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_MEMBER_GROUP;
 import static io.namesrv.system.peers.Clusters.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -167,7 +168,8 @@ final class NewNamesrvFieldTest {
 
     /** Waits for a registration. A member group does not contain brokers that were only loaded from a peer. */
     private static void awaitConfirmed(List<NamesrvProcess> servers, BrokerSetup broker) throws InterruptedException {
-        RawQuery members = RawQuery.of(901, Map.of("clusterName", broker.cluster(), "brokerName", broker.name()));
+        RawQuery members = RawQuery.of(
+                GET_BROKER_MEMBER_GROUP, Map.of("clusterName", broker.cluster(), "brokerName", broker.name()));
         for (NamesrvProcess server : servers) {
             server.awaitCondition(
                     "a registration",

@@ -1,5 +1,7 @@
 package io.namesrv.system.field;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.system.peers.Clusters.TOPIC;
 import static io.namesrv.system.peers.WatchingClients.POLLING;
 import static io.namesrv.system.peers.WatchingClients.WATCHING;
@@ -187,7 +189,9 @@ final class RouteWatchFieldTest {
     }
 
     private static void setWritable(NamesrvProcess namesrv, boolean writable) {
-        assertThat(namesrv.send(RawQuery.of(writable ? 327 : 205, Map.of("brokerName", "c")))
+        assertThat(namesrv.send(RawQuery.of(
+                                writable ? ADD_WRITE_PERM_OF_BROKER : WIPE_WRITE_PERM_OF_BROKER,
+                                Map.of("brokerName", "c")))
                         .code())
                 .isZero();
     }

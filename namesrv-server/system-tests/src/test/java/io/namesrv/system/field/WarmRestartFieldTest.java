@@ -1,5 +1,6 @@
 package io.namesrv.system.field;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
@@ -133,7 +134,8 @@ final class WarmRestartFieldTest {
      * topic, whose route is withheld until it is certain.
      */
     private static List<String> topicsOf(BrokerSetup broker, NamesrvProcess namesrv) {
-        String body = namesrv.send(RawQuery.of(206, Map.of())).body();
+        String body = namesrv.send(RawQuery.of(GET_ALL_TOPIC_LIST_FROM_NAMESERVER, Map.of()))
+                .body();
         return NAME.matcher(body)
                 .results()
                 .map(match -> match.group(1))

@@ -1,5 +1,9 @@
 package io.namesrv.system.peers;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+
 import com.alibaba.fastjson2.JSON;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -19,15 +23,15 @@ public record RawQuery(String header) {
     public record Response(int code, String header, String body) {}
 
     public static RawQuery route(String topic) {
-        return of(105, Map.of("topic", topic));
+        return of(GET_ROUTEINFO_BY_TOPIC, Map.of("topic", topic));
     }
 
     public static RawQuery clusters() {
-        return of(106, Map.of());
+        return of(GET_BROKER_CLUSTER_INFO, Map.of());
     }
 
     public static RawQuery keyValue(String namespace, String key) {
-        return of(101, Map.of("namespace", namespace, "key", key));
+        return of(GET_KV_CONFIG, Map.of("namespace", namespace, "key", key));
     }
 
     public static RawQuery of(int code, Map<String, String> fields) {

@@ -1,5 +1,9 @@
 package io.namesrv.system.process;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_KVLIST_BY_NAMESPACE;
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -266,12 +270,15 @@ final class NamesrvStartupDaemonTest {
     void acknowledged_changes_survive_a_kill_of_the_process() throws Exception {
         int port = FreePorts.forServer();
         String file = file("bindAddress=127.0.0.1\nlistenPort=" + port).toString();
-        Request put = Request.of(100).with("namespace", "ns").with("key", "k").with("value", "v");
+        Request put = Request.of(PUT_KV_CONFIG)
+                .with("namespace", "ns")
+                .with("key", "k")
+                .with("value", "v");
         try (DaemonProcess first = launch("-c", file)) {
             first.awaitStarted();
             try (DaemonConnection peer = new DaemonConnection(port)) {
                 assertThat(peer.request(put)).isEqualTo(Reply.SUCCESS);
-                assertThat(peer.request(Request.of(318).body("orderMessageEnable=true")))
+                assertThat(peer.request(Request.of(UPDATE_NAMESRV_CONFIG).body("orderMessageEnable=true")))
                         .isEqualTo(Reply.SUCCESS);
                 first.signal("KILL");
                 first.awaitExit();
@@ -281,9 +288,9 @@ final class NamesrvStartupDaemonTest {
         try (DaemonProcess second = launch("-c", file)) {
             second.awaitStarted();
             try (DaemonConnection peer = new DaemonConnection(port)) {
-                assertThat(peer.request(Request.of(219).with("namespace", "ns")))
+                assertThat(peer.request(Request.of(GET_KVLIST_BY_NAMESPACE).with("namespace", "ns")))
                         .isEqualTo(Reply.json("{\"table\":{\"k\":\"v\"}}"));
-                assertThat(peer.request(Request.of(319)).body()).contains("\norderMessageEnable=true\n");
+                assertThat(peer.request(Request.of(GET_NAMESRV_CONFIG)).body()).contains("\norderMessageEnable=true\n");
             }
             second.terminate();
             assertThat(second.awaitExit().exitCode()).isZero();

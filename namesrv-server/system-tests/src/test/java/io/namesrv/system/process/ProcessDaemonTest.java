@@ -1,5 +1,12 @@
 package io.namesrv.system.process;
 
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -27,13 +34,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that need a separate process: signals, exit codes, and two daemons with the same home directory. */
 final class ProcessDaemonTest {
-    private static final Request CLUSTERS = Request.of(106);
+    private static final Request CLUSTERS = Request.of(GET_BROKER_CLUSTER_INFO);
     private static final Request PUT =
-            Request.of(100).with("namespace", "ns").with("key", "k").with("value", "v");
-    private static final Request GET = Request.of(101).with("namespace", "ns").with("key", "k");
+            Request.of(PUT_KV_CONFIG).with("namespace", "ns").with("key", "k").with("value", "v");
+    private static final Request GET =
+            Request.of(GET_KV_CONFIG).with("namespace", "ns").with("key", "k");
     private static final Request DELETE =
-            Request.of(102).with("namespace", "ns").with("key", "k");
-    private static final Request CHANGE = Request.of(318).body("orderMessageEnable=true");
+            Request.of(DELETE_KV_CONFIG).with("namespace", "ns").with("key", "k");
+    private static final Request CHANGE = Request.of(UPDATE_NAMESRV_CONFIG).body("orderMessageEnable=true");
 
     @TempDir
     private Path home;
@@ -46,7 +54,7 @@ final class ProcessDaemonTest {
             try (DaemonProcess second = launch();
                     DaemonConnection atSecond = new DaemonConnection(second.awaitStarted())) {
                 TestDaemon.register(atSecond, numbered(1));
-                assertThat(atSecond.request(Request.of(105).with("topic", "t1a"))
+                assertThat(atSecond.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1a"))
                                 .code())
                         .isZero();
                 assertThat(atSecond.request(GET)).isEqualTo(Reply.SUCCESS.with("value", "v"));
@@ -67,7 +75,7 @@ final class ProcessDaemonTest {
         try (DaemonProcess third = launch();
                 DaemonConnection peer = new DaemonConnection(third.awaitStarted())) {
             assertThat(peer.request(GET)).isEqualTo(Reply.SUCCESS.with("value", "w"));
-            assertThat(peer.request(Request.of(319)).body()).contains("\norderMessageEnable=true\n");
+            assertThat(peer.request(Request.of(GET_NAMESRV_CONFIG)).body()).contains("\norderMessageEnable=true\n");
             assertThat(peer.requestAll(List.of(DELETE, CHANGE))).containsOnly(Reply.SUCCESS);
         }
     }
@@ -123,7 +131,7 @@ final class ProcessDaemonTest {
     void client_that_does_not_read_responses_does_not_delay_a_stop() throws Exception {
         try (DaemonProcess daemon = launch();
                 DaemonConnection peer = new DaemonConnection(daemon.awaitStarted())) {
-            peer.sendAll(Collections.nCopies(2_000, Request.of(319)));
+            peer.sendAll(Collections.nCopies(2_000, Request.of(GET_NAMESRV_CONFIG)));
             assertThat(peer.nextReply().code()).isZero();
 
             long begin = System.nanoTime();
@@ -141,7 +149,8 @@ final class ProcessDaemonTest {
         assumeFalse(signal.equals("INT") && DaemonProcess.isSigintIgnored(), "child processes of this JVM ignore INT");
         try (DaemonProcess daemon = launch("enableShutdownGracefully", "true", "shutdownWaitTimeSeconds", "30");
                 DaemonConnection client = new DaemonConnection(daemon.awaitStarted())) {
-            Request query = Request.of(105).with("topic", "no-such").with("routeVersion", "");
+            Request query =
+                    Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "no-such").with("routeVersion", "");
             String version = client.request(query).fields().get("routeVersion");
             client.send(query.with("routeVersion", version).with("routeWaitMillis", 30_000));
             daemon.terminate();

@@ -1,5 +1,9 @@
 package io.namesrv.system.process;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -136,8 +140,9 @@ final class StickyWipeKillDaemonTest {
     private static List<Integer> perms(int number, DaemonConnection client) throws IOException {
         List<Integer> perms = new ArrayList<>();
         for (String topic : List.of("a", "b", "c")) {
-            Matcher perm = PERM.matcher(client.request(Request.of(105).with("topic", "t" + number + topic))
-                    .body());
+            Matcher perm = PERM.matcher(
+                    client.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t" + number + topic))
+                            .body());
             if (perm.find()) {
                 assertThat(perm.group(1)).isEqualTo("b" + number);
                 perms.add(Integer.valueOf(perm.group(2)));
@@ -157,7 +162,7 @@ final class StickyWipeKillDaemonTest {
 
         Operator(int number) {
             this.number = number;
-            this.wipeRequest = Request.of(205).with("brokerName", "b" + number);
+            this.wipeRequest = Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b" + number);
         }
 
         void wipeAndAdd(int port) throws IOException {
@@ -166,7 +171,9 @@ final class StickyWipeKillDaemonTest {
                 while (true) {
                     boolean wipe = !wiped;
                     pending = Optional.of(wipe);
-                    Request request = wipe ? wipeRequest : Request.of(327).with("brokerName", "b" + number);
+                    Request request = wipe
+                            ? wipeRequest
+                            : Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b" + number);
                     assertThat(peer.request(request).code()).isZero();
                     wiped = wipe;
                     pending = Optional.empty();
@@ -195,7 +202,7 @@ final class StickyWipeKillDaemonTest {
                                 || pending.filter(a -> a == observed).isPresent())
                         .as("wiped " + observed + ", acknowledged " + wiped + ", pending " + pending)
                         .isTrue();
-                int code = peer.request(Request.of(101)
+                int code = peer.request(Request.of(GET_KV_CONFIG)
                                 .with("namespace", "WRITE_PERM_WIPED")
                                 .with("key", "b" + number))
                         .code();

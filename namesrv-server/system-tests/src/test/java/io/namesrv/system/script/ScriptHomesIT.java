@@ -1,5 +1,7 @@
 package io.namesrv.system.script;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.server.support.DaemonConnection;
@@ -47,7 +49,8 @@ final class ScriptHomesIT {
                 scripts.with("ROCKETMQ_HOME", apaches.toString()).start("sh", "mqnamesrv")) {
             int port = daemon.awaitStarted();
             try (DaemonConnection peer = new DaemonConnection(port)) {
-                assertThat(peer.request(Request.of(319)).body()).contains("\nrocketmqHome=" + apaches + "\n");
+                assertThat(peer.request(Request.of(GET_NAMESRV_CONFIG)).body())
+                        .contains("\nrocketmqHome=" + apaches + "\n");
             }
             daemon.terminate();
 
@@ -90,12 +93,13 @@ final class ScriptHomesIT {
         try (DaemonProcess daemon = scripts.start(asUnknownUser("sh", "mqnamesrv", "-c", "../conf/namesrv.p"))) {
             int port = daemon.awaitStarted();
             try (DaemonConnection peer = new DaemonConnection(port)) {
-                assertThat(peer.request(Request.of(318).body("orderMessageEnable=true")))
+                assertThat(peer.request(Request.of(UPDATE_NAMESRV_CONFIG).body("orderMessageEnable=true")))
                         .isEqualTo(Reply.error(
                                 1,
                                 "the settings could not be saved, nothing was changed: cannot write ../conf/namesrv.p:"
                                         + " permission denied"));
-                assertThat(peer.request(Request.of(319)).body()).contains("\norderMessageEnable=false\n");
+                assertThat(peer.request(Request.of(GET_NAMESRV_CONFIG)).body())
+                        .contains("\norderMessageEnable=false\n");
             }
             daemon.terminate();
 

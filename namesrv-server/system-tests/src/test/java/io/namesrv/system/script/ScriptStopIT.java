@@ -1,5 +1,6 @@
 package io.namesrv.system.script;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.server.support.DaemonConnection;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what stops the daemon and what does not: mqshutdown, signals and probes. */
 final class ScriptStopIT {
-    private static final Request CLUSTERS = Request.of(106);
+    private static final Request CLUSTERS = Request.of(GET_BROKER_CLUSTER_INFO);
 
     @TempDir
     private Path home;
