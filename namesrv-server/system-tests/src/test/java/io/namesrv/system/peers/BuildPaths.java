@@ -40,7 +40,8 @@ public final class BuildPaths {
     private static Path property(String name) {
         String value = System.getProperty(name);
         if (value == null) {
-            throw new IllegalStateException("no system property " + name + "; run this test with mvn verify");
+            throw new IllegalStateException(
+                    "no system property " + name + "; run this test with mvn verify -Dit.test=NAME");
         }
         return Path.of(value);
     }

@@ -20,7 +20,8 @@ public final class Distribution {
     public static Path checkout() {
         String checkout = System.getProperty("namesrv.home");
         if (checkout == null) {
-            throw new IllegalStateException("no system property namesrv.home; run this test with mvn verify");
+            throw new IllegalStateException(
+                    "no system property namesrv.home; run this test with mvn verify -Dit.test=NAME");
         }
         return Path.of(checkout);
     }
