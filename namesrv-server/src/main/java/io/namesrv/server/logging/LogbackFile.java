@@ -4,10 +4,10 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
-import ch.qos.logback.core.CoreConstants;
 import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.model.Model;
 import ch.qos.logback.core.model.ModelUtil;
+import ch.qos.logback.core.model.processor.AppenderRefModelHandler;
 import ch.qos.logback.core.spi.ConfigurationEvent;
 import ch.qos.logback.core.status.Status;
 import java.io.IOException;
@@ -101,10 +101,10 @@ public final class LogbackFile {
 
     /** Loads the file or its built-in copy, and watches the file. Returns the error from loading the file, if any. */
     Optional<String> load() {
-        Optional<String> error = file == null ? Optional.of("no such file") : configure(file, file);
+        Optional<String> error = file == null ? Optional.of("no such file") : configure(file);
         if (error.isPresent() && configureBuiltIn().isPresent() && file != null) {
             // The log directory is not writable. The start script has already printed a warning.
-            configure(file, file);
+            configure(file);
             error = Optional.empty();
         }
         lastValid = currentModel();
@@ -114,23 +114,16 @@ public final class LogbackFile {
 
     private Optional<String> configureBuiltIn() {
         URL resource = LogbackFile.class.getResource(builtIn);
-        return resource == null ? Optional.of("no built-in " + builtIn) : configure(resource, file);
+        return resource == null ? Optional.of("no built-in " + builtIn) : configure(resource);
     }
 
-    /**
-     * Replaces the configuration.
-     *
-     * @param watched the file whose changes Logback reads
-     * @return the errors in the content
-     */
-    private Optional<String> configure(URL content, @Nullable URL watched) {
+    /** Replaces the configuration, and returns the errors in the content. Logback then watches {@link #file}. */
+    private Optional<String> configure(URL content) {
         context.reset();
         context.getStatusManager().clear();
-        JoranConfigurator configurator = new JoranConfigurator();
-        configurator.setContext(context);
-        configurator.setTopURL(watched);
+
         try (InputStream in = content.openStream()) {
-            configurator.doConfigure(in);
+            configurator().doConfigure(in);
         } catch (IOException e) {
             return Optional.of(e.toString());
         } catch (JoranException | IllegalStateException ignored) {
@@ -154,11 +147,19 @@ public final class LogbackFile {
      * method treats the warning as an error because the mistake disables a log.
      */
     private static boolean isError(Status status) {
-        return status.getLevel() == Status.ERROR || status.getMessage().contains("could not be found");
+        return status.getLevel() == Status.ERROR
+                || (status.getLevel() == Status.WARN && status.getOrigin() instanceof AppenderRefModelHandler);
     }
 
     private @Nullable Model currentModel() {
-        return (Model) context.getObject(CoreConstants.SAFE_JORAN_CONFIGURATION);
+        return configurator().recallSafeConfiguration();
+    }
+
+    private JoranConfigurator configurator() {
+        JoranConfigurator configurator = new JoranConfigurator();
+        configurator.setContext(context);
+        configurator.setTopURL(file);
+        return configurator;
     }
 
     private void onEvent(ConfigurationEvent event) {
@@ -206,9 +207,7 @@ public final class LogbackFile {
 
     private void restore(Model model) {
         context.reset();
-        JoranConfigurator configurator = new JoranConfigurator();
-        configurator.setContext(context);
-        configurator.setTopURL(file);
+        JoranConfigurator configurator = configurator();
         ModelUtil.resetForReuse(model);
         configurator.processModel(model);
         configurator.registerSafeConfiguration(model);
