@@ -121,8 +121,7 @@ final class LoadConnection extends ByteToMessageDecoder {
         Slot slot = slots[Math.min(number, slots.length - 1)];
         Requests requests = slot.requests;
         if (requests == null || slot.opaque != response.opaque() || !response.isResponse()) {
-            throw new IOException(
-                    "the frame with opaque " + response.opaque() + " is no response to a pending request");
+            throw new IOException("the frame with opaque " + response.opaque() + " does not match a pending request");
         }
         slot.requests = null;
         freeSlots[freeCount++] = number;

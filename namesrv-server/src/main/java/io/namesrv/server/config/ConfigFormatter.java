@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Formats the settings for operators. */
-public final class ConfigValues {
+public final class ConfigFormatter {
     private static final Pattern SECRET_NAME = Pattern.compile("password|passwd|secret|token|accesskey");
 
     private final NamesrvConfig config;
 
-    ConfigValues(NamesrvConfig config) {
+    ConfigFormatter(NamesrvConfig config) {
         this.config = config;
     }
 

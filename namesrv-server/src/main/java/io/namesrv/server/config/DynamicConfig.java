@@ -80,8 +80,8 @@ public final class DynamicConfig implements AutoCloseable {
     }
 
     /** Returns the current settings with their sources, for display. */
-    public ConfigValues configValues() {
-        return new ConfigValues(current);
+    public ConfigFormatter configValues() {
+        return new ConfigFormatter(current);
     }
 
     /**

@@ -37,7 +37,7 @@ final class EntryChecker {
             inXmlComment &= !entry.line().contains(XML_COMMENT_END);
         }
         if (!text.isEmpty()) {
-            problems.warning("text that is no setting, in " + text.size()
+            problems.warning("text that is not a setting, in " + text.size()
                     + " lines (expected: KEY=VALUE, or # before a comment), from "
                     + file.atLine(text.get(0).lineNumber()).location());
         }

@@ -16,7 +16,7 @@ public record LoadedConfig(NamesrvConfig config, Optional<Path> file, List<Strin
     }
 
     /** Returns the settings for display. */
-    public ConfigValues configValues() {
-        return new ConfigValues(config);
+    public ConfigFormatter configValues() {
+        return new ConfigFormatter(config);
     }
 }

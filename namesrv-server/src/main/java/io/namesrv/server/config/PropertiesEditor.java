@@ -51,7 +51,7 @@ final class PropertiesEditor {
     /** An escape sequence. Group 1 is only {@code u} if the four hexadecimal digits are missing. */
     private static final Pattern ESCAPE = Pattern.compile("\\\\(u(?:[0-9A-Fa-f]{4})?|.)", Pattern.DOTALL);
 
-    /** The key of a line that is no comment. */
+    /** The key of a line that is not a comment. */
     private static final Pattern KEY = Pattern.compile("^[ \t\f]*([^ \t\f=:#!][^ \t\f=:]*)");
 
     private PropertiesEditor() {}

@@ -33,7 +33,7 @@ final class ValueText {
         }
         if (anyCharacter) {
             throw new ConfigException(
-                    "a comment needs a line of its own; if this is no comment, put the value in double quotes");
+                    "a comment needs a line of its own; if this is not a comment, put the value in double quotes");
         }
         return strip(unquote(strip(value.substring(0, comment.start()))));
     }

@@ -44,7 +44,7 @@ final class LoadTest {
         String broker = "b-0 at {0=127.1.0.0:9}";
         String queues = ", b-0 perm=6 read=8 write=8";
         String route = "the route of b-000000 has [%s] (expected: [" + broker + queues + "])";
-        String stray = "the frame with opaque %s is no response to a pending request";
+        String stray = "the frame with opaque %s does not match a pending request";
         return Stream.of(
                 wrong(response(ROUTE.replace(":9", ":8")), route.formatted("b-0 at {0=127.1.0.0:8}" + queues)),
                 wrong(response(ROUTE.replace(":6", ":0")), route.formatted(broker + ", b-0 perm=0 read=8 write=8")),

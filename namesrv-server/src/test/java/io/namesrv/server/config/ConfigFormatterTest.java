@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ConfigValuesTest {
+class ConfigFormatterTest {
     @TempDir
     Path home;
 
@@ -31,7 +31,7 @@ class ConfigValuesTest {
 
     @Test
     void text_contains_unknown_keys_and_can_be_parsed_again() throws Exception {
-        ConfigValues configValues = loaded(
+        ConfigFormatter configValues = loaded(
                         home, "a\\ b\\:c= C:\\\\x\\n", "z=名", "orderMessageEnable=TRUE", "productEnvName=\\ x")
                 .configValues();
 
@@ -46,7 +46,7 @@ class ConfigValuesTest {
 
     @Test
     void text_contains_the_actual_port() throws Exception {
-        ConfigValues configValues = loaded(home, "listenPort=0").configValues();
+        ConfigFormatter configValues = loaded(home, "listenPort=0").configValues();
 
         assertThat(configValues.text(40_001)).contains("\nlistenPort=40001\n").doesNotContain("listenPort=0\n");
         assertThat(configValues.text()).contains("\nlistenPort=0\n");
@@ -54,7 +54,8 @@ class ConfigValuesTest {
 
     @Test
     void passwords_of_other_programs_are_hidden() throws Exception {
-        ConfigValues configValues = loaded(home, "store.keyPassword=hunter2", "adminToken=hunter2", "accessKey=hunter2")
+        ConfigFormatter configValues = loaded(
+                        home, "store.keyPassword=hunter2", "adminToken=hunter2", "accessKey=hunter2")
                 .configValues();
 
         assertThat(configValues.text())
@@ -73,7 +74,7 @@ class ConfigValuesTest {
 
     @Test
     void text_with_sources_has_a_comment_above_each_value() throws Exception {
-        ConfigValues configValues =
+        ConfigFormatter configValues =
                 loaded(home, "listenPort=1", "clientWorkerThreads=4").configValues();
 
         String text = configValues.textWithSources();

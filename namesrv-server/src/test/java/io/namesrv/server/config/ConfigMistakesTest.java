@@ -306,8 +306,8 @@ final class ConfigMistakesTest {
                 "listenPort = 7");
 
         assertThat(loaded.warnings())
-                .containsExactly(
-                        "text that is no setting, in 5 lines (expected: KEY=VALUE, or # before a comment)" + from(1));
+                .containsExactly("text that is not a setting, in 5 lines (expected: KEY=VALUE, or # before a comment)"
+                        + from(1));
         assertThat(loaded.config().get(ConfigKeys.LISTEN_PORT)).isEqualTo(7);
     }
 

@@ -51,7 +51,7 @@ class MemoryBudgetTest {
 
     @Test
     void default_limits_that_depend_on_the_memory_do_not_count_as_changed() throws Exception {
-        ConfigValues configValues =
+        ConfigFormatter configValues =
                 MemoryBudget.fit(loaded(home), 512 * MIB, 512 * MIB).loaded().configValues();
 
         assertThat(configValues.changed()).noneMatch(line -> line.contains("Max="));

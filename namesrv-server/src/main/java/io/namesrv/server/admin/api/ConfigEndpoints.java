@@ -5,7 +5,7 @@ import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
-import io.namesrv.server.config.ConfigValues;
+import io.namesrv.server.config.ConfigFormatter;
 import io.namesrv.server.config.DynamicConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class ConfigEndpoints {
     }
 
     private AdminResponse listSettings(AdminRequest request) throws AdminException {
-        List<ConfigValues.SettingInfo> settings = config.configValues().all().stream()
+        List<ConfigFormatter.SettingInfo> settings = config.configValues().all().stream()
                 .filter(setting -> Pagination.matches(request, setting.key(), setting.doc()))
                 .toList();
         return Pagination.page(request, settings, ConfigEndpoints::toJson);
@@ -44,7 +44,7 @@ public final class ConfigEndpoints {
                         "setting_not_found", "setting not found", "see /api/v1/config for all settings"));
     }
 
-    private static Map<String, Object> toJson(ConfigValues.SettingInfo setting) {
+    private static Map<String, Object> toJson(ConfigFormatter.SettingInfo setting) {
         Map<String, Object> item = new LinkedHashMap<>();
         item.put("key", setting.key());
         item.put("value", setting.value());

@@ -5,11 +5,11 @@ import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.config.ConfigFormatter;
 import io.namesrv.server.config.ConfigUpdateResult;
 import io.namesrv.server.config.ConfigUpdateResult.Applied;
 import io.namesrv.server.config.ConfigUpdateResult.Failed;
 import io.namesrv.server.config.ConfigUpdateResult.Forbidden;
-import io.namesrv.server.config.ConfigValues;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
@@ -86,13 +86,13 @@ public final class NamesrvConfigProcessor {
         return CompletableFuture.supplyAsync(
                 () -> {
                     // This executor makes all changes, so the values cannot change in between.
-                    ConfigValues previous = config.configValues();
+                    ConfigFormatter previous = config.configValues();
                     return respond(previous, change.apply(config), peer);
                 },
                 fileWriter);
     }
 
-    private RemotingCommand respond(ConfigValues previous, ConfigUpdateResult update, String peer) {
+    private RemotingCommand respond(ConfigFormatter previous, ConfigUpdateResult update, String peer) {
         if (update instanceof Applied applied) {
             applied.changed().forEach((key, value) -> {
                 String previousValue = previous.displayValue(key);
