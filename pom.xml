@@ -515,7 +515,9 @@
         </plugins>
       </build>
     </profile>
-    <!-- -Dit.test=NAME runs only the selected system tests. -->
+    <!-- Adds only the system tests. -->
+<profile><id>system</id><modules><module>namesrv-server/system-tests</module></modules></profile>
+<!-- -Dit.test=NAME runs only the selected system tests. -->
     <profile>
       <id>selected-system-tests</id>
       <activation>
