@@ -36,13 +36,8 @@ final class PackedJarsIT {
 
     @Test
     void sbom_lists_every_jar_with_its_hash_and_no_other() throws Exception {
-        Map<String, String> packed = packedJars();
-        // The SBOM describes this jar as its subject, without a hash.
-        String server = fileName(sbom.getJSONObject("metadata").getJSONObject("component"));
-
-        assertThat(packed.remove(server)).isNotNull();
         assertThat(components().stream().collect(Collectors.toMap(PackedJarsIT::fileName, PackedJarsIT::sha256)))
-                .isEqualTo(packed);
+                .isEqualTo(packedJars());
     }
 
     @Test
