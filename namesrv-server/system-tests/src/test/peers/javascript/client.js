@@ -1,20 +1,13 @@
-'use strict';
-
 // Sends messages to a topic and receives them, with only the name server address configured:
 // node client.js NAMESRV TOPIC COUNT
 
-const { Consumer, Message, Producer } = require('ali-ons');
+const {Consumer, Message, Producer} = require('ali-ons');
 
 const DEADLINE_MILLIS = 60000;
 
 /** The HTTP client and the access key are required, but only used in Aliyun's cloud. */
 function options(namesrv) {
-  return {
-    nameSrv: namesrv,
-    httpclient: {},
-    accessKeyId: 'none',
-    accessKeySecret: 'none',
-  };
+  return {nameSrv: namesrv, httpclient: {}, accessKeyId: 'none', accessKeySecret: 'none'};
 }
 
 async function until(condition) {
@@ -28,17 +21,16 @@ async function main(namesrv, topic, count) {
   const sent = new Set();
   const received = new Set();
 
-  const consumer = new Consumer(Object.assign(options(namesrv), {
-    consumerGroup: 'javascript_consumer',
-    rebalanceInterval: 1000,
-  }));
+  const consumer = new Consumer(
+    Object.assign(options(namesrv), {consumerGroup: 'javascript_consumer', rebalanceInterval: 1000}),
+  );
   consumer.on('error', error => console.log(error));
   consumer.subscribe(topic, '*', async message => {
     received.add(message.body.toString());
   });
   await consumer.ready();
 
-  const producer = new Producer(Object.assign(options(namesrv), { producerGroup: 'javascript_producer' }));
+  const producer = new Producer(Object.assign(options(namesrv), {producerGroup: 'javascript_producer'}));
   producer.on('error', error => console.log(error));
   await producer.ready();
   for (let i = 0; i < count; i++) {

@@ -64,7 +64,7 @@ class ConsoleTextsTest {
     }
 
     private static Map<String, String> translations() throws IOException {
-        return Pattern.compile("'(.*)': '(.+)',")
+        return Pattern.compile("'(.*)':\\s+'(.+)',")
                 .matcher(Files.readString(CONSOLE.resolve("chinese.js")))
                 .results()
                 .collect(Collectors.toMap(entry -> entry.group(1), entry -> entry.group(2)));

@@ -8,13 +8,21 @@ const TIMEOUT_MILLIS = 3500;
 const RETRY_MILLIS = [500, 1000, 2000, 4000, 8000];
 
 export const stream = new EventTarget();
-let lastData = 0, lastEventId = 0, retries = 0, request = null, retryTimer = 0, hiddenTimer = 0;
+let lastData = 0;
+let lastEventId = 0;
+let retries = 0;
+let request = null;
+let retryTimer = 0;
+let hiddenTimer = 0;
 
 /**
- * The state of the stream; `since` is the time of the last data before it was lost. Uses Date.now() because performance.now()
- * stops while the computer sleeps.
+ * The state of the stream; `since` is the time of the last data before it was lost. Uses Date.now() because
+ * performance.now() stops while the computer sleeps.
  */
 export const connection = {live: false, since: 0, retryAt: 0, status: null, error: '', paused: false};
+
+/** The address of this name server for a command line. */
+export const namesrvAddr = () => `${location.hostname}:${connection.status?.port ?? 9876}`;
 
 const token = () => sessionStorage.getItem('token');
 
@@ -24,11 +32,13 @@ export function setToken(text) {
   connect();
 }
 
-const send = (path, signal) => fetch(path, {headers: token() ? {Authorization: `Bearer ${token()}`} : {}, signal, cache: 'no-store'});
+const send = (path, signal) =>
+  fetch(path, {headers: token() ? {Authorization: `Bearer ${token()}`} : {}, signal, cache: 'no-store'});
 
 /** Returns the JSON body, or throws an error with the status and the hint of the API. */
 async function parse(response) {
-  const {status} = response, body = await response.json();
+  const {status} = response;
+  const body = await response.json();
   if (!body.error) return body;
   if (status === 401) dispatch('token', Boolean(token()));
   throw Object.assign(new Error(body.error.message), {status, hint: body.error.hint});
@@ -42,7 +52,8 @@ function dispatch(type, detail) {
 }
 
 function receive(block) {
-  let type = 'message', data = '';
+  let type = 'message';
+  let data = '';
   for (const line of block.split('\n')) {
     const [, field, value] = /^(\w*): ?(.*)$/.exec(line) ?? [];
     if (field === 'event') type = value;
@@ -57,7 +68,8 @@ function receive(block) {
     connection.status = detail;
     setLive(true);
     // Routes are served differently in the new phase, and no event reports that.
-    if (previous && (previous.phase !== detail.phase || !previous.serviceWaitMs !== !detail.serviceWaitMs)) dispatch('reload');
+    if (previous && (previous.phase !== detail.phase || !previous.serviceWaitMs !== !detail.serviceWaitMs))
+      dispatch('reload');
   }
   dispatch(type, detail);
 }
@@ -75,7 +87,8 @@ function setLive(live) {
 export async function connect() {
   clearTimeout(retryTimer);
   request?.abort();
-  const own = request = new AbortController();
+  const own = new AbortController();
+  request = own;
   lastData = Date.now();
   connection.paused = false;
   let error = null;
@@ -84,7 +97,7 @@ export async function connect() {
     if (!response.ok) await parse(response);
     const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
     retries = 0;
-    for (let text = ''; ;) {
+    for (let text = ''; ; ) {
       const {value, done} = await reader.read();
       if (done) break;
       const blocks = (text + value).split('\n\n');
@@ -107,7 +120,8 @@ function disconnect() {
 function retry(error) {
   disconnect();
   connection.error = error?.status ? `: ${error.message} (${error.hint})` : '';
-  if (error?.status === 401) return; // setToken() reconnects; the server logs each attempt without a token as denied access
+  // setToken() reconnects; the server logs each attempt without a token as denied access.
+  if (error?.status === 401) return;
   const delay = RETRY_MILLIS[Math.min(retries++, RETRY_MILLIS.length - 1)];
   connection.retryAt = Date.now() + delay;
   retryTimer = setTimeout(connect, delay);
@@ -118,8 +132,8 @@ function pause() {
   connection.paused = true;
 }
 
-// A browser opens six connections per server for all tabs. A hidden page therefore closes its stream after a minute, and a
-// page in the back/forward cache closes it at once.
+// A browser opens six connections per server for all tabs. A hidden page therefore closes its stream after a minute,
+// and a page in the back/forward cache closes it at once.
 document.addEventListener('visibilitychange', () => {
   clearTimeout(hiddenTimer);
   if (document.hidden) hiddenTimer = setTimeout(pause, 60_000);

@@ -1,29 +1,59 @@
 // The frame of the console: navigation, connection status, token dialog and page changes.
-import {h, render, number, duration, button} from './dom.js';
-import {t, language, otherLanguage, switchLanguage} from './language.js';
-import {stream, connection, connect, get, setToken} from './api.js';
-import {overview} from './overview.js';
-import {brokers} from './brokers.js';
-import {broker} from './broker.js';
-import {topics} from './topics.js';
-import {topic} from './topic.js';
-import {connections} from './connections.js';
-import {events} from './events.js';
-import {config} from './config.js';
-import {health} from './health.js';
-import {compare} from './compare.js';
-import {checks} from './checks.js';
-import {impact} from './impact.js';
 
-const PAGES = {__proto__: null, '': overview, brokers, broker, topics, topic, connections, events, checks, impact, compare, config, health};
-const NAV = {'': t`Overview`, brokers: t`Brokers`, topics: t`Topics`, connections: t`Connections`, events: t`Events`, checks: t`Checks`, compare: t`Compare`, config: t`Configuration`, health: t`Health`};
+import {connect, connection, get, setToken, stream} from './api.js';
+import {broker} from './broker.js';
+import {brokers} from './brokers.js';
+import {checks} from './checks.js';
+import {compare} from './compare.js';
+import {config} from './config.js';
+import {connections} from './connections.js';
+import {button, duration, h, number, render} from './dom.js';
+import {events} from './events.js';
+import {health} from './health.js';
+import {impact} from './impact.js';
+import {language, otherLanguage, switchLanguage, t} from './language.js';
+import {overview} from './overview.js';
+import {topic} from './topic.js';
+import {topics} from './topics.js';
+
+const PAGES = {
+  __proto__: null,
+  '': overview,
+  brokers,
+  broker,
+  topics,
+  topic,
+  connections,
+  events,
+  checks,
+  impact,
+  compare,
+  config,
+  health,
+};
+const NAV = {
+  '': t`Overview`,
+  brokers: t`Brokers`,
+  topics: t`Topics`,
+  connections: t`Connections`,
+  events: t`Events`,
+  checks: t`Checks`,
+  compare: t`Compare`,
+  config: t`Configuration`,
+  health: t`Health`,
+};
 /** Previous names of pages, for bookmarks. */
 const ALIASES = {__proto__: null, clients: 'connections', divergence: 'compare'};
 
 /** A page reloads at most once a second, and after an event not before the server's cached lists contain the change. */
-const RELOAD_MILLIS = 1000, CACHE_MILLIS = 300, RETRY_MILLIS = 5000;
+const RELOAD_MILLIS = 1000;
+const CACHE_MILLIS = 300;
+const RETRY_MILLIS = 5000;
 
-const [main, notice, nav, server] = ['#main', '#notice', 'nav', '#server'].map(selector => document.querySelector(selector));
+const main = document.querySelector('#main');
+const notice = document.querySelector('#notice');
+const nav = document.querySelector('nav');
+const server = document.querySelector('#server');
 let current = null;
 /** The selector of the element that gets the focus when the page is rendered. */
 let focusTarget = null;
@@ -45,7 +75,7 @@ class Page {
   render(heading, ...content) {
     if (this.#closed.signal.aborted) return;
     const {activeElement} = document; // loses the focus when it is moved
-    render(main, h('h1', {tabindex: -1, 'aria-live': 'polite'}, heading), ...content);
+    render(main, h.h1({tabindex: -1, 'aria-live': 'polite'}, heading), ...content);
     updateTitle();
     let target = focusTarget ? main.querySelector(focusTarget) : activeElement;
     if (!target?.isConnected) target = main.firstChild;
@@ -68,17 +98,21 @@ class Page {
   }
 
   /**
-   * Loads and draws data, and again after relevant events and reconnects. If loading fails, the previous data stays, greyed
-   * out. A rejected request shows its error and the controls that can correct it. Returns a function that loads immediately.
+   * Loads and draws data, and again after relevant events and reconnects. If loading fails, the previous data stays,
+   * greyed out. A rejected request shows its error and the controls that can correct it. Returns a function that loads
+   * immediately.
    */
   watch(path, draw, isRelevant = () => false, controls = () => null) {
-    let request = null, timer = 0, loadedAt = 0;
+    let request = null;
+    let timer = 0;
+    let loadedAt = 0;
     const load = async () => {
       clearTimeout(timer);
       timer = 0;
       loadedAt = performance.now();
       request?.abort();
-      const own = request = new AbortController();
+      const own = new AbortController();
+      request = own;
       this.#closed.signal.addEventListener('abort', () => own.abort(), {signal: own.signal});
       const result = await get(path(), own.signal).catch(e => e);
       if (own.signal.aborted) return;
@@ -86,9 +120,13 @@ class Page {
       main.classList.toggle('outdated', failed);
       if (failed) timer = setTimeout(load, RETRY_MILLIS);
       if (!(result instanceof Error)) draw(result);
-      else if (result.status && result.status !== 401 && !(failed && main.querySelector('h1'))) this.render(result.message, controls(), h('p', null, result.hint));
+      else if (result.status && result.status !== 401 && !(failed && main.querySelector('h1'))) {
+        this.render(result.message, controls(), h.p(result.hint));
+      }
     };
-    const loadSoon = () => timer ||= setTimeout(load, Math.max(CACHE_MILLIS, loadedAt + RELOAD_MILLIS - performance.now()));
+    const loadSoon = () => {
+      timer ||= setTimeout(load, Math.max(CACHE_MILLIS, loadedAt + RELOAD_MILLIS - performance.now()));
+    };
     this.#closed.signal.addEventListener('abort', () => clearTimeout(timer));
     this.on('event', event => isRelevant(event) && loadSoon());
     this.on('gap', loadSoon);
@@ -105,7 +143,8 @@ class Page {
     }
     const query = this.query.toString();
     this.#queryChanged();
-    history.replaceState(null, '', location.hash.split('?')[0] + (query && `?${query}`)); // last: browsers limit its rate
+    // This call is last because browsers limit its rate.
+    history.replaceState(null, '', location.hash.split('?')[0] + (query && `?${query}`));
   }
 
   onQueryChange(listener) {
@@ -123,23 +162,27 @@ class Page {
 
   /** A list that sets a query parameter. */
   select(label, name, options) {
-    return h('label', null, `${label} `, h('select', {onchange: event => this.setQuery({[name]: event.target.value})},
-      Object.entries(options).map(([value, text]) => h('option', {value, selected: value === this.param(name)}, text))));
+    const option = ([value, text]) => h.option({value, selected: value === this.param(name)}, text);
+    const onchange = event => this.setQuery({[name]: event.target.value});
+    return h.label(`${label} `, h.select({onchange}, Object.entries(options).map(option)));
   }
 
   /** The search field, followed by other filters. */
   filters(...others) {
-    return h('form', {class: 'filters', role: 'search', onsubmit: event => event.preventDefault()},
-      h('label', null, t`Filter `, h('input', {type: 'search', value: this.param('q'), oninput: event => this.setQuery({q: event.target.value, from: ''})})),
-      ...others);
+    const oninput = event => this.setQuery({q: event.target.value, from: ''});
+    const search = h.label(t`Filter `, h.input({type: 'search', value: this.param('q'), oninput}));
+    return h.form({class: 'filters', role: 'search', onsubmit: event => event.preventDefault()}, search, others);
   }
 }
 
 /** The name server's host and port. Through an SSH tunnel the address bar shows only localhost. */
-const serverName = () => `${connection.status?.host ?? location.hostname}${connection.status ? `:${connection.status.port}` : ''}`;
+const serverName = () =>
+  `${connection.status?.host ?? location.hostname}${connection.status ? `:${connection.status.port}` : ''}`;
 
 function updateTitle() {
-  document.title = `${connection.live ? main.querySelector('h1')?.textContent ?? '' : connection.paused ? t`Paused` : t`No data`} · ${serverName()}`;
+  const heading = main.querySelector('h1')?.textContent ?? '';
+  const offline = connection.paused ? t`Paused` : t`No data`;
+  document.title = `${connection.live ? heading : offline} · ${serverName()}`;
 }
 
 function decode(text) {
@@ -150,7 +193,7 @@ function decode(text) {
   }
 }
 
-const overviewLink = () => h('a', {href: '#/'}, t`overview`);
+const overviewLink = () => h.a({href: '#/'}, t`overview`);
 
 /** Opens the page that the address names. */
 function openPage() {
@@ -161,30 +204,36 @@ function openPage() {
   current?.close();
   if (current) focusTarget ??= 'h1';
   current = new Page(names, new URLSearchParams(query));
-  render(nav, Object.entries(NAV).map(([page, text]) => h('a', {href: `#/${page}`, 'aria-current': page === selected && 'page'}, text)));
-  main.replaceChildren(h('p', {class: 'muted', role: 'status'}, t`Loading…`));
+  const link = ([page, text]) => h.a({href: `#/${page}`, 'aria-current': page === selected && 'page'}, text);
+  render(nav, Object.entries(NAV).map(link));
+  main.replaceChildren(h.p({class: 'muted', role: 'status'}, t`Loading…`));
   main.className = '';
   if (PAGES[name]) PAGES[name](current);
-  else current.render(t`Page not found`, h('p', null, t`Go to the ${overviewLink()}.`));
+  else current.render(t`Page not found`, h.p(t`Go to the ${overviewLink()}.`));
   scrollTo(0, 0);
 }
 
 /** Text that changes every second, hidden from screen readers, which would read it every time. */
-const silent = text => h('span', {'aria-hidden': true}, text);
+const silent = text => h.span({'aria-hidden': true}, text);
 
 /** Shows a notice if the server is not ready or the data is outdated. */
 function updateNotice() {
   document.body.classList.toggle('offline', !connection.live);
   updateTitle();
-  const now = Date.now(), {status} = connection;
+  const now = Date.now();
+  const {status} = connection;
   if (!connection.live) {
     const age = silent(connection.since ? t` for ${duration(now - connection.since)}` : '');
-    return render(notice, t`No data from the server${age}${connection.error}. The data is outdated. `,
+    return render(
+      notice,
+      t`No data from the server${age}${connection.error}. The data is outdated. `,
       silent(connection.retryAt > now ? t`Retrying in ${duration(connection.retryAt - now + 999)}. ` : ''),
-      button(t`Retry now`, connect));
+      button(t`Retry now`, connect),
+    );
   }
   const {loading} = status;
-  const progress = loading && (loading.total ? t`${number(loading.done)} of ${number(loading.total)}` : number(loading.done));
+  const progress =
+    loading && (loading.total ? t`${number(loading.done)} of ${number(loading.total)}` : number(loading.done));
   const remaining = silent(t` for another ${duration(status.serviceWaitMs)}`);
   const texts = {
     starting: t`The server is starting.`,
@@ -192,22 +241,28 @@ function updateNotice() {
     stopping: t`The server is stopping.`,
     ready: status.serviceWaitMs > 0 && t`Route queries are rejected${remaining} (needWaitForService).`,
   };
-  render(notice, texts[status.phase], loading?.total && h('progress', {max: loading.total, value: loading.done, 'aria-label': t`Loading`}));
+  const bar = loading?.total && h.progress({max: loading.total, value: loading.done, 'aria-label': t`Loading`});
+  render(notice, texts[status.phase], bar);
 }
 
 function showTokenDialog(rejected) {
   if (document.querySelector('dialog')) return;
-  const input = h('input', {type: 'password', autocomplete: 'off', required: true});
-  const dialog = h('dialog', {'aria-labelledby': 'token', onclose: () => dialog.remove()}, h('form', {
-    onsubmit: event => {
-      event.preventDefault();
-      dialog.close();
-      setToken(input.value);
-      openPage();
-    },
-  }, h('h2', {id: 'token'}, t`Token required`), h('p', null, t`Enter the value of this setting of the name server.`),
-  rejected && h('p', null, t`Invalid token.`),
-  h('label', null, 'adminToken ', input), h('button', null, t`Sign in`)));
+  const input = h.input({type: 'password', autocomplete: 'off', required: true});
+  const onsubmit = event => {
+    event.preventDefault();
+    dialog.close();
+    setToken(input.value);
+    openPage();
+  };
+  const form = h.form(
+    {onsubmit},
+    h.h2({id: 'token'}, t`Token required`),
+    h.p(t`Enter the value of this setting of the name server.`),
+    rejected && h.p(t`Invalid token.`),
+    h.label('adminToken ', input),
+    h.button(t`Sign in`),
+  );
+  const dialog = h.dialog({'aria-labelledby': 'token', onclose: () => dialog.remove()}, form);
   document.body.append(dialog);
   dialog.showModal();
 }

@@ -1,11 +1,42 @@
-import {h, number, time, duration, badge, button, table, topicLink, url} from './dom.js';
-import {t} from './language.js';
-import {updateBars, setBrokers, heartbeat, legend} from './heartbeat.js';
+import {badge, button, duration, h, nameText, table, time, topicLink, url, withSize} from './dom.js';
 import {eventTable, folded} from './events.js';
+import {heartbeat, legend, setBrokers, updateBars} from './heartbeat.js';
+import {t} from './language.js';
 
 const TOPICS_MAX = 200;
 
-const impactButton = (text, broker) => button(text, () => location.hash = url('impact', broker));
+const impactButton = (text, broker) => button(text, () => location.assign(url('impact', broker)));
+
+function memberDetails(name, {members, topics}) {
+  const hasMasterAndSlave = members.length > 1 && members.some(member => member.id === 0);
+  const readOnly = topics.length > 0 && !members[0].writable;
+  return [
+    legend(),
+    table(t`Brokers`, members, member => member.id, [
+      [t`Broker`, member => `${member.id} ${member.role}`],
+      [t`Timeout`, member => duration(member.timeoutMs), 'n'],
+      [t`Config version`, member => `${member.dataVersion.counter}`, 'n'],
+      [t`Changed at`, member => time(member.dataVersion.timestamp)],
+      [t`HA address`, member => member.haAddr ?? t`none`],
+      [t`Zone`, member => member.zone ?? t`none`],
+    ]),
+    readOnly && h.p(badge('warn', t`Read-only`), t` Clients cannot send to this group.`),
+    h.p(
+      {class: 'toggle'},
+      impactButton(t`Impact of losing the group`, name),
+      hasMasterAndSlave && impactButton(t`Impact of losing the master`, `${name}/0`),
+    ),
+  ];
+}
+
+function topicList(name, topics) {
+  const items = topics.slice(0, TOPICS_MAX).map(topic => h.li({'data-key': `topic ${topic}`}, topicLink(topic)));
+  return [
+    h.h2(withSize(t`Topics`, topics.length)),
+    h.ul({class: 'names'}, items),
+    topics.length > 0 && h.p(h.a({href: `${url('topics')}?broker=${encodeURIComponent(name)}`}, t`Search topics`)),
+  ];
+}
 
 /** A broker group: its members, topics and events. */
 export function broker(page) {
@@ -13,30 +44,24 @@ export function broker(page) {
   let group = null;
   const draw = () => {
     if (!group) return;
-    const {members, topics} = group;
-    page.render(name,
-      group.cluster === null ? h('p', null, badge('error', t`Offline`), t` No broker of this group is registered.`)
-        : h('p', null, t`Broker group in cluster `, h('span', {class: 'name'}, group.cluster)),
-      h('ul', {class: 'detailed'}, members.map(member => heartbeat(member, true))),
-      members.length > 0 && legend(),
-      members.length > 0 && table(t`Brokers`, [t`Broker`, [t`Timeout`, 'n'], [t`Config version`, 'n'], t`Changed at`, t`HA address`, t`Zone`],
-        members.map(member => ({key: `${member.id}`, cells: [
-          `${member.id} ${member.role}`, duration(member.timeoutMs), `${member.dataVersion.counter}`,
-          time(member.dataVersion.timestamp), member.haAddr ?? t`none`, member.zone ?? t`none`]}))),
-      topics.length > 0 && !members[0].writable && h('p', null, badge('warn', t`Read-only`), t` Clients cannot send to this group.`),
-      members.length > 0 && h('p', {class: 'toggle'}, impactButton(t`Impact of losing the group`, name),
-        members.length > 1 && members.some(member => member.id === 0) && impactButton(t`Impact of losing the master`, `${name}/0`)),
-      h('div', {class: 'split'},
-        h('section', null, members.length > 0 && [h('h2', null, t`Topics`, ' ', h('small', null, number(topics.length))),
-          h('ul', {class: 'names'}, topics.slice(0, TOPICS_MAX).map(topic => h('li', {'data-key': `topic ${topic}`}, topicLink(topic)))),
-          topics.length > 0 && h('p', null, h('a', {href: `${url('topics')}?broker=${encodeURIComponent(name)}`}, t`Search topics`))]),
-        h('section', null, h('h2', null, t`Recent events`),
-          eventTable(folded([...group.events].reverse())))));
+    const bars = group.members.map(member => heartbeat(member, true));
+    const events = h.section(h.h2(t`Recent events`), eventTable(folded([...group.events].reverse())));
+    page.render(
+      name,
+      group.cluster === null
+        ? h.p(badge('error', t`Offline`), t` No broker of this group is registered.`)
+        : h.p(t`Broker group in cluster `, nameText(group.cluster)),
+      h.ul({class: 'detailed'}, bars),
+      bars.length > 0 && memberDetails(name, group),
+      h.div({class: 'split'}, h.section(bars.length > 0 && topicList(name, group.topics)), events),
+    );
   };
-  page.watch(() => `brokers/${encodeURIComponent(name)}`, response => {
+  const path = () => `brokers/${encodeURIComponent(name)}`;
+  const update = response => {
     group = response;
     setBrokers(group.members);
     draw();
-  }, event => event.broker === name);
+  };
+  page.watch(path, update, event => event.broker === name);
   page.on('status', () => updateBars() && draw());
 }

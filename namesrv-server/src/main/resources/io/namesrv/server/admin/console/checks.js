@@ -1,4 +1,4 @@
-import {h, number, count, time, badge, table, copyable} from './dom.js';
+import {andMore, badge, copyable, count, h, hint, number, okBadge, table, time} from './dom.js';
 import {t} from './language.js';
 
 const TITLES = {
@@ -14,15 +14,21 @@ const TITLES = {
   limit_nearly_reached: t`Nearly reached limits`,
 };
 
-const title = name => [TITLES[name], ' ', h('code', {class: 'muted'}, name)];
+const title = name => [TITLES[name], ' ', h.code({class: 'muted'}, name)];
 
-const result = ({total, skipped}) => total ? badge('warn', count(total, 'finding'))
-  : skipped ? [badge('muted', t`Skipped`), ` (${skipped})`] : badge('ok', t`OK`);
+function result({total, skipped}) {
+  if (total) return badge('warn', count(total, 'finding'));
+  return skipped ? [badge('muted', t`Skipped`), ` (${skipped})`] : okBadge(true);
+}
 
-const finding = ({object, cause, affected, commands}) => h('li', {class: 'finding', 'data-key': object},
-  h('b', {class: 'name'}, object), `: ${cause}`,
-  affected.length > 0 && h('p', {class: 'muted'}, t`Affected: ${affected.join(', ')}`),
-  commands.length > 0 && h('pre', null, copyable(commands.join('\n'), t`commands for ${object}`)));
+const finding = ({object, cause, affected, commands}) =>
+  h.li(
+    {class: 'finding', 'data-key': object},
+    h.b({class: 'name'}, object),
+    `: ${cause}`,
+    affected.length > 0 && hint(t`Affected: ${affected.join(', ')}`),
+    commands.length > 0 && h.pre(copyable(commands.join('\n'), t`commands for ${object}`)),
+  );
 
 function headline(report) {
   if (report.total) return count(report.total, 'finding');
@@ -30,14 +36,24 @@ function headline(report) {
   return skipped ? t`No findings, ${count(skipped, 'check')} skipped` : t`No findings`;
 }
 
+function findingSection({name, advice, total, findings}) {
+  const list = h.ul(findings.map(finding));
+  return h.section({'data-key': name}, h.h2(title(name)), h.p(advice), list, andMore(total - findings.length));
+}
+
 /** The standing checks, with their findings and the commands that fix them. */
 export function checks(page) {
-  const load = page.watch(() => 'checks', report => page.render(headline(report),
-    table(t`Checks`, [t`Check`, t`Result`, [t`Silenced`, 'n']],
-      report.checks.map(check => ({key: check.name, cells: [title(check.name), result(check), check.silenced > 0 && number(check.silenced)]}))),
-    h('p', {class: 'muted'}, t`Checked at ${time(report.at)}. To accept a finding, add it to the setting checksSilenced.`),
-    report.checks.filter(check => check.total).map(({name, advice, total, findings}) => h('section', {'data-key': name},
-      h('h2', null, title(name)), h('p', null, advice), h('ul', null, findings.map(finding)),
-      total > findings.length && h('p', null, t`and ${number(total - findings.length)} more`)))));
+  const draw = report =>
+    page.render(
+      headline(report),
+      table(t`Checks`, report.checks, check => check.name, [
+        [t`Check`, check => title(check.name)],
+        [t`Result`, result],
+        [t`Silenced`, check => check.silenced > 0 && number(check.silenced), 'n'],
+      ]),
+      hint(t`Checked at ${time(report.at)}. To accept a finding, add it to the setting checksSilenced.`),
+      report.checks.filter(check => check.total).map(findingSection),
+    );
+  const load = page.watch(() => 'checks', draw);
   page.every(5, load);
 }

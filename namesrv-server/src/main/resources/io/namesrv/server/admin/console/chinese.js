@@ -63,7 +63,8 @@ export const CHINESE = {
   'OK': '正常',
   'Failed': '异常',
   'All': '全部',
-  'Message counts and consumer lag are stored on the brokers. To see them, use RocketMQ Dashboard or mqadmin.': '消息量和消费堆积保存在 Broker 上，请用 RocketMQ Dashboard 或 mqadmin 查看。',
+  'Message counts and consumer lag are stored on the brokers. To see them, use RocketMQ Dashboard or mqadmin.':
+    '消息量和消费堆积保存在 Broker 上，请用 RocketMQ Dashboard 或 mqadmin 查看。',
 
   // overview
   'Peak in the last 5 minutes: {}': '最近 5 分钟峰值：{0}',
@@ -107,7 +108,8 @@ export const CHINESE = {
   'Late': '心跳延迟',
   'Alive': '在线',
   'Last seen {} ago, timeout {}': '最近心跳在 {0}前，超时时间 {1}',
-  'Each bar shows the time since the last heartbeat, with a mark every 30 s. It is full at the timeout. ': '进度条表示距上次心跳的时间，每格 30 秒，满格即超时。',
+  'Each bar shows the time since the last heartbeat, with a mark every 30 s. It is full at the timeout. ':
+    '进度条表示距上次心跳的时间，每格 30 秒，满格即超时。',
   'Provisional (restored, not registered again yet)': '待确认（已恢复，尚未重新注册）',
   'Offline': '离线',
   ' No broker of this group is registered.': ' 该组没有已注册的 Broker。',
@@ -143,7 +145,8 @@ export const CHINESE = {
   'Without {}': '如果 {0} 下线',
   'Clients would be affected.': '客户端将受到影响。',
   'Every topic would stay available.': '所有主题仍然可用。',
-  ' Clients notice a stop within {}, a failed machine within {} s.': '客户端感知正常停机最多需要 {0}，感知宕机最多需要 {1} 秒。',
+  ' Clients notice a stop within {}, a failed machine within {} s.':
+    '客户端感知正常停机最多需要 {0}，感知宕机最多需要 {1} 秒。',
 
   // topics
   'Normal': '普通',
@@ -266,11 +269,13 @@ export const CHINESE = {
   'Check': '巡检项',
   'Result': '结果',
   'Silenced': '已屏蔽',
-  'Checked at {}. To accept a finding, add it to the setting checksSilenced.': '巡检时间：{0}。如需屏蔽某个问题，请将其加入配置项 checksSilenced。',
+  'Checked at {}. To accept a finding, add it to the setting checksSilenced.':
+    '巡检时间：{0}。如需屏蔽某个问题，请将其加入配置项 checksSilenced。',
 
   // compare
   'No name servers to compare': '没有可对比的 NameServer',
-  'Name servers do not share data, so their routes can differ. To check them continuously, list the others in the setting {}. ': 'NameServer 之间不同步数据，路由可能不一致。如需持续对比，请在配置项 {0} 中列出其他节点。',
+  'Name servers do not share data, so their routes can differ. ': 'NameServer 之间不同步数据，路由可能不一致。',
+  'To check them continuously, list the others in the setting {}. ': '如需持续对比，请在配置项 {0} 中列出其他节点。',
   'To check them once, run ': '如只需对比一次，请执行 ',
   'No differences': '没有差异',
   'Compared {} ago: {} in {}': '{0}前对比了 {1}，耗时 {2}',

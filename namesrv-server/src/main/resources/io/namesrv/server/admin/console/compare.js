@@ -1,25 +1,44 @@
-import {h, number, count, duration, badge, table} from './dom.js';
+import {connection, stream} from './api.js';
+import {andMore, badge, count, duration, h, hint, number, okBadge, table} from './dom.js';
 import {t} from './language.js';
-import {stream, connection} from './api.js';
+
+const serverTable = servers =>
+  table(t`Name servers`, servers, server => server.server, [
+    [t`Name server`, server => h.code(server.server)],
+    [t`Status`, server => (server.answers ? okBadge(true) : badge('error', server.failure ?? t`no response`))],
+    [t`Clusters`, server => number(server.clusters), 'n'],
+    [t`Brokers`, server => number(server.brokers), 'n'],
+    [t`Topics`, server => server.topics !== null && number(server.topics), 'n'],
+    [t`Median, ms`, server => server.medianMs, 'n'],
+    [t`Slowest, ms`, server => server.slowestMs, 'n'],
+  ]);
+
+const difference = ({kind, what, text}) => h.li({'data-key': `${kind} ${what}`}, text);
 
 /** Differences between this name server and its peers. */
 export function compare(page) {
   const {status} = connection;
   if (!status) return stream.addEventListener('status', () => compare(page), {once: true});
   if (!status.comparePeers) {
-    return page.render(t`No name servers to compare`, h('p', null,
-      t`Name servers do not share data, so their routes can differ. To check them continuously, list the others in the setting ${h('code', null, 'comparePeers')}. `,
-      t`To check them once, run `, h('code', null, 'mqnamesrv compare HOST:9876 OTHER:9876')));
+    return page.render(
+      t`No name servers to compare`,
+      h.p(
+        t`Name servers do not share data, so their routes can differ. `,
+        t`To check them continuously, list the others in the setting ${h.code('comparePeers')}. `,
+        t`To check them once, run `,
+        h.code('mqnamesrv compare HOST:9876 OTHER:9876'),
+      ),
+    );
   }
-  const load = page.watch(() => 'compare', response => page.render(
-    response.equal ? t`No differences` : count(response.differences.length + response.differencesOmitted, 'difference'),
-    h('p', {class: 'muted'}, t`Compared ${duration(response.ageMs)} ago: ${count(response.topics, 'topic')} in ${duration(response.tookMs)}`),
-    table(t`Name servers`, [t`Name server`, t`Status`, [t`Clusters`, 'n'], [t`Brokers`, 'n'], [t`Topics`, 'n'], [t`Median, ms`, 'n'], [t`Slowest, ms`, 'n']],
-      response.servers.map(server => ({key: server.server, cells: [h('code', null, server.server),
-        server.answers ? badge('ok', t`OK`) : badge('error', server.failure ?? t`no response`),
-        number(server.clusters), number(server.brokers), server.topics === null ? '' : number(server.topics), server.medianMs ?? '', server.slowestMs ?? '']}))),
-    response.differences.length > 0 && h('h2', null, t`Differences`),
-    h('ul', {class: 'differences'}, response.differences.map(({kind, what, text}) => h('li', {'data-key': `${kind} ${what}`}, text))),
-    response.differencesOmitted > 0 && h('p', null, t`and ${number(response.differencesOmitted)} more`)));
+  const draw = ({equal, differences, differencesOmitted, ageMs, tookMs, topics, servers}) =>
+    page.render(
+      equal ? t`No differences` : count(differences.length + differencesOmitted, 'difference'),
+      hint(t`Compared ${duration(ageMs)} ago: ${count(topics, 'topic')} in ${duration(tookMs)}`),
+      serverTable(servers),
+      differences.length > 0 && h.h2(t`Differences`),
+      h.ul({class: 'differences'}, differences.map(difference)),
+      andMore(differencesOmitted),
+    );
+  const load = page.watch(() => 'compare', draw);
   page.every(10, load);
 }

@@ -1,23 +1,60 @@
-import {h, number, bytes, duration, badge, table, brokerLink} from './dom.js';
+import {badge, brokerLink, bytes, duration, h, hint, number, table} from './dom.js';
 import {t} from './language.js';
 
 const KINDS = {'': t`All`, broker: t`Broker`, client: t`Client`, admin: t`Admin tool`, unknown: t`Unknown`};
-const SORTS = {'': t`Connected first`, '-pendingBytes': t`Most unsent data`, '-idleMs': t`Longest idle`, '-requests': t`Most requests`};
+const SORTS = {
+  '': t`Connected first`,
+  '-pendingBytes': t`Most unsent data`,
+  '-idleMs': t`Longest idle`,
+  '-requests': t`Most requests`,
+};
 const IDLE_MILLIS = 120_000;
 
+const groupTable = groups =>
+  table(t`By type, language and version`, groups, group => `${group.kind} ${group.language} ${group.version}`, [
+    [t`Type`, group => KINDS[group.kind]],
+    [t`Language`, group => group.language ?? t`unknown`],
+    [t`Version`, group => group.version],
+    [t`Connections`, group => number(group.count), 'n'],
+  ]);
+
+/** Shows name/id with a link to the broker group. */
+function memberLink(member) {
+  const slash = member.lastIndexOf('/');
+  return [brokerLink(member.slice(0, slash)), member.slice(slash), ' '];
+}
+
+const details = client => [
+  client.pendingBytes > 0 && [badge('warn', t`slow, ${bytes(client.pendingBytes)} unsent`), ' '],
+  client.idleMs > IDLE_MILLIS && [badge('muted', t`idle`), ' '],
+  client.tls && 'TLS ',
+  client.brokers.slice(0, 5).map(memberLink),
+];
+
+const clientTable = clients =>
+  table(t`Connections`, clients, client => client.id, [
+    [t`Address`, client => h.code(client.remote)],
+    [t`Type`, client => KINDS[client.kind]],
+    [t`Version`, client => [client.language, ' ', client.version]],
+    [t`Requests`, client => number(client.requests), 'n'],
+    [t`Idle`, client => duration(client.idleMs), 'n'],
+    [t`Received`, client => bytes(client.bytesIn), 'n'],
+    [t`Sent`, client => bytes(client.bytesOut), 'n'],
+    [t`Details`, details],
+  ]);
+
 export function connections(page) {
-  const load = page.watch(() => 'clients?' + new URLSearchParams({limit: 200, ...page.params('q', 'kind', 'sort')}),
-    response => page.render(t`Connections`,
+  const path = () => `clients?${new URLSearchParams({limit: 200, ...page.params('q', 'kind', 'sort')})}`;
+  const draw = ({groups, items, total, next}) =>
+    page.render(
+      t`Connections`,
       page.filters(page.select(t`Type`, 'kind', KINDS), page.select(t`Sort by`, 'sort', SORTS)),
-      response.groups?.length > 0 && table(t`By type, language and version`, [t`Type`, t`Language`, t`Version`, [t`Connections`, 'n']],
-        response.groups.map(group => ({key: `${group.kind} ${group.language} ${group.version}`, cells: [KINDS[group.kind], group.language ?? t`unknown`, group.version ?? '', number(group.count)]}))),
-      h('h2', null, t`All connections `, h('small', null, number(response.total))),
-      response.total > 0 && table(t`Connections`, [t`Address`, t`Type`, t`Version`, [t`Requests`, 'n'], [t`Idle`, 'n'], [t`Received`, 'n'], [t`Sent`, 'n'], t`Details`],
-        response.items.map(client => ({key: `${client.id}`, cells: [h('code', null, client.remote), KINDS[client.kind],
-          [client.language, ' ', client.version], number(client.requests), duration(client.idleMs), bytes(client.bytesIn), bytes(client.bytesOut),
-          [client.pendingBytes > 0 && [badge('warn', t`slow, ${bytes(client.pendingBytes)} unsent`), ' '], client.idleMs > IDLE_MILLIS && [badge('muted', t`idle`), ' '],
-            client.tls && 'TLS ', client.brokers.slice(0, 5).map(broker => [brokerLink(broker.slice(0, broker.lastIndexOf('/'))), broker.slice(broker.lastIndexOf('/')), ' '])]]}))),
-      response.next && h('p', {class: 'muted'}, t`Showing the first ${number(response.items.length)}.`)));
+      groups?.length > 0 && groupTable(groups),
+      h.h2(t`All connections `, h.small(number(total))),
+      total > 0 && clientTable(items),
+      next && hint(t`Showing the first ${number(items.length)}.`),
+    );
+  const load = page.watch(path, draw);
   page.onQueryChange(load);
   page.every(5, load);
 }

@@ -2,34 +2,45 @@
 // that did not change are reused, so they keep the focus, the selection and the text typed into them.
 import {t, translate} from './language.js';
 
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 const SVG = new Set(['svg', 'rect', 'line', 'polyline']);
 const HANDLERS = ['onclick', 'oninput', 'onchange', 'onsubmit', 'ontoggle'];
 
-/** Creates an element. Functions become event handlers; null, undefined and false are omitted. Strings are text, never HTML. */
-export function h(tag, attributes, ...children) {
-  const element = SVG.has(tag) ? document.createElementNS('http://www.w3.org/2000/svg', tag) : document.createElement(tag);
-  for (const [name, value] of Object.entries(attributes ?? {})) {
+/**
+ * Creates elements: `h.p('text')`, `h.a({href}, 'text')`. The attributes are optional. Functions become event handlers;
+ * null, undefined and false are omitted. Strings are text, never HTML.
+ */
+export const h = new Proxy({}, {get: (_, tag) => createElement.bind(null, tag)});
+
+function createElement(tag, ...children) {
+  const attributes = children[0]?.constructor === Object ? children.shift() : {};
+  const element = SVG.has(tag) ? document.createElementNS(SVG_NAMESPACE, tag) : document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) {
     if (typeof value === 'function') element[name] = value;
     else if ((value ?? false) !== false) element.setAttribute(name, value === true ? '' : value);
   }
-  element.append(...children.flat(Infinity).filter(child => child || child === 0).map(escaped));
+  const visible = children.flat(Infinity).filter(child => child || child === 0);
+  element.append(...visible.map(escaped));
   return element;
 }
 
 /** Shows invisible characters and text direction marks as escape sequences, so that names cannot be disguised. */
-const escaped = child => typeof child === 'string'
-  ? child.replace(/[^\P{C}\n\t\u200d]/gu, char => `\\u${char.codePointAt(0).toString(16).padStart(4, '0')}`) : child;
+const escaped = child => (typeof child === 'string' ? child.replace(/[^\P{C}\n\t\u200d]/gu, escapeSequence) : child);
+const escapeSequence = char => `\\u${char.codePointAt(0).toString(16).padStart(4, '0')}`;
 
-/** Updates the children of an element. Existing children are reused by their data-key, otherwise by position and tag. */
+/** Updates the children of an element. Children are reused by their data-key, otherwise by position and tag. */
 export function render(parent, ...children) {
-  const nodes = children.flat(Infinity).filter(Boolean)
-    .map(node => typeof node === 'string' ? document.createTextNode(escaped(node)) : node);
+  const nodes = children
+    .flat(Infinity)
+    .filter(Boolean)
+    .map(node => (typeof node === 'string' ? document.createTextNode(escaped(node)) : node));
   const keys = new Set(nodes.map(key).filter(Boolean));
   const keyed = new Map([...parent.childNodes].filter(key).map(node => [key(node), node]));
   let next = parent.firstChild;
   for (const node of nodes) {
     while (next && key(next) && !keys.has(key(next))) next = remove(next);
-    const old = key(node) ? keyed.get(key(node)) : next && !key(next) && next.nodeName === node.nodeName ? next : null;
+    const unkeyed = next && !key(next) && next.nodeName === node.nodeName ? next : null;
+    const old = key(node) ? keyed.get(key(node)) : unkeyed;
     if (!old) {
       parent.insertBefore(node, next);
       continue;
@@ -91,25 +102,43 @@ export function bytes(value) {
 /** Shows a time in the local time zone, for example 2026-12-31 23:59:59 GMT+8. */
 export function time(value) {
   const date = new Date(value);
-  if (isNaN(date)) return `${value}`; // brokers can send any number
-  const iso = date.toISOString(), zone = date.toLocaleTimeString('en-US', {timeZoneName: 'short'}).split(' ').at(-1);
-  return h('time', {datetime: iso, title: iso}, `${date.toLocaleString('sv')} ${zone}`);
+  if (Number.isNaN(date.getTime())) return `${value}`; // brokers can send any number
+  const iso = date.toISOString();
+  const zone = date.toLocaleTimeString('en-US', {timeZoneName: 'short'}).split(' ').at(-1);
+  return h.time({datetime: iso, title: iso}, `${date.toLocaleString('sv')} ${zone}`);
 }
 
 /** A status with a colour and a shape. The tone is ok, warn, error or muted. */
-export const badge = (tone, text) => h('span', {class: `badge ${tone}`}, text);
+export const badge = (tone, text) => h.span({class: `badge ${tone}`}, text);
 
-export const button = (text, onclick, attributes) => h('button', {type: 'button', onclick, ...attributes}, text);
+export const okBadge = ok => (ok ? badge('ok', t`OK`) : badge('error', t`Failed`));
+
+export const button = (text, onclick, attributes) => h.button({type: 'button', onclick, ...attributes}, text);
+
+export const toggleButton = (text, pressed, onclick) => button(text, onclick, {'aria-pressed': String(pressed)});
 
 /** Buttons of which one is pressed. Options are [value, text, count]. */
-export const toggle = (selected, options, onselect) => h('span', {class: 'toggle'}, options.map(([value, text, size]) =>
-  button([text, ' ', h('small', null, number(size))], () => onselect(value), {'aria-pressed': String(value === selected)})));
+export function toggle(selected, options, onselect) {
+  const option = ([value, text, size]) => toggleButton(withSize(text, size), value === selected, () => onselect(value));
+  return h.span({class: 'toggle'}, options.map(option));
+}
+
+/** A text with the number of its items. */
+export const withSize = (text, size) => [text, ' ', h.small(number(size))];
+
+/** The end of a shortened list. */
+export const andMore = omitted => omitted > 0 && h.p(t`and ${number(omitted)} more`);
+
+export const hint = (...content) => h.p({class: 'muted'}, content);
+
+/** The name of a cluster or a setting. */
+export const nameText = name => h.span({class: 'name'}, name);
 
 /** Returns the address of a page, with encoded names. */
 export const url = (page, ...names) => `#/${page}${names.map(name => `/${encodeURIComponent(name)}`).join('')}`;
 
-export const brokerLink = name => h('a', {href: url('broker', name), class: 'name'}, name);
-export const topicLink = name => h('a', {href: url('topic', name), class: 'name'}, name);
+export const brokerLink = name => h.a({href: url('broker', name), class: 'name'}, name);
+export const topicLink = name => h.a({href: url('topic', name), class: 'name'}, name);
 
 /** Text with a button that copies it. */
 export function copyable(text, label) {
@@ -117,31 +146,38 @@ export function copyable(text, label) {
     const button = event.currentTarget;
     try {
       await navigator.clipboard.writeText(escaped(text));
-    } catch { // browsers offer the clipboard only on localhost and over TLS
+    } catch {
+      // browsers offer the clipboard only on localhost and over TLS
       getSelection().selectAllChildren(button.previousSibling);
       document.execCommand('copy');
     }
     button.textContent = t`Copied`;
-    setTimeout(() => button.textContent = t`Copy`, 1500);
+    setTimeout(() => button.replaceChildren(t`Copy`), 1500);
   };
-  return h('span', {class: 'copy'}, h('code', null, text), button(t`Copy`, copy, {'aria-label': t`Copy ${label}`}));
+  return h.span({class: 'copy'}, h.code(text), button(t`Copy`, copy, {'aria-label': t`Copy ${label}`}));
 }
 
-/** A table. Each column is a heading or [heading, CSS class]; the class n aligns numbers. Rows are {key, cells}. */
-export function table(label, columns, rows) {
-  const headings = columns.map(column => [column].flat());
-  return h('div', {class: 'table', role: 'region', 'aria-label': label, tabindex: 0},
-    h('table', null,
-      h('thead', null, h('tr', null, headings.map(([heading, style]) => h('th', {scope: 'col', class: style}, heading)))),
-      h('tbody', null, rows.map(({key, cells}) => h('tr', {'data-key': key},
-        cells.map((cell, i) => h('td', {class: headings[i][1], 'data-label': labelOf(headings[i][0])}, cell)))))));
+/**
+ * A table with a row for each item. `keyOf` identifies an item. A column is [heading, function that returns the cell of
+ * an item, optional CSS class]; the class n aligns numbers.
+ */
+export function table(label, items, keyOf, columns) {
+  const headings = columns.map(([heading, , style]) => h.th({scope: 'col', class: style}, heading));
+  const cells = item =>
+    columns.map(([heading, cell, style]) => h.td({class: style, 'data-label': labelOf(heading)}, cell(item)));
+  const rows = items.map(item => h.tr({'data-key': keyOf(item)}, cells(item)));
+  const element = h.table(h.thead(h.tr(headings)), h.tbody(rows));
+  return h.div({class: 'table', role: 'region', 'aria-label': label, tabindex: 0}, element);
 }
 
 const labelOf = heading => heading.textContent?.replace(/ [↑↓]$/, '') ?? heading;
 
 /** Says where to find the data that only brokers have. */
-export const brokerDataHint = () => h('p', {class: 'muted'}, t`Message counts and consumer lag are stored on the brokers. To see them, use RocketMQ Dashboard or mqadmin.`);
+export const brokerDataHint = () =>
+  hint(t`Message counts and consumer lag are stored on the brokers. To see them, use RocketMQ Dashboard or mqadmin.`);
 
 /** Names with their values. */
-export const stats = list => h('dl', {class: 'stats'}, list.filter(Boolean).map(([name, ...value]) =>
-  h('div', null, h('dt', null, name), h('dd', null, ...value))));
+export function stats(list) {
+  const entries = list.filter(Boolean).map(([name, ...value]) => h.div(h.dt(name), h.dd(value)));
+  return h.dl({class: 'stats'}, entries);
+}

@@ -1,10 +1,21 @@
-import {h, time, number, count, badge, button, table, brokerLink, topicLink} from './dom.js';
-import {t, translate} from './language.js';
 import {stream} from './api.js';
+import {badge, brokerLink, button, count, h, hint, number, table, time, toggleButton, topicLink} from './dom.js';
+import {t, translate} from './language.js';
 
 const TONES = {
   error: ['broker_evicted', 'broker_not_available', 'broker_refused', 'snapshot_failed', 'access_refused'],
-  warn: ['broker_suspect', 'broker_connection_closed', 'broker_unregistered', 'limit_hit', 'eviction_braked', 'clock_jump', 'change_refused', 'topic_deleted', 'perm_wiped', 'daemon_stopping'],
+  warn: [
+    'broker_suspect',
+    'broker_connection_closed',
+    'broker_unregistered',
+    'limit_hit',
+    'eviction_braked',
+    'clock_jump',
+    'change_refused',
+    'topic_deleted',
+    'perm_wiped',
+    'daemon_stopping',
+  ],
   ok: ['broker_registered', 'broker_recovered', 'daemon_started', 'topic_created', 'perm_restored'],
 };
 const RECENT_MAX = 500;
@@ -31,8 +42,12 @@ const isFoldable = event => event.topic !== null || event.kind === 'broker_chang
 export function folded(events, max, complete) {
   const lines = [];
   for (const event of events) {
-    const line = isFoldable(event) && lines.slice(-RECENT_LINES).find(line => line.kind === event.kind && isFoldable(line)
-      && (!complete || (line.topic === event.topic && line.text === event.text)) && Math.abs(Date.parse(line.at) - Date.parse(event.at)) < FOLD_MILLIS);
+    const hasSameCause = line =>
+      line.kind === event.kind &&
+      isFoldable(line) &&
+      (!complete || (line.topic === event.topic && line.text === event.text)) &&
+      Math.abs(Date.parse(line.at) - Date.parse(event.at)) < FOLD_MILLIS;
+    const line = isFoldable(event) && lines.slice(-RECENT_LINES).find(hasSameCause);
     if (line) {
       line.topics.add(event.topic);
       line.brokers.add(event.broker);
@@ -40,7 +55,10 @@ export function folded(events, max, complete) {
       if (line.text !== event.text) line.text = '';
       line.seq = event.seq; // the oldest one, so that the key stays the same when newer events arrive
     } else if (lines.length === max) break;
-    else lines.push({...event, topics: new Set([event.topic]), brokers: new Set([event.broker]), peers: new Set([event.peer])});
+    else {
+      const {topic, broker, peer} = event;
+      lines.push({...event, topics: new Set([topic]), brokers: new Set([broker]), peers: new Set([peer])});
+    }
   }
   return lines;
 }
@@ -49,10 +67,17 @@ const tone = kind => Object.keys(TONES).find(tone => TONES[tone].includes(kind))
 
 /** The names of events whose kind is not clear enough. */
 const LABELS = {
-  topic_deleted: 'topic removed', perm_wiped: 'write permission removed', perm_restored: 'write permission restored',
-  broker_refused: 'broker rejected', change_refused: 'change rejected', access_refused: 'access denied',
-  kv_changed: 'key/value setting changed', config_changed: 'setting changed',
-  limit_hit: 'limit reached', clock_jump: 'process paused', eviction_braked: 'evictions suspended',
+  topic_deleted: 'topic removed',
+  perm_wiped: 'write permission removed',
+  perm_restored: 'write permission restored',
+  broker_refused: 'broker rejected',
+  change_refused: 'change rejected',
+  access_refused: 'access denied',
+  kv_changed: 'key/value setting changed',
+  config_changed: 'setting changed',
+  limit_hit: 'limit reached',
+  clock_jump: 'process paused',
+  eviction_braked: 'evictions suspended',
 };
 const label = kind => LABELS[kind] ?? kind.replaceAll('_', ' ');
 
@@ -61,39 +86,66 @@ const NAMES_MAX = 3;
 /** The first names, and the number of the others. */
 function links(names, link) {
   const all = [...names].filter(name => name !== null);
-  return [all.slice(0, NAMES_MAX).map((name, i) => [i > 0 && ', ', link(name)]), all.length > NAMES_MAX && [' ', t`and ${number(all.length - NAMES_MAX)} more`]];
+  return [
+    all.slice(0, NAMES_MAX).map((name, i) => [i > 0 && ', ', link(name)]),
+    all.length > NAMES_MAX && [' ', t`and ${number(all.length - NAMES_MAX)} more`],
+  ];
 }
 
 const affected = ({topics, brokers, id}) => [
-  links(topics, topicLink), !topics.has(null) && !brokers.has(null) && t` on `,
-  links(brokers, brokerLink), brokers.size === 1 && id !== null && `/${id}`];
+  links(topics, topicLink),
+  !topics.has(null) && !brokers.has(null) && t` on `,
+  links(brokers, brokerLink),
+  brokers.size === 1 && id !== null && `/${id}`,
+];
 
-export const eventTable = lines => h('div', {class: 'events'}, table(t`Events`, [t`Time`, t`Event`, t`Object`, t`Details`, t`Source`],
-  lines.map(line => ({key: line.seq, cells: [time(line.at), badge(tone(line.kind), translate(label(line.kind)) ?? label(line.kind)), affected(line),
-    label(line.kind).endsWith(line.text) ? '' : line.text, links(line.peers, peer => peer)]}))));
+const COLUMNS = [
+  [t`Time`, line => time(line.at)],
+  [t`Event`, line => badge(tone(line.kind), translate(label(line.kind)) ?? label(line.kind))],
+  [t`Object`, affected],
+  [t`Details`, line => !label(line.kind).endsWith(line.text) && line.text],
+  [t`Source`, line => links(line.peers, peer => peer)],
+];
 
+export const eventTable = lines =>
+  h.div(
+    {class: 'events'},
+    table(t`Events`, lines, line => line.seq, COLUMNS),
+  );
+
+const BROKER_KINDS =
+  'broker_registered,broker_unregistered,broker_connection_closed,' +
+  'broker_suspect,broker_not_available,broker_evicted,broker_recovered';
 const KINDS = {
   '': t`All`,
-  'broker_registered,broker_unregistered,broker_connection_closed,broker_suspect,broker_not_available,broker_evicted,broker_recovered': t`Brokers`,
+  [BROKER_KINDS]: t`Brokers`,
   'topic_created,topic_changed,topic_deleted': t`Topics`,
   'perm_wiped,perm_restored,kv_changed,config_changed,change_refused,access_refused': t`Admin changes`,
   'broker_refused,limit_hit,eviction_braked,clock_jump,snapshot_failed': t`Problems`,
 };
 
 export function events(page) {
-  const path = () => 'events?' + new URLSearchParams({sort: '-seq', limit: 100, ...page.params('kind', 'q')});
-  let items = [], next = null, total = 0, paused = false, missed = 0;
-  const draw = () => page.render(t`Events`,
-    page.filters(page.select(t`Type`, 'kind', KINDS),
-      button(!paused ? t`Pause` : missed ? t`Resume (${number(missed)} new)` : t`Resume`, togglePause, {'aria-pressed': String(paused)})),
-    h('p', {class: 'muted'}, t`${count(total, 'event')}, newest first`),
-    eventTable(folded(items, Infinity, true)),
-    next && button(t`Load more`, loadOlder));
-  const load = page.watch(path, response => {
+  const path = () => `events?${new URLSearchParams({sort: '-seq', limit: 100, ...page.params('kind', 'q')})}`;
+  let items = [];
+  let next = null;
+  let total = 0;
+  let paused = false;
+  let missed = 0;
+  const pauseText = () => (!paused ? t`Pause` : missed ? t`Resume (${number(missed)} new)` : t`Resume`);
+  const draw = () =>
+    page.render(
+      t`Events`,
+      page.filters(page.select(t`Type`, 'kind', KINDS), toggleButton(pauseText(), paused, togglePause)),
+      hint(t`${count(total, 'event')}, newest first`),
+      eventTable(folded(items, Infinity, true)),
+      next && button(t`Load more`, loadOlder),
+    );
+  const update = response => {
     ({items, next, total} = response);
     missed = 0;
     draw();
-  }, () => {
+  };
+  const load = page.watch(path, update, () => {
     missed++;
     return !paused;
   });

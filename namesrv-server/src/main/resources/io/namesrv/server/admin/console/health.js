@@ -1,56 +1,83 @@
-import {h, number, count, bytes, duration, time, badge, stats, table} from './dom.js';
-import {t} from './language.js';
 import {connection} from './api.js';
+import {badge, bytes, count, duration, h, number, okBadge, stats, table, time} from './dom.js';
+import {t} from './language.js';
 
 const HEADINGS = {ok: t`Healthy`, degraded: t`Degraded`, down: t`Down`};
 
-const gauge = (value, max, label) => [h('progress', {value, max, 'aria-label': label}), ' '];
+const gauge = (value, max, label) => [h.progress({value, max, 'aria-label': label}), ' '];
+
+const checkItem = ({name, ok, detail}) => h.li({'data-key': name}, okBadge(ok), ' ', h.b(name), `: ${detail}`);
+
+const queueTable = queues =>
+  table(t`Queues`, Object.keys(queues), lane => lane, [
+    [t`Queue`, lane => lane],
+    [t`Waiting`, lane => number(queues[lane].waiting), 'n'],
+    [t`Capacity`, lane => number(queues[lane].capacity), 'n'],
+    [t`Usage`, lane => gauge(queues[lane].waiting, queues[lane].capacity, t`${lane} usage`)],
+  ]);
+
+const memoryStats = ({heapUsed, heapMax, tables, gcCount, gcMs}, pendingBytes) =>
+  stats([
+    [t`Heap`, gauge(heapUsed, heapMax, t`Heap usage`), t`${bytes(heapUsed)} of ${bytes(heapMax)}`],
+    [t`Route tables (estimate)`, bytes(tables)],
+    gcCount != null && ['GC', `${count(gcCount, 'run')}, ${duration(gcMs)}`],
+    [t`Unsent responses`, bytes(pendingBytes)],
+  ]);
+
+function snapshotStats(snapshot) {
+  if (!snapshot.enabled)
+    return h.p(t`Routes are not saved and are lost on a restart (${h.code('routeSnapshotEnable')}).`);
+  return stats([
+    [t`Last saved`, snapshot.lastWrite ? time(snapshot.lastWrite) : t`never`],
+    [t`Size`, bytes(snapshot.bytes)],
+    [t`Pending changes`, number(snapshot.pendingChanges)],
+    [t`Errors`, snapshot.errors ? badge('warn', number(snapshot.errors)) : t`none`],
+    [t`Directory`, h.code(snapshot.dir)],
+  ]);
+}
+
+const processStats = (version, uptimeMs) =>
+  stats([
+    [t`Version`, t`${version.version}, commit ${version.commit}`],
+    ['Java', version.java],
+    ['Netty', version.netty],
+    ['PID', `${version.pid}`],
+    [t`Uptime`, duration(uptimeMs)],
+    [t`Listen address`, h.code(version.listen)],
+    version.logs && [t`Logs`, h.code(version.logs)],
+  ]);
+
+const endpointLink = path => [h.a({href: path}, `/${path}`), ' '];
 
 /** The health checks, queues, memory and snapshot of this server. */
 export function health(page) {
-  let result = null, version = null;
+  let result = null;
+  let version = null;
   const draw = () => {
     const {status} = connection;
     if (!result || !status) return;
-    const {memory, snapshot, queues} = status;
-    page.render(HEADINGS[result.status],
-      h('ul', {class: 'checks'}, result.checks.map(check => h('li', {'data-key': check.name}, badge(check.ok ? 'ok' : 'error', check.ok ? t`OK` : t`Failed`), ' ',
-        h('b', null, check.name), `: ${check.detail}`))),
-      h('h2', null, t`Queues`),
-      table(t`Queues`, [t`Queue`, [t`Waiting`, 'n'], [t`Capacity`, 'n'], t`Usage`], Object.entries(queues).map(([lane, queue]) => ({key: lane, cells: [
-        lane, number(queue.waiting), number(queue.capacity), gauge(queue.waiting, queue.capacity, t`${lane} usage`)]}))),
-      h('h2', null, t`Memory`),
-      stats([
-        [t`Heap`, gauge(memory.heapUsed, memory.heapMax, t`Heap usage`), t`${bytes(memory.heapUsed)} of ${bytes(memory.heapMax)}`],
-        [t`Route tables (estimate)`, bytes(memory.tables)],
-        memory.gcCount != null && ['GC', `${count(memory.gcCount, 'run')}, ${duration(memory.gcMs)}`],
-        [t`Unsent responses`, bytes(status.outboundPendingBytes)],
-      ]),
-      h('h2', null, t`Snapshot`),
-      snapshot.enabled ? stats([
-        [t`Last saved`, snapshot.lastWrite ? time(snapshot.lastWrite) : t`never`],
-        [t`Size`, bytes(snapshot.bytes)],
-        [t`Pending changes`, number(snapshot.pendingChanges)],
-        [t`Errors`, snapshot.errors ? badge('warn', number(snapshot.errors)) : t`none`],
-        [t`Directory`, h('code', null, snapshot.dir)],
-      ]) : h('p', null, t`Routes are not saved and are lost on a restart (${h('code', null, 'routeSnapshotEnable')}).`),
-      version && [h('h2', null, t`Process`), stats([
-        [t`Version`, t`${version.version}, commit ${version.commit}`],
-        ['Java', version.java], ['Netty', version.netty],
-        ['PID', `${version.pid}`], [t`Uptime`, duration(status.uptimeMs)],
-        [t`Listen address`, h('code', null, version.listen)],
-        version.logs && [t`Logs`, h('code', null, version.logs)],
-      ])],
-      h('p', null, t`Endpoints: `, ['metrics', 'healthz', 'readyz?verbose', 'api/v1'].map(path => [h('a', {href: path}, `/${path}`), ' '])));
+    page.render(
+      HEADINGS[result.status],
+      h.ul({class: 'checks'}, result.checks.map(checkItem)),
+      [h.h2(t`Queues`), queueTable(status.queues)],
+      [h.h2(t`Memory`), memoryStats(status.memory, status.outboundPendingBytes)],
+      [h.h2(t`Snapshot`), snapshotStats(status.snapshot)],
+      version && [h.h2(t`Process`), processStats(version, status.uptimeMs)],
+      h.p(t`Endpoints: `, ['metrics', 'healthz', 'readyz?verbose', 'api/v1'].map(endpointLink)),
+    );
   };
-  const load = page.watch(() => 'healthz', response => {
+  const update = response => {
     result = response;
     draw();
-  });
-  page.get('version').then(response => {
-    version = response;
-    draw();
-  }, () => {});
+  };
+  const load = page.watch(() => 'healthz', update);
+  page.get('version').then(
+    response => {
+      version = response;
+      draw();
+    },
+    () => {},
+  );
   page.on('status', draw);
   page.every(5, load);
 }

@@ -1,10 +1,12 @@
 // Draws for each broker the time since its last heartbeat as a part of its timeout.
-import {h, duration, badge, copyable} from './dom.js';
+
+import {connection, stream} from './api.js';
+import {badge, copyable, duration, h} from './dom.js';
 import {t} from './language.js';
-import {stream, connection} from './api.js';
 
 /** Brokers send a heartbeat every 30 s. */
-const INTERVAL_MILLIS = 30_000, LATE_MILLIS = 40_000;
+const INTERVAL_MILLIS = 30_000;
+const LATE_MILLIS = 40_000;
 
 const STATES = {
   NOT_AVAILABLE: ['error', t`Not available`],
@@ -21,8 +23,12 @@ const keyOf = ({cluster, name, id}) => JSON.stringify([cluster, name, id]);
 export function setBrokers(items) {
   const previous = new Map(brokers);
   brokers.clear();
-  for (const item of items) { // the stream may have reported a newer heartbeat than this response
-    brokers.set(keyOf(item), {...item, seenAt: Math.max(Date.now() - item.ageMs, previous.get(keyOf(item))?.seenAt ?? 0)});
+  for (const item of items) {
+    // the stream may have reported a newer heartbeat than this response
+    brokers.set(keyOf(item), {
+      ...item,
+      seenAt: Math.max(Date.now() - item.ageMs, previous.get(keyOf(item))?.seenAt ?? 0),
+    });
   }
 }
 
@@ -44,34 +50,48 @@ function status(broker) {
 }
 
 /** Returns the worst state among some brokers: 0 error, 1 warning, 2 provisional, 3 alive. */
-export const rank = items => Math.min(3, ...items.map(item => TONES.indexOf(status(brokers.get(keyOf(item)) ?? item)[0])));
+export const rank = items =>
+  Math.min(3, ...items.map(item => TONES.indexOf(status(brokers.get(keyOf(item)) ?? item)[0])));
 
-const width = broker => `${Math.min(100, age(broker) / broker.timeoutMs * 100).toFixed(1)}%`;
+const width = broker => `${Math.min(100, (age(broker) / broker.timeoutMs) * 100).toFixed(1)}%`;
 const label = broker => t`Last seen ${duration(age(broker))} ago, timeout ${duration(broker.timeoutMs)}`;
 
 /** Explains the bars and their colours. */
-export const legend = () => h('p', {class: 'muted legend'}, t`Each bar shows the time since the last heartbeat, with a mark every 30 s. It is full at the timeout. `,
-  Object.entries({ok: t`Alive`, warn: t`Late`, error: t`Overdue`, muted: t`Provisional (restored, not registered again yet)`}).map(([tone, text]) => [badge(tone, text), ' ']));
+export const legend = () =>
+  h.p(
+    {class: 'muted legend'},
+    t`Each bar shows the time since the last heartbeat, with a mark every 30 s. It is full at the timeout. `,
+    Object.entries({
+      ok: t`Alive`,
+      warn: t`Late`,
+      error: t`Overdue`,
+      muted: t`Provisional (restored, not registered again yet)`,
+    }).map(([tone, text]) => [badge(tone, text), ' ']),
+  );
 
-/** The state of a broker, and the time since its last heartbeat. */
-export function state(item) {
-  const broker = brokers.get(keyOf(item));
-  return [badge(...status(broker)), duration(age(broker))];
-}
+export const stateBadge = item => badge(...status(brokers.get(keyOf(item))));
+
+/** Formats the time since the last heartbeat of a broker. */
+export const lastSeen = item => duration(age(brokers.get(keyOf(item))));
 
 /** Shows one broker: its id and role, the bar and its state, and on request its address. */
 export function heartbeat(item, showAddress) {
-  const broker = brokers.get(keyOf(item)), [tone, text] = status(broker);
+  const broker = brokers.get(keyOf(item));
+  const [tone, text] = status(broker);
   const ticks = [];
-  for (let at = INTERVAL_MILLIS; at < broker.timeoutMs && ticks.length < 20; at += INTERVAL_MILLIS) ticks.push(at / broker.timeoutMs * 100);
-  return h('li', {'data-key': keyOf(item), class: `member ${tone}`},
-    h('span', {class: 'role', title: item.addr}, `${item.id} ${item.role}`),
-    h('svg', {class: 'bar', role: 'img', 'aria-label': label(broker)},
-      h('rect', {class: 'fill', width: width(broker), height: '100%'}),
-      ticks.map(at => h('line', {x1: `${at}%`, x2: `${at}%`, y2: '100%'}))),
-    h('span', {class: 'age'}, duration(age(broker))),
+  for (let at = INTERVAL_MILLIS; at < broker.timeoutMs && ticks.length < 20; at += INTERVAL_MILLIS) {
+    const x = `${(at / broker.timeoutMs) * 100}%`;
+    ticks.push(h.line({x1: x, x2: x, y2: '100%'}));
+  }
+  const fill = h.rect({class: 'fill', width: width(broker), height: '100%'});
+  return h.li(
+    {'data-key': keyOf(item), class: `member ${tone}`},
+    h.span({class: 'role', title: item.addr}, `${item.id} ${item.role}`),
+    h.svg({class: 'bar', role: 'img', 'aria-label': label(broker)}, fill, ticks),
+    h.span({class: 'age'}, duration(age(broker))),
     badge(tone, text),
-    showAddress && copyable(item.addr, t`address`));
+    showAddress && copyable(item.addr, t`address`),
+  );
 }
 
 /** Updates the bars on the page. Returns whether a state has changed, so that the page must be rendered again. */

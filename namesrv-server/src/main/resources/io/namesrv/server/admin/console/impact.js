@@ -1,4 +1,4 @@
-import {h, number, duration, badge, topicLink, brokerLink} from './dom.js';
+import {andMore, badge, brokerLink, duration, h, number, topicLink, withSize} from './dom.js';
 import {t} from './language.js';
 
 const LOSSES = {
@@ -9,16 +9,26 @@ const LOSSES = {
   masterless: t`Groups without a master`,
 };
 
-const section = (heading, {total, items}, link) => total > 0 && [
-  h('h2', null, `${heading} `, h('small', null, number(total))),
-  h('ul', {class: 'names'}, items.map(name => h('li', null, link(name)))),
-  total > items.length && h('p', null, t`and ${number(total - items.length)} more`)];
+function lossSection(heading, {total, items}, link) {
+  const names = items.map(name => h.li(link(name)));
+  return total > 0 && [h.h2(withSize(heading, total)), h.ul({class: 'names'}, names), andMore(total - items.length)];
+}
+
+function verdict({loss, noticeMs}) {
+  const stopped = duration(noticeMs.stopped);
+  const failed = number(noticeMs.failed / 1000);
+  return h.p(
+    loss ? badge('error', t`Clients would be affected.`) : badge('ok', t`Every topic would stay available.`),
+    t` Clients notice a stop within ${stopped}, a failed machine within ${failed} s.`,
+  );
+}
 
 /** What clients lose if the brokers in the address stop. */
 export function impact(page) {
-  const query = new URLSearchParams(page.names.map(name => ['broker', name]));
-  page.watch(() => `impact?${query}`, result => page.render(t`Without ${result.brokers.join(', ')}`,
-    h('p', null, result.loss ? badge('error', t`Clients would be affected.`) : badge('ok', t`Every topic would stay available.`),
-      t` Clients notice a stop within ${duration(result.noticeMs.stopped)}, a failed machine within ${number(result.noticeMs.failed / 1000)} s.`),
-    Object.entries(LOSSES).map(([field, heading]) => section(heading, result[field], field === 'masterless' ? brokerLink : topicLink))), () => true);
+  const path = () => `impact?${new URLSearchParams(page.names.map(name => ['broker', name]))}`;
+  const draw = result => {
+    const section = field => lossSection(LOSSES[field], result[field], field === 'masterless' ? brokerLink : topicLink);
+    page.render(t`Without ${result.brokers.join(', ')}`, verdict(result), Object.keys(LOSSES).map(section));
+  };
+  page.watch(path, draw, () => true);
 }

@@ -1,7 +1,10 @@
 // Selects the language and translates texts. The user's choice takes precedence over the languages of the browser.
 import {CHINESE} from './chinese.js';
 
-const LANGUAGES = [{tag: 'en', name: 'English', texts: {}}, {tag: 'zh-CN', name: '中文', texts: CHINESE}];
+const LANGUAGES = [
+  {tag: 'en', name: 'English', texts: {}},
+  {tag: 'zh-CN', name: '中文', texts: CHINESE},
+];
 
 const withoutRegion = tag => tag?.split('-')[0];
 const supported = wanted => LANGUAGES.find(({tag}) => withoutRegion(tag) === withoutRegion(wanted));
@@ -14,12 +17,12 @@ export function switchLanguage() {
   location.reload();
 }
 
-const joined = parts => parts.some(part => part instanceof Node) ? parts : parts.join('');
+const joined = parts => (parts.some(part => part instanceof Node) ? parts : parts.join(''));
 
 /** Returns the translation of a text with its values inserted, or undefined if there is none. */
 export function translate(key, ...values) {
   const text = language.texts[key];
-  return text && joined(text.split(/\{(\d)\}/).map((part, i) => i % 2 ? values[part] : part));
+  return text && joined(text.split(/\{(\d)\}/).map((part, i) => (i % 2 ? values[part] : part)));
 }
 
 /** The template tag for visible texts. Returns a string, or a list of children if a value is an element. */

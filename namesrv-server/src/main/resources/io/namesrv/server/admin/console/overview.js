@@ -1,8 +1,21 @@
-import {h, render, number, count, duration, time, badge, stats, brokerLink, brokerDataHint, url} from './dom.js';
-import {t} from './language.js';
-import {updateBars, setBrokers, heartbeat, legend, rank} from './heartbeat.js';
+import {connection, namesrvAddr} from './api.js';
+import {
+  badge,
+  brokerDataHint,
+  brokerLink,
+  count,
+  duration,
+  h,
+  nameText,
+  number,
+  render,
+  stats,
+  time,
+  url,
+} from './dom.js';
 import {eventTable, latest} from './events.js';
-import {connection} from './api.js';
+import {heartbeat, legend, rank, setBrokers, updateBars} from './heartbeat.js';
+import {t} from './language.js';
 
 /** The upper limit of the server's latency histogram. */
 const LATENCY_MAX_MILLIS = 2500;
@@ -13,21 +26,27 @@ const P99_RATE_MIN = 2;
 /** A line with the requests per second of the last five minutes. */
 function sparkline({requests}) {
   const peak = Math.max(1, ...requests);
-  const points = requests.map((value, i) => `${120 - (requests.length - 1 - i) * 2},${(23 - value / peak * 21).toFixed(1)}`);
-  return h('svg', {class: 'spark', viewBox: '0 0 120 24', role: 'img', 'aria-label': t`Peak in the last 5 minutes: ${number(peak)}`},
-    h('polyline', {points: points.join(' ')}));
+  const point = (value, i) => `${120 - (requests.length - 1 - i) * 2},${(23 - (value / peak) * 21).toFixed(1)}`;
+  const line = h.polyline({points: requests.map(point).join(' ')});
+  const label = t`Peak in the last 5 minutes: ${number(peak)}`;
+  return h.svg({class: 'spark', viewBox: '0 0 120 24', role: 'img', 'aria-label': label}, line);
+}
+
+function responseTime({latencyMs: {p50, p99}, rates}) {
+  if (p99 === null) return t`no requests`;
+  const tail = p99 >= LATENCY_MAX_MILLIS ? t`, 99% over ${number(p99)} ms` : t`, 99% within ${number(p99)} ms`;
+  return [t`median ${h.b(number(p50))} ms`, rates.requests['60s'] > P99_RATE_MIN && tail];
 }
 
 function summary(status, brokers, lost) {
-  const alive = brokers.filter(broker => rank([broker]) === 3).length, {p50, p99} = status.latencyMs;
+  const alive = brokers.filter(broker => rank([broker]) === 3).length;
   return stats([
-    [t`Brokers alive`, h('b', null, number(alive)), t` of ${number(brokers.length + lost.length)}`],
-    [t`Topics`, h('b', null, number(status.topics))],
-    [t`Connections`, h('b', null, number(status.connections))],
-    [t`Requests per second`, h('b', null, number(status.rates.requests['10s'])), sparkline(status.history)],
-    [t`Response time, last minute`, p99 === null ? t`no requests` : [t`median ${h('b', null, number(p50))} ms`,
-      status.rates.requests['60s'] > P99_RATE_MIN && (p99 >= LATENCY_MAX_MILLIS ? t`, 99% over ${number(p99)} ms` : t`, 99% within ${number(p99)} ms`)]],
-    [t`Uptime`, h('b', null, duration(status.uptimeMs))],
+    [t`Brokers alive`, h.b(number(alive)), t` of ${number(brokers.length + lost.length)}`],
+    [t`Topics`, h.b(number(status.topics))],
+    [t`Connections`, h.b(number(status.connections))],
+    [t`Requests per second`, h.b(number(status.rates.requests['10s'])), sparkline(status.history)],
+    [t`Response time, last minute`, responseTime(status)],
+    [t`Uptime`, h.b(duration(status.uptimeMs))],
     [t`Version`, status.version],
   ]);
 }
@@ -39,8 +58,12 @@ function headline(status, brokers, groups, lost) {
   const problem = rank(late) === 0 ? t`overdue` : t`late`;
   const masterless = groups.filter(({members}) => !hasMaster(members));
   const problems = [
-    masterless.length === 1 ? t`${masterless[0].name} has no master` : masterless.length && t`${count(masterless.length, 'group')} have no master`,
-    late.length === 1 ? t`${late[0].name} is ${problem}` : late.length && t`${number(late.length)} of ${count(brokers.length, 'broker')} are ${problem}`,
+    masterless.length === 1
+      ? t`${masterless[0].name} has no master`
+      : masterless.length && t`${count(masterless.length, 'group')} have no master`,
+    late.length === 1
+      ? t`${late[0].name} is ${problem}`
+      : late.length && t`${number(late.length)} of ${count(brokers.length, 'broker')} are ${problem}`,
     lost.length === 1 ? t`${lost[0].broker} is offline` : lost.length && t`${count(lost.length, 'broker')} are offline`,
   ].filter(Boolean);
   if (problems.length) return problems.join(', ');
@@ -67,20 +90,30 @@ const FULL_SIZE_MAX = 12;
 const hasMaster = members => members.some(member => member.id === 0);
 const isReadOnly = ([first]) => first.topics > 0 && !first.writable;
 
-const groupCard = ({key, name, members}, compact) => h('article', {'data-key': key, class: compact ? 'group compact' : 'group'},
-  h('h3', null, brokerLink(name), !compact && [' ',
-    !hasMaster(members) && badge('warn', t`no master`), ' ',
-    isReadOnly(members) && badge('muted', t`read-only`)]),
-  h('ul', null, members.map(member => heartbeat(member))));
+function groupCard({key, name, members}, compact) {
+  const noMaster = !hasMaster(members) && badge('warn', t`no master`);
+  const readOnly = isReadOnly(members) && badge('muted', t`read-only`);
+  return h.article(
+    {'data-key': key, class: compact ? 'group compact' : 'group'},
+    h.h3(brokerLink(name), !compact && [' ', noMaster, ' ', readOnly]),
+    h.ul(members.map(member => heartbeat(member))),
+  );
+}
 
-function clusterSection(name, groups) {
+const isHealthy = ({members}) => rank(members) === 3 && hasMaster(members) && !isReadOnly(members);
+
+function clusterSection([name, groups]) {
   const brokers = groups.reduce((sum, group) => sum + group.members.length, 0);
-  const healthy = groups.length > FULL_SIZE_MAX ? groups.filter(({members}) => rank(members) === 3 && hasMaster(members) && !isReadOnly(members)) : [];
-  return h('section', {'data-key': `cluster ${name}`, class: 'cluster'},
-    h('h2', null, h('span', {class: 'name'}, name), ' ', h('small', null, `${count(groups.length, 'group')}, ${count(brokers, 'broker')}`)),
-    h('div', {class: 'groups'}, groups.filter(group => !healthy.includes(group)).map(group => groupCard(group))),
-    healthy.length > 0 && [h('p', null, badge('ok', t`${count(healthy.length, 'group')} alive`)),
-      h('div', {class: 'groups many'}, healthy.map(group => groupCard(group, true)))]);
+  const healthy = groups.length > FULL_SIZE_MAX ? groups.filter(isHealthy) : [];
+  const cards = groups.filter(group => !healthy.includes(group)).map(group => groupCard(group));
+  const compactCards = healthy.map(group => groupCard(group, true));
+  return h.section(
+    {'data-key': `cluster ${name}`, class: 'cluster'},
+    h.h2(nameText(name), ' ', h.small(`${count(groups.length, 'group')}, ${count(brokers, 'broker')}`)),
+    h.div({class: 'groups'}, cards),
+    healthy.length > 0 && h.p(badge('ok', t`${count(healthy.length, 'group')} alive`)),
+    healthy.length > 0 && h.div({class: 'groups many'}, compactCards),
+  );
 }
 
 /** The maximum number of offline brokers on the overview. */
@@ -88,42 +121,58 @@ const OFFLINE_MAX = 20;
 
 const isUnregistered = event => event.kind === 'broker_unregistered';
 
-const offlineSection = events => events.length > 0 && h('section', {class: 'gone', 'data-key': 'gone'},
-  h('h2', null, t`Offline brokers`),
-  h('ul', null, events.slice(0, OFFLINE_MAX).map(event => h('li', {'data-key': event.seq}, isUnregistered(event) ? badge('muted', t`Unregistered`) : badge('error', t`Lost`), ' ',
-    brokerLink(event.broker), `/${event.id} `, time(event.at), ' ', !isUnregistered(event) && event.text))),
-  events.length > OFFLINE_MAX && h('a', {href: url('brokers')}, t`All ${number(events.length)} offline brokers`));
+function offlineItem(event) {
+  const state = isUnregistered(event) ? badge('muted', t`Unregistered`) : badge('error', t`Lost`);
+  const details = [brokerLink(event.broker), `/${event.id} `, time(event.at)];
+  return h.li({'data-key': event.seq}, state, ' ', details, ' ', !isUnregistered(event) && event.text);
+}
 
-const firstSteps = () => h('p', {'data-key': 'first'}, t`To register a broker, set its ${h('code', null, 'namesrvAddr')} to this server: `,
-  h('code', null, `sh mqbroker -n ${location.hostname}:${connection.status?.port ?? 9876}`));
+const offlineSection = events =>
+  h.section(
+    {class: 'gone', 'data-key': 'gone'},
+    h.h2(t`Offline brokers`),
+    h.ul(events.slice(0, OFFLINE_MAX).map(offlineItem)),
+    events.length > OFFLINE_MAX && h.a({href: url('brokers')}, t`All ${number(events.length)} offline brokers`),
+  );
+
+const firstSteps = () =>
+  h.p(
+    {'data-key': 'first'},
+    t`To register a broker, set its ${h.code('namesrvAddr')} to this server: `,
+    h.code(`sh mqbroker -n ${namesrvAddr()}`),
+  );
 
 export function overview(page) {
-  let brokers = null, offline = [], lost = [];
+  let brokers = null;
+  let offline = [];
+  let lost = [];
   const draw = () => {
     const {status} = connection;
     if (!brokers || !status) return;
-    const groups = groupsOf(brokers), clusters = new Map();
-    groups.forEach(group => clusters.set(group.cluster, [...clusters.get(group.cluster) ?? [], group]));
-    page.render(headline(status, brokers, groups, lost),
-      h('div', {id: 'summary'}, summary(status, brokers, lost)),
-      h('div', {class: 'columns'},
-        h('div', null,
-          !groups.length && !offline.length && firstSteps(),
-          offlineSection(offline),
-          groups.length > 0 && legend(),
-          [...clusters].map(([name, members]) => clusterSection(name, members)),
-          groups.length > 0 && brokerDataHint()),
-        h('section', null, h('h2', null, t`Recent events`),
-          eventTable(latest(10)),
-          h('a', {href: url('events')}, t`All events`))));
+    const groups = groupsOf(brokers);
+    const clusters = new Map();
+    for (const group of groups) clusters.set(group.cluster, [...(clusters.get(group.cluster) ?? []), group]);
+    const left = h.div(
+      !groups.length && !offline.length && firstSteps(),
+      offline.length > 0 && offlineSection(offline),
+      groups.length > 0 && [legend(), [...clusters].map(clusterSection), brokerDataHint()],
+    );
+    const right = h.section(h.h2(t`Recent events`), eventTable(latest(10)), h.a({href: url('events')}, t`All events`));
+    page.render(
+      headline(status, brokers, groups, lost),
+      h.div({id: 'summary'}, summary(status, brokers, lost)),
+      h.div({class: 'columns'}, left, right),
+    );
   };
-  page.watch(() => 'brokers?limit=1000', response => {
+  const path = () => 'brokers?limit=1000';
+  const update = response => {
     brokers = response.items;
     offline = response.gone ?? [];
     lost = offline.filter(event => !isUnregistered(event));
     setBrokers(brokers);
     draw();
-  }, event => /^(broker_|perm_|daemon_|snapshot_loaded|topic_)/.test(event.kind));
+  };
+  page.watch(path, update, event => /^(broker_|perm_|daemon_|snapshot_loaded|topic_)/.test(event.kind));
   page.on('status', status => {
     const element = document.querySelector('#summary');
     if (!element || updateBars()) draw();

@@ -1,51 +1,82 @@
-import {h, number, time, badge, button, table, copyable, brokerLink, brokerDataHint} from './dom.js';
+import {namesrvAddr} from './api.js';
+import {badge, brokerDataHint, brokerLink, copyable, h, number, okBadge, table, time, toggleButton} from './dom.js';
 import {t} from './language.js';
-import {connection} from './api.js';
 
 const permission = perm => [perm & 4 && t`read`, perm & 2 && t`write`].filter(Boolean).join('/') || t`none`;
 
-const shellQuoted = text => /^[\w.%-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+const shellQuoted = text => (/^[\w.%-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`);
 
-function queueTable(topic) {
-  const brokers = new Map(topic.brokers.map(broker => [broker.name, broker]));
-  return table(t`Queues`, [t`Broker`, t`Cluster`, [t`Write queues`, 'n'], [t`Read queues`, 'n'], [t`Permission`, 'wrap'], t`Addresses`],
-    topic.queues.map(queue => ({key: queue.broker, cells: [
-      brokerLink(queue.broker), brokers.get(queue.broker)?.cluster ?? '', number(queue.write), number(queue.read),
-      [permission(queue.perm), (queue.declaredPerm ?? queue.perm) !== queue.perm && [' ', badge('warn', t`broker setting: ${permission(queue.declaredPerm)}`)]],
-      Object.entries(brokers.get(queue.broker)?.addrs ?? {}).map(([id, address]) => h('div', {class: 'address'}, `${id} `, copyable(address, t`address of id ${id}`))),
-    ]})));
-}
+const address = ([id, text]) => h.div({class: 'address'}, `${id} `, copyable(text, t`address of id ${id}`));
 
-/** Failed steps come first, because a topic on many brokers has hundreds of steps. */
-const clientResponse = explanation => [
-  h('h2', null, t`Client response`),
-  h('p', null, explanation.code === 0 ? badge('ok', t`Code 0, ${number(explanation.bytes)} bytes`) : badge('error', t`Code ${explanation.code}`), ' ', explanation.remark),
-  h('ol', {class: 'steps'}, explanation.steps.filter(({step}) => step !== 'answer').sort((a, b) => a.ok - b.ok).map(step => h('li', null,
-    badge(step.ok ? 'ok' : 'error', step.ok ? t`OK` : t`Failed`), ' ', step.broker !== null && [brokerLink(step.broker), ': '], step.text))),
-  explanation.body && h('details', null, h('summary', null, t`Response body`), h('pre', {tabindex: 0}, explanation.body)),
+const queuePermission = ({perm, declaredPerm}) => [
+  permission(perm),
+  (declaredPerm ?? perm) !== perm && [' ', badge('warn', t`broker setting: ${permission(declaredPerm)}`)],
 ];
 
+function queueTable(route) {
+  const brokers = new Map(route.brokers.map(broker => [broker.name, broker]));
+  return table(t`Queues`, route.queues, queue => queue.broker, [
+    [t`Broker`, queue => brokerLink(queue.broker)],
+    [t`Cluster`, queue => brokers.get(queue.broker)?.cluster],
+    [t`Write queues`, queue => number(queue.write), 'n'],
+    [t`Read queues`, queue => number(queue.read), 'n'],
+    [t`Permission`, queuePermission, 'wrap'],
+    [t`Addresses`, queue => Object.entries(brokers.get(queue.broker)?.addrs ?? {}).map(address)],
+  ]);
+}
+
+function routeDetails(name, route) {
+  if (!route) {
+    const search = h.a({href: `#/topics?q=${encodeURIComponent(name)}`}, t`Find similar topics`);
+    return h.p(t`Clients get no route for this topic. `, search);
+  }
+  const changed = route.changedAt ? [t`changed `, time(route.changedAt)] : t`unchanged since startup`;
+  return [
+    h.p(t`Route version ${route.version}, `, changed),
+    queueTable(route),
+    route.orderConf && h.p(t`Order configuration: `, h.code(route.orderConf)),
+  ];
+}
+
+const stepItem = ({ok, broker, text}) => h.li(okBadge(ok), ' ', broker !== null && [brokerLink(broker), ': '], text);
+
+/** Failed steps come first, because a topic on many brokers has hundreds of steps. */
+function clientResponse({code, bytes, remark, steps, body}) {
+  const result = code === 0 ? badge('ok', t`Code 0, ${number(bytes)} bytes`) : badge('error', t`Code ${code}`);
+  const sorted = steps.filter(({step}) => step !== 'answer').sort((a, b) => a.ok - b.ok);
+  return h.section(
+    h.h2(t`Client response`),
+    h.p(result, ' ', remark),
+    h.ol({class: 'steps'}, sorted.map(stepItem)),
+    body && h.details(h.summary(t`Response body`), h.pre({tabindex: 0}, body)),
+  );
+}
+
 /** Selects an address view by its name, or by the address of a client. */
-const viewSelector = (page, {view, views}) => views.length > 1 && h('form', {class: 'filters', onsubmit: event => event.preventDefault()},
-  h('span', {class: 'toggle', role: 'group', 'aria-label': t`Address view`}, views.map(name =>
-    button(name === 'none' ? t`Registered addresses` : name, () => page.setQuery({view: name, client: ''}), {'aria-pressed': String(name === view)}))),
-  h('label', null, t`Client address `, h('input', {name: 'client', value: page.param('client'),
-    onchange: event => page.setQuery({view: '', client: event.target.value})})));
+function viewSelector(page, views, selected) {
+  if (views.length <= 1) return null;
+  const text = view => (view === 'none' ? t`Registered addresses` : view);
+  const viewButton = view => toggleButton(text(view), view === selected, () => page.setQuery({view, client: ''}));
+  const onchange = event => page.setQuery({view: '', client: event.target.value});
+  return h.form(
+    {class: 'filters', onsubmit: event => event.preventDefault()},
+    h.span({class: 'toggle', role: 'group', 'aria-label': t`Address view`}, views.map(viewButton)),
+    h.label(t`Client address `, h.input({name: 'client', value: page.param('client'), onchange})),
+  );
+}
 
 /** The route of a topic, and how the server builds it for clients. */
 export function topic(page) {
   const [name = ''] = page.names;
   const path = () => `explain?route&body&${new URLSearchParams({topic: name, ...page.params('view', 'client')})}`;
-  let choices = {views: ['none']};
-  const load = page.watch(path, ({route, ...explanation}) => page.render(name, viewSelector(page, choices = explanation), h('div', {class: 'split'},
-    h('section', null,
-      route ? [h('p', null, t`Route version ${route.version}, `, route.changedAt ? [t`changed `, time(route.changedAt)] : t`unchanged since startup`), queueTable(route)]
-        : h('p', null, t`Clients get no route for this topic. `, h('a', {href: `#/topics?q=${encodeURIComponent(name)}`}, t`Find similar topics`)),
-      route?.orderConf && h('p', null, t`Order configuration: `, h('code', null, route.orderConf)),
-      copyable(`sh mqadmin topicRoute -n ${location.hostname}:${connection.status?.port ?? 9876} -t ${shellQuoted(name)}`, t`command`),
-      brokerDataHint()),
-    h('section', null, clientResponse(explanation)))),
-  event => event.topic === name || /^(broker|perm|kv|config|views)_/.test(event.kind),
-  () => viewSelector(page, {views: choices.views}));
-  page.onQueryChange(load);
+  let views = ['none'];
+  const draw = explanation => {
+    ({views} = explanation);
+    const command = copyable(`sh mqadmin topicRoute -n ${namesrvAddr()} -t ${shellQuoted(name)}`, t`command`);
+    const route = h.section(routeDetails(name, explanation.route), command, brokerDataHint());
+    const selector = viewSelector(page, views, explanation.view);
+    page.render(name, selector, h.div({class: 'split'}, route, clientResponse(explanation)));
+  };
+  const isRelevant = event => event.topic === name || /^(broker|perm|kv|config|views)_/.test(event.kind);
+  page.onQueryChange(page.watch(path, draw, isRelevant, () => viewSelector(page, views)));
 }

@@ -1,34 +1,56 @@
-import {h, number, time, table, button, toggle, topicLink, brokerLink, brokerDataHint} from './dom.js';
+import {brokerDataHint, brokerLink, button, h, number, table, time, toggle, topicLink} from './dom.js';
 import {t} from './language.js';
 
 const KINDS = {normal: t`Normal`, retry: t`Retry`, dlq: t`Dead letter`, system: t`System`};
 const PAGE_SIZE = 100;
 const PERMISSIONS = {RW: t`read/write`, R: t`read`, W: t`write`, '': t`none`};
 
+function topicTable(page, topics, sort) {
+  const sortButton = (field, text) => {
+    const sorted = sort.replace('-', '') === field;
+    const onclick = () => page.setQuery({sort: sort === field ? `-${field}` : field, from: ''});
+    return button([text, sorted && (sort.startsWith('-') ? ' ↓' : ' ↑')], onclick, {class: sorted && 'sorted'});
+  };
+  return table(t`Topics`, topics, item => item.topic, [
+    [sortButton('topic', t`Topic`), item => topicLink(item.topic)],
+    [sortButton('brokers', t`Brokers`), item => number(item.brokers), 'n'],
+    [t`Write queues`, item => number(item.writeQueues), 'n'],
+    [t`Read queues`, item => number(item.readQueues), 'n'],
+    [t`Permission`, item => PERMISSIONS[item.perm]],
+    [sortButton('changedAt', t`Changed at`), item => (item.changedAt ? time(item.changedAt) : t`before startup`)],
+  ]);
+}
+
 export function topics(page) {
   const kind = () => page.param('kind') || 'normal';
   const from = () => Number(page.param('from')) || 0;
   const sort = () => page.param('sort') || 'topic';
-  const sortButton = (field, text) => {
-    const sorted = sort().replace('-', '') === field;
-    return button([text, sorted && (sort().startsWith('-') ? ' ↓' : ' ↑')],
-      () => page.setQuery({sort: sort() === field ? `-${field}` : field, from: ''}), {class: sorted && 'sorted'});
+  const filters = ({kinds, total}) => {
+    const options = Object.entries(KINDS).map(([name, text]) => [name, text, kinds?.[name] ?? total]);
+    const broker = page.param('broker');
+    const allBrokers = button(t`All brokers`, () => page.setQuery({broker: ''}));
+    return page.filters(
+      toggle(kind(), options, name => page.setQuery({kind: name, from: ''})),
+      broker && h.span(t`Broker`, ' ', brokerLink(broker), ' ', allBrokers),
+    );
   };
-  const load = page.watch(() => 'topics?' + new URLSearchParams({
-    limit: PAGE_SIZE, kind: kind(), cursor: from(), sort: sort(), ...page.params('q', 'broker'),
-  }), response => page.render(t`Topics`,
-    page.filters(
-      toggle(kind(), Object.entries(KINDS).map(([name, text]) => [name, text, response.kinds?.[name] ?? response.total]), name => page.setQuery({kind: name, from: ''})),
-      page.param('broker') && h('span', null, t`Broker`, ' ', brokerLink(page.param('broker')), ' ', button(t`All brokers`, () => page.setQuery({broker: ''})))),
-    response.total === 0 && h('p', null, page.param('q') ? t`No matching topics.` : t`No topics.`),
-    response.total > 0 && table(t`Topics`, [sortButton('topic', t`Topic`), [sortButton('brokers', t`Brokers`), 'n'], [t`Write queues`, 'n'], [t`Read queues`, 'n'], t`Permission`, sortButton('changedAt', t`Changed at`)],
-      response.items.map(item => ({key: item.topic, cells: [topicLink(item.topic), number(item.brokers), number(item.writeQueues), number(item.readQueues),
-        PERMISSIONS[item.perm], item.changedAt ? time(item.changedAt) : t`before startup`]}))),
-    response.total > PAGE_SIZE && h('p', {class: 'pages'},
+  const pager = ({total, next}) =>
+    h.p(
+      {class: 'pages'},
       button(t`Previous`, () => page.setQuery({from: Math.max(0, from() - PAGE_SIZE) || ''}), {disabled: from() === 0}),
-      t` ${number(from() + 1)} to ${number(Math.min(response.total, from() + PAGE_SIZE))} of ${number(response.total)} `,
-      button(t`Next`, () => page.setQuery({from: response.next}), {disabled: response.next === null})),
-    brokerDataHint()),
-  event => event.kind.startsWith('topic_') || event.kind.startsWith('broker_'));
-  page.onQueryChange(load);
+      t` ${number(from() + 1)} to ${number(Math.min(total, from() + PAGE_SIZE))} of ${number(total)} `,
+      button(t`Next`, () => page.setQuery({from: next}), {disabled: next === null}),
+    );
+  const draw = response =>
+    page.render(
+      t`Topics`,
+      filters(response),
+      response.total === 0 && h.p(page.param('q') ? t`No matching topics.` : t`No topics.`),
+      response.total > 0 && topicTable(page, response.items, sort()),
+      response.total > PAGE_SIZE && pager(response),
+      brokerDataHint(),
+    );
+  const query = () => ({limit: PAGE_SIZE, kind: kind(), cursor: from(), sort: sort(), ...page.params('q', 'broker')});
+  const path = () => `topics?${new URLSearchParams(query())}`;
+  page.onQueryChange(page.watch(path, draw, event => /^(topic|broker)_/.test(event.kind)));
 }

@@ -113,8 +113,8 @@ class AccessibilityBrowserTest {
     @SuppressWarnings("unchecked") // the script returns a list of strings
     private List<String> problems() throws IOException {
         try (InputStream script = AccessibilityBrowserTest.class.getResourceAsStream("accessibility.js")) {
-            return (List<String>)
-                    browser.script(new String(Objects.requireNonNull(script).readAllBytes(), StandardCharsets.UTF_8));
+            String checks = new String(Objects.requireNonNull(script).readAllBytes(), StandardCharsets.UTF_8);
+            return (List<String>) browser.script(checks + "return problems;");
         }
     }
 

@@ -1,4 +1,4 @@
-// Returns the accessibility problems of the open page as a list of strings. Runs as the body of a function.
+// Collects the accessibility problems of the open page as strings in `problems`.
 const CONTRAST_MIN = 4.5;
 const problems = [];
 const all = selector => [...document.querySelectorAll(selector)].filter(element => element.checkVisibility());
@@ -24,16 +24,32 @@ check(new Set(ids).size === ids.length, `duplicate ids: ${ids}`);
 
 // ---- names
 
-const byId = list => (list ?? '').split(/\s+/).map(id => document.getElementById(id)?.textContent ?? '').join(' ');
-const nameOf = element => [
-  element.getAttribute('aria-label'), byId(element.getAttribute('aria-labelledby')), element.title,
-  ...[...element.labels ?? []].map(label => [...label.childNodes].filter(node => !node.contains(element)).map(node => node.textContent).join('')),
-  element.matches('input, select, textarea, progress') ? '' : element.textContent,
-].join('').trim();
-for (const element of all('a[href], button, input, select, textarea, progress, summary, dialog, [role=img], [role=region]')) {
+const byId = list =>
+  (list ?? '')
+    .split(/\s+/)
+    .map(id => document.getElementById(id)?.textContent ?? '')
+    .join(' ');
+const nameOf = element =>
+  [
+    element.getAttribute('aria-label'),
+    byId(element.getAttribute('aria-labelledby')),
+    element.title,
+    ...[...(element.labels ?? [])].map(label =>
+      [...label.childNodes]
+        .filter(node => !node.contains(element))
+        .map(node => node.textContent)
+        .join(''),
+    ),
+    element.matches('input, select, textarea, progress') ? '' : element.textContent,
+  ]
+    .join('')
+    .trim();
+for (const element of all(
+  'a[href], button, input, select, textarea, progress, summary, dialog, [role=img], [role=region]',
+)) {
   check(nameOf(element), `no accessible name: ${excerpt(element)}`);
 }
-all('img').forEach(image => check(image.hasAttribute('alt'), `no alt attribute: ${excerpt(image)}`));
+for (const image of all('img')) check(image.hasAttribute('alt'), `no alt attribute: ${excerpt(image)}`);
 
 // ---- contrast
 
@@ -47,7 +63,8 @@ const blend = ([r, g, b, a], below) => [r, g, b].map((value, i) => value * a + b
 /** Returns the background colour of an element, with its transparent layers blended. */
 function background(element) {
   const layers = [];
-  for (let node = element; node; node = node.parentElement) layers.unshift(rgba(getComputedStyle(node).backgroundColor));
+  for (let node = element; node; node = node.parentElement)
+    layers.unshift(rgba(getComputedStyle(node).backgroundColor));
   return layers.reduce((below, layer) => blend(layer, below), [255, 255, 255]);
 }
 
@@ -58,23 +75,28 @@ function opacity(element) {
 }
 
 function luminance(colour) {
-  const [r, g, b] = colour.map(value => value / 255).map(value => value <= .04045 ? value / 12.92 : ((value + .055) / 1.055) ** 2.4);
-  return .2126 * r + .7152 * g + .0722 * b;
+  const [r, g, b] = colour
+    .map(value => value / 255)
+    .map(value => (value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4));
+  return 0.2126 * r + 0.7152 * g + 0.0722 * b;
 }
 
 function contrast(element) {
-  const below = background(element), [r, g, b, a] = rgba(getComputedStyle(element).color);
-  const [dark, light] = [luminance(blend([r, g, b, a * opacity(element)], below)), luminance(below)].sort((x, y) => x - y);
-  return (light + .05) / (dark + .05);
+  const below = background(element);
+  const [r, g, b, a] = rgba(getComputedStyle(element).color);
+  const [dark, light] = [luminance(blend([r, g, b, a * opacity(element)], below)), luminance(below)].sort(
+    (x, y) => x - y,
+  );
+  return (light + 0.05) / (dark + 0.05);
 }
 
 const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
 const seen = new Set();
 while (texts.nextNode()) {
   const element = texts.currentNode.parentElement;
-  if (!texts.currentNode.data.trim() || seen.has(element) || !element.checkVisibility() || element.closest(':disabled')) continue;
+  if (!texts.currentNode.data.trim() || seen.has(element) || !element.checkVisibility() || element.closest(':disabled'))
+    continue;
   seen.add(element);
   check(contrast(element) >= CONTRAST_MIN, `contrast ${contrast(element).toFixed(2)} of ${excerpt(element)}`);
 }
 check(seen.size > 5, 'almost no text');
-return problems;
