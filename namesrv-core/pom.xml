@@ -28,6 +28,7 @@
             <configuration>
               <includes>
                 <include>junit-platform.properties</include>
+                <include>META-INF/services/*</include>
                 <include>io/namesrv/core/testing/**</include>
                 <include>io/namesrv/core/route/RouteInvariants.class</include>
               </includes>
