@@ -7,7 +7,6 @@ import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.admin.AdminService;
 import io.namesrv.server.admin.api.ActionEndpoints;
 import io.namesrv.server.admin.api.BrokerEndpoints;
-import io.namesrv.server.admin.api.ComparisonEndpoint;
 import io.namesrv.server.admin.api.ConfigEndpoints;
 import io.namesrv.server.admin.api.ConnectionEndpoints;
 import io.namesrv.server.admin.api.ConsoleFiles;
@@ -182,8 +181,8 @@ final class AdminModule {
         new ActionEndpoints(remoting.operations()).addTo(router);
         new SnapshotEndpoints(state.snapshots(), context.schedulers().snapshots(), status).addTo(router);
         new ConfigEndpoints(config, kvConfig).addTo(router);
-        new ComparisonEndpoint(peerComparison, Clock.systemUTC()).addTo(router);
-        new InspectionEndpoints(inspector, routes, config).addTo(router);
+
+        new InspectionEndpoints(inspector, routes, config, peerComparison, Clock.systemUTC()).addTo(router);
         new DiscoveryEndpoints(routes, kvConfig, phase).addTo(router);
         new StatusEndpoints(status).addTo(router);
         new ConsoleFiles().addTo(router);

@@ -1,7 +1,5 @@
 package io.namesrv.server;
 
-import com.tngtech.archunit.core.domain.JavaClasses;
-import java.util.List;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
@@ -20,12 +18,14 @@ import com.alibaba.fastjson2.JSONReader;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks the dependencies between packages and the coding rules in all modules. */
@@ -51,7 +51,7 @@ final class ArchitectureTest {
             List.of("cluster"),
             List.of("request"),
             List.of("route"),
-            List.of("protocol", "config", "event", "file", "logging", "process"),
+            List.of("protocol", "config", "event", "file", "json", "logging", "process"),
             List.of("client", "bench"));
 
     @ArchTest
@@ -164,7 +164,8 @@ final class ArchitectureTest {
     private static int layerOf(JavaClass type) {
         for (int layer = 0; layer < LAYERS.size(); layer++) {
             for (String name : LAYERS.get(layer)) {
-                if (resideInAPackage(name.isEmpty() ? SERVER : SERVER + "." + name + "..").test(type)) {
+                if (resideInAPackage(name.isEmpty() ? SERVER : SERVER + "." + name + "..")
+                        .test(type)) {
                     return layer;
                 }
             }

@@ -1,6 +1,7 @@
 package io.namesrv.server.config;
 
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.json.RecordJson;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -60,7 +61,12 @@ public final class ConfigFormatter {
      * @param mutable whether the setting can change at run time
      */
     public record SettingInfo(
-            String key, Object value, Object defaultValue, String source, boolean mutable, String doc) {}
+            String key,
+            Object value,
+            @RecordJson.Name("default") Object defaultValue,
+            String source,
+            boolean mutable,
+            String doc) {}
 
     /** Returns all settings, sorted by key. Secrets are shown as {@code ***}. */
     public List<SettingInfo> all() {

@@ -1,13 +1,8 @@
 package io.namesrv.server.event;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONWriter.Feature;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of the event log: the details of an event, with its sequence number and time.
@@ -17,37 +12,37 @@ import org.jspecify.annotations.Nullable;
  * @param at the time when the event was recorded
  */
 public record Event(long seq, Instant at, EventDetails details) {
-    /** Returns the fields of the event by name, as they appear in the HTTP API, the event stream and the event file. */
-    public Map<String, @Nullable Object> toMap() {
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("seq", seq);
-        fields.put("at", Timestamps.format(at));
-        fields.put("kind", details.kind().label());
-        fields.put("cluster", details.cluster());
-        fields.put("broker", details.broker());
-        fields.put("id", details.id());
-        fields.put("addr", details.addr());
-        fields.put("topic", details.topic());
-        fields.put("peer", details.peer());
-        fields.put("text", details.text());
-        return fields;
+    /** An event in the HTTP API, the event stream and the event file. A later release can add kinds. */
+    public record Json(
+            long seq,
+            Instant at,
+            String kind,
+            Optional<String> cluster,
+            Optional<String> broker,
+            Optional<Long> id,
+            Optional<String> addr,
+            Optional<String> topic,
+            Optional<String> peer,
+            String text) {
+
+        /** Returns the texts that a search examines: names, addresses and the description. */
+        public Stream<String> searchableTexts() {
+            return Stream.of(cluster, broker, addr, topic, peer, Optional.of(text))
+                    .flatMap(Optional::stream);
+        }
     }
 
-    /** Returns the event as one line of JSON, in UTF-8. */
-    public byte[] json() {
-        return JSON.toJSONBytes(toMap(), Feature.WriteNulls);
-    }
-
-    /** Returns the texts that an event search examines: names, addresses and the description. */
-    public String[] searchableFields() {
-        return Stream.of(
-                        details.cluster(),
-                        details.broker(),
-                        details.addr(),
-                        details.topic(),
-                        details.peer(),
-                        details.text())
-                .filter(Objects::nonNull)
-                .toArray(String[]::new);
+    public Json toJson() {
+        return new Json(
+                seq,
+                at,
+                details.kind().label(),
+                Optional.ofNullable(details.cluster()),
+                Optional.ofNullable(details.broker()),
+                Optional.ofNullable(details.id()),
+                Optional.ofNullable(details.addr()),
+                Optional.ofNullable(details.topic()),
+                Optional.ofNullable(details.peer()),
+                details.text());
     }
 }

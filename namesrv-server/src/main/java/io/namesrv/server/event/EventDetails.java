@@ -1,6 +1,7 @@
 package io.namesrv.server.event;
 
 import io.namesrv.core.data.BrokerLiveInfo;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ public record EventDetails(
         addr = truncate(addr);
         topic = truncate(topic);
         peer = truncate(peer);
-        text = text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) : text;
+        text = Objects.requireNonNull(truncate(text));
     }
 
     private static @Nullable String truncate(@Nullable String text) {

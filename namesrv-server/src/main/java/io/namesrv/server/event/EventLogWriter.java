@@ -1,6 +1,6 @@
 package io.namesrv.server.event;
 
-import java.nio.charset.StandardCharsets;
+import io.namesrv.server.json.RecordJson;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +44,7 @@ public final class EventLogWriter implements AutoCloseable {
                     if (event.seq() > written + 1) {
                         log.warn("events missing in the event file, disk too slow count={}", event.seq() - written - 1);
                     }
-                    file.info("{}", new String(event.json(), StandardCharsets.UTF_8));
+                    file.info("{}", RecordJson.toText(event.toJson()));
                     written = event.seq();
                 }
                 if (batch.isEmpty() && stopping) {

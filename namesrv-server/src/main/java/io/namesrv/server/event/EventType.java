@@ -2,6 +2,7 @@ package io.namesrv.server.event;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The types of events. */
 public enum EventType {
@@ -45,13 +46,17 @@ public enum EventType {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** Returns whether the event reports a failure or a rejection. */
+    public boolean isFailure() {
+        return switch (this) {
+            case BROKER_NOT_AVAILABLE, BROKER_EVICTED, SNAPSHOT_FAILED, LIMIT_HIT, EVICTION_BRAKED -> true;
+            case BROKER_REFUSED, CHANGE_REFUSED, ACCESS_REFUSED -> true;
+            default -> false;
+        };
+    }
+
     /** Returns the type with this {@link #label()}. */
     public static Optional<EventType> of(String label) {
-        for (EventType type : values()) {
-            if (type.label().equals(label)) {
-                return Optional.of(type);
-            }
-        }
-        return Optional.empty();
+        return Stream.of(values()).filter(type -> type.label().equals(label)).findFirst();
     }
 }

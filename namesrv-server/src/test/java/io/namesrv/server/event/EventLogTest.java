@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
-import java.nio.charset.StandardCharsets;
+import io.namesrv.server.json.RecordJson;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -102,7 +102,7 @@ class EventLogTest {
                 .broker("c\n1", "b1", 0, "10.0.0.1:1")
                 .by("peer"));
 
-        String line = new String(eventLog.after(0, 1).get(0).json(), StandardCharsets.UTF_8);
+        String line = RecordJson.toText(eventLog.after(0, 1).get(0).toJson());
 
         assertThat(line).doesNotContain("\n", "\u0007");
         JSONObject json = JSON.parseObject(line);

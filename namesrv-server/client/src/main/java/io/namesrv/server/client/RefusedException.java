@@ -6,6 +6,7 @@ import java.io.IOException;
 /** Thrown if a name server responded with an error code. The exception has no stack trace. */
 public final class RefusedException extends IOException {
     private final int code;
+    private final String reason;
     private final boolean temporary;
 
     /**
@@ -13,9 +14,19 @@ public final class RefusedException extends IOException {
      *     the request
      */
     RefusedException(String server, int code, String remark, boolean temporary) {
-        super(server + " refused: " + ResponseCode.name(code) + (remark.isEmpty() ? "" : ", " + remark));
+        super(server + " refused: " + reason(code, remark));
         this.code = code;
+        this.reason = reason(code, remark);
         this.temporary = temporary;
+    }
+
+    private static String reason(int code, String remark) {
+        return ResponseCode.name(code) + (remark.isEmpty() ? "" : ", " + remark);
+    }
+
+    /** Returns the name of the response code and the remark, for example {@code NO_PERMISSION, access denied}. */
+    public String reason() {
+        return reason;
     }
 
     /** Returns the response code of the server. */

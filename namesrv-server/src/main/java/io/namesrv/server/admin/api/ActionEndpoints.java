@@ -26,9 +26,9 @@ public final class ActionEndpoints {
     /** The maximum nesting depth of the JSON in a request body. */
     private static final int DEPTH_MAX = 32;
 
-    private record PermissionChange(String broker, int topics) {}
+    record PermissionChange(String broker, int topics) {}
 
-    private record SettingChange(String key, String value) {}
+    record SettingChange(String key, String value) {}
 
     private final AdminOperations adminOperations;
 

@@ -3,24 +3,26 @@ package io.namesrv.server.admin.api;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.admin.api.Pagination.Page;
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
-import io.namesrv.server.admin.http.JsonBodies;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventLog;
+import io.namesrv.server.json.RecordJson.Inline;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** The endpoints for clusters, broker groups and brokers. */
 public final class BrokerEndpoints {
@@ -32,14 +34,44 @@ public final class BrokerEndpoints {
             "state", Comparator.comparing(BrokerLiveInfo::state),
             "lastSeen", Comparator.comparing(BrokerLiveInfo::lastSeen));
 
-    private record Cluster(String name, int groups, int brokers, int topics, Map<String, Integer> states) {}
+    /** A cluster. {@code states} has the number of brokers in each state that occurs. */
+    public record Cluster(String name, int groups, int brokers, int topics, Map<String, Integer> states) {}
 
-    private record GroupMembers(String name, List<?> members) {}
+    record ClusterWithGroups(@Inline Cluster cluster, List<GroupMembers> members) {}
 
-    private record Group(
-            String name, Optional<String> cluster, List<?> members, List<String> topics, List<Event> events) {}
+    record GroupMembers(String name, List<Broker> members) {}
 
-    private record Version(long counter, long stateVersion, long timestamp) {}
+    record Group(
+            String name,
+            Optional<String> cluster,
+            List<Broker> members,
+            List<String> topics,
+            List<Event.Json> events) {}
+
+    /** A page of the registered brokers. {@code gone} has the removal events of the brokers that are missing. */
+    public record BrokerPage(@Inline Page<Broker> page, List<Event.Json> gone) {}
+
+    /** A registered broker. {@code topics} and {@code writable} describe its group. */
+    public record Broker(
+            String cluster,
+            String name,
+            long id,
+            String role,
+            String addr,
+            Optional<String> haAddr,
+            Optional<String> zone,
+            String state,
+            Instant lastSeen,
+            long ageMs,
+            long timeoutMs,
+            int misses,
+            Version dataVersion,
+            Optional<Long> connection,
+            int topics,
+            long registrations,
+            boolean writable) {}
+
+    public record Version(long counter, long stateVersion, long timestamp) {}
 
     private final RouteInfoManager routes;
     private final RouteTableCache tables;
@@ -77,11 +109,12 @@ public final class BrokerEndpoints {
     private AdminResponse clusters(AdminRequest request) throws AdminException {
         RouteTableCopy copy = tables.copy();
         List<String> names = copy.clusters().keySet().stream()
-                .filter(name -> Pagination.matches(request, name))
+                .filter(name -> Pagination.matches(request, Stream.of(name)))
                 .toList();
         Map<String, Comparator<String>> orders = Map.of(
                 "name", Comparator.naturalOrder(), "topics", Comparator.comparing(copy.topicCounts()::ofCluster));
-        return Pagination.page(request, Pagination.sorted(request, names, orders), name -> summarize(copy, name));
+        return AdminResponse.json(
+                Pagination.page(request, Pagination.sorted(request, names, orders), name -> summarize(copy, name)));
     }
 
     private static Cluster summarize(RouteTableCopy copy, String name) {
@@ -105,74 +138,81 @@ public final class BrokerEndpoints {
         List<GroupMembers> members = groups.stream()
                 .map(group -> new GroupMembers(group, members(copy, group)))
                 .toList();
-        Map<String, @Nullable Object> fields = JsonBodies.members(summarize(copy, name));
-        fields.put("members", members);
-        return AdminResponse.json(fields);
+        return AdminResponse.json(new ClusterWithGroups(summarize(copy, name), members));
     }
 
     private AdminResponse brokers(AdminRequest request) throws AdminException {
         RouteTableCopy copy = tables.copy();
-        List<BrokerLiveInfo> rows = copy.brokers().stream()
-                .filter(row -> Pagination.matches(request, row.clusterName(), row.brokerName(), row.brokerAddr()))
+        List<BrokerLiveInfo> brokers = copy.brokers().stream()
+                .filter(row ->
+                        Pagination.matches(request, Stream.of(row.clusterName(), row.brokerName(), row.brokerAddr())))
                 .toList();
-        return Pagination.page(
-                request,
-                Pagination.sorted(request, rows, ORDERS),
-                row -> toJson(row, copy.topicCounts()),
-                Map.of("gone", departedBrokers.findMissing(copy.brokers())));
+        Page<Broker> page = Pagination.page(
+                request, Pagination.sorted(request, brokers, ORDERS), row -> toJson(row, copy.topicCounts()));
+        List<Event> gone = departedBrokers.findMissing(copy.brokers());
+        return AdminResponse.json(
+                new BrokerPage(page, gone.stream().map(Event::toJson).toList()));
     }
 
     private AdminResponse group(AdminRequest request) throws AdminException {
         String name = request.path().get(3);
-        List<Map<String, @Nullable Object>> members = members(tables.copy(), name);
-        List<Event> events = lastEvents(name);
+        List<Broker> members = members(tables.copy(), name);
+        List<Event.Json> events = lastEvents(name);
         if (members.isEmpty() && events.isEmpty()) {
-            throw AdminException.notFound(
-                    "broker_not_found",
-                    "no broker with this name is registered",
-                    "see /api/v1/brokers for all brokers");
+            throw brokerNotFound("no broker with this name is registered");
         }
-        Optional<String> cluster = members.stream().findFirst().map(member -> (String) member.get("cluster"));
+        Optional<String> cluster = members.stream().findFirst().map(Broker::cluster);
         List<String> topics = routes.topicsOfBroker(name).stream().sorted().toList();
         return AdminResponse.json(new Group(name, cluster, members, topics, events));
     }
 
+    static AdminException brokerNotFound(String message) {
+        return AdminException.notFound(AdminException.BROKER_NOT_FOUND, message, "see /api/v1/brokers for all brokers");
+    }
+
     /** Returns the latest events of a broker group, newest last. */
-    private List<Event> lastEvents(String group) {
-        List<Event> groupEvents = eventLog.after(0, Integer.MAX_VALUE).stream()
+    private List<Event.Json> lastEvents(String group) {
+        List<Event.Json> groupEvents = eventLog.after(0, Integer.MAX_VALUE).stream()
                 .filter(event -> group.equals(event.details().broker()))
+                .map(Event::toJson)
                 .toList();
         return groupEvents.subList(Math.max(0, groupEvents.size() - EVENTS_MAX), groupEvents.size());
     }
 
-    private List<Map<String, @Nullable Object>> members(RouteTableCopy copy, String group) {
+    private List<Broker> members(RouteTableCopy copy, String group) {
         return copy.brokers().stream()
                 .filter(row -> row.brokerName().equals(group))
                 .map(row -> toJson(row, copy.topicCounts()))
                 .toList();
     }
 
-    private Map<String, @Nullable Object> toJson(BrokerLiveInfo row, TopicCounts counts) {
+    /** Returns {@code master} or {@code slave}. */
+    public static String role(long brokerId) {
+        return brokerId == MasterAddress.ID ? "master" : "slave";
+    }
+
+    private Broker toJson(BrokerLiveInfo row, TopicCounts counts) {
         long age = Math.max(0, row.silentMillis(monotonicClock.millis()));
         DataVersion version = row.dataVersion();
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("cluster", row.clusterName());
-        fields.put("name", row.brokerName());
-        fields.put("id", row.brokerId());
-        fields.put("role", row.brokerId() == 0 ? "master" : "slave");
-        fields.put("addr", row.brokerAddr());
-        fields.put("haAddr", row.haServerAddr().isEmpty() ? null : row.haServerAddr());
-        fields.put("zone", row.zoneName().isEmpty() ? null : row.zoneName());
-        fields.put("state", row.state().name());
-        fields.put("lastSeen", clock.instant().minusMillis(age));
-        fields.put("ageMs", age);
-        fields.put("timeoutMs", row.timeoutMillis());
-        fields.put("misses", row.misses());
-        fields.put("dataVersion", new Version(version.counter(), version.stateVersion(), version.timestamp()));
-        fields.put("connection", row.isRestored() ? null : row.connection().value());
-        fields.put("topics", counts.ofBroker(row.brokerName()));
-        fields.put("registrations", row.registrations());
-        fields.put("writable", counts.isWritable(row.brokerName()));
-        return fields;
+        return new Broker(
+                row.clusterName(),
+                row.brokerName(),
+                row.brokerId(),
+                role(row.brokerId()),
+                row.brokerAddr(),
+                Optional.of(row.haServerAddr()).filter(address -> !address.isEmpty()),
+                Optional.of(row.zoneName()).filter(zone -> !zone.isEmpty()),
+                row.state().name(),
+                clock.instant().minusMillis(age),
+                age,
+                row.timeoutMillis(),
+                row.misses(),
+                new Version(version.counter(), version.stateVersion(), version.timestamp()),
+                row.isRestored()
+                        ? Optional.empty()
+                        : Optional.of(row.connection().value()),
+                counts.ofBroker(row.brokerName()),
+                row.registrations(),
+                counts.isWritable(row.brokerName()));
     }
 }

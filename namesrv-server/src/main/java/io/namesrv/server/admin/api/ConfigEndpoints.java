@@ -7,9 +7,8 @@ import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.config.ConfigFormatter;
 import io.namesrv.server.config.DynamicConfig;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /** The endpoints for the settings of the server and for the key/value configuration. */
 public final class ConfigEndpoints {
@@ -29,9 +28,9 @@ public final class ConfigEndpoints {
 
     private AdminResponse listSettings(AdminRequest request) throws AdminException {
         List<ConfigFormatter.SettingInfo> settings = config.configValues().all().stream()
-                .filter(setting -> Pagination.matches(request, setting.key(), setting.doc()))
+                .filter(setting -> Pagination.matches(request, Stream.of(setting.key(), setting.doc())))
                 .toList();
-        return Pagination.page(request, settings, ConfigEndpoints::toJson);
+        return AdminResponse.json(Pagination.page(request, settings, setting -> setting));
     }
 
     private AdminResponse findSetting(AdminRequest request) throws AdminException {
@@ -39,19 +38,8 @@ public final class ConfigEndpoints {
         return config.configValues().all().stream()
                 .filter(setting -> setting.key().equals(key))
                 .findFirst()
-                .map(setting -> AdminResponse.json(toJson(setting)))
+                .map(AdminResponse::json)
                 .orElseThrow(() -> AdminException.notFound(
                         "setting_not_found", "setting not found", "see /api/v1/config for all settings"));
-    }
-
-    private static Map<String, Object> toJson(ConfigFormatter.SettingInfo setting) {
-        Map<String, Object> item = new LinkedHashMap<>();
-        item.put("key", setting.key());
-        item.put("value", setting.value());
-        item.put("default", setting.defaultValue());
-        item.put("source", setting.source());
-        item.put("mutable", setting.mutable());
-        item.put("doc", setting.doc());
-        return item;
     }
 }

@@ -4,20 +4,20 @@ import io.namesrv.remoting.ConnectionStats;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.protocol.LanguageCode;
 import io.namesrv.remoting.protocol.RocketMQVersion;
+import io.namesrv.server.admin.api.Pagination.Page;
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.observe.status.ConnectionStatsCache;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The endpoint for the open connections. */
 public final class ConnectionEndpoints {
@@ -35,20 +35,32 @@ public final class ConnectionEndpoints {
             .sorted(Comparator.comparing(PeerType::name))
             .toList();
 
-    /** The attributes by which connections are grouped. */
-    private record Release(PeerType kind, Optional<LanguageCode> language, int version) {
+    /** The attributes by which connections are grouped. Language and version are empty before the first request. */
+    public record Release(String kind, Optional<String> language, Optional<String> version) {
         static Release of(ConnectionStats connection) {
-            return new Release(connection.peerType(), connection.language(), connection.version());
-        }
-
-        Map<String, @Nullable Object> toJson() {
-            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-            fields.put("kind", ConnectionStatsCache.label(kind));
-            fields.put("language", language.map(LanguageCode::name));
-            fields.put("version", language.map(known -> RocketMQVersion.of(version)));
-            return fields;
+            Optional<String> language = connection.language().map(LanguageCode::name);
+            Optional<String> version = language.map(known -> RocketMQVersion.of(connection.version()));
+            return new Release(ConnectionStatsCache.label(connection.peerType()), language, version);
         }
     }
+
+    /** An open connection. {@code brokers} are the brokers that registered over it. */
+    public record Client(
+            long id,
+            String remote,
+            @Inline Release release,
+            boolean tls,
+            Instant connectedAt,
+            long idleMs,
+            long requests,
+            long bytesIn,
+            long bytesOut,
+            long pendingBytes,
+            List<String> brokers) {}
+
+    record ReleaseCount(@Inline Release release, long count) {}
+
+    record ClientPage(@Inline Page<Client> page, List<ReleaseCount> groups) {}
 
     private final ConnectionStatsCache connections;
     private final RouteTableCache tables;
@@ -74,11 +86,11 @@ public final class ConnectionEndpoints {
         List<ConnectionStats> selected = matching.stream()
                 .filter(connection -> kind.isEmpty() || kind.get() == connection.peerType())
                 .toList();
-        return Pagination.page(
+        Page<Client> page = Pagination.page(
                 request,
                 Pagination.sorted(request, selected, ORDERS),
-                connection -> toJson(connection, brokers(brokers, connection)),
-                Map.of("groups", groups(matching)));
+                connection -> toJson(connection, brokers(brokers, connection)));
+        return AdminResponse.json(new ClientPage(page, groups(matching)));
     }
 
     /** Returns the brokers of each connection as name and ID, for example {@code broker-a/0}. */
@@ -91,17 +103,13 @@ public final class ConnectionEndpoints {
     }
 
     /** Counts the connections by peer type, language and version, largest group first. */
-    private static List<Map<String, @Nullable Object>> groups(List<ConnectionStats> connections) {
+    private static List<ReleaseCount> groups(List<ConnectionStats> connections) {
         Map<Release, Long> counts =
                 connections.stream().collect(Collectors.groupingBy(Release::of, Collectors.counting()));
         return counts.entrySet().stream()
                 .sorted(Map.Entry.<Release, Long>comparingByValue().reversed())
                 .limit(GROUPS_MAX)
-                .map(group -> {
-                    Map<String, @Nullable Object> fields = group.getKey().toJson();
-                    fields.put("count", group.getValue());
-                    return fields;
-                })
+                .map(group -> new ReleaseCount(group.getKey(), group.getValue()))
                 .toList();
     }
 
@@ -111,23 +119,21 @@ public final class ConnectionEndpoints {
 
     private static boolean matches(AdminRequest request, ConnectionStats connection, List<String> brokers) {
         String language = connection.language().map(LanguageCode::name).orElse("");
-        return Pagination.matches(request, connection.remote(), language)
-                || brokers.stream().anyMatch(broker -> Pagination.matches(request, broker));
+        return Pagination.matches(request, Stream.concat(Stream.of(connection.remote(), language), brokers.stream()));
     }
 
-    private static Map<String, @Nullable Object> toJson(ConnectionStats connection, List<String> brokers) {
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("id", connection.id());
-        fields.put("remote", connection.remote());
-        fields.putAll(Release.of(connection).toJson());
-        fields.put("tls", connection.tls());
-        fields.put("connectedAt", Instant.ofEpochMilli(connection.openedAtMillis()));
-        fields.put("idleMs", connection.idleMillis());
-        fields.put("requests", connection.traffic().requests());
-        fields.put("bytesIn", connection.traffic().bytesIn());
-        fields.put("bytesOut", connection.traffic().bytesOut());
-        fields.put("pendingBytes", connection.traffic().pendingBytes());
-        fields.put("brokers", brokers);
-        return fields;
+    private static Client toJson(ConnectionStats connection, List<String> brokers) {
+        return new Client(
+                connection.id(),
+                connection.remote(),
+                Release.of(connection),
+                connection.tls(),
+                Instant.ofEpochMilli(connection.openedAtMillis()),
+                connection.idleMillis(),
+                connection.traffic().requests(),
+                connection.traffic().bytesIn(),
+                connection.traffic().bytesOut(),
+                connection.traffic().pendingBytes(),
+                brokers);
     }
 }

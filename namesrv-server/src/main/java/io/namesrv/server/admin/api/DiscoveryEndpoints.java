@@ -1,7 +1,6 @@
 package io.namesrv.server.admin.api;
 
 import io.namesrv.core.data.BrokerLiveInfo;
-import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.netty.HostPort;
@@ -10,7 +9,6 @@ import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.observe.status.ServerPhase;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,7 +33,7 @@ public final class DiscoveryEndpoints {
     /** The allowed hosts. Addresses come from untrusted peers, and Prometheus builds URLs from them. */
     private static final Pattern HOST = Pattern.compile("[\\w.:-]+");
 
-    private record TargetGroup(List<String> targets, Map<String, String> labels) {}
+    record TargetGroup(List<String> targets, Map<String, String> labels) {}
 
     private final RouteInfoManager routes;
     private final KVConfigManager kvConfig;
@@ -54,11 +52,7 @@ public final class DiscoveryEndpoints {
     private AdminResponse brokers(AdminRequest request) throws AdminException {
         if (!phase.servesRoutes()) {
             // Prometheus retains its targets after an error, but would drop them for an empty list.
-            throw new AdminException(
-                    HttpResponseStatus.SERVICE_UNAVAILABLE,
-                    "not_yet",
-                    "the name server is starting or stopping",
-                    "retry later");
+            throw AdminException.unavailable("not_yet", "the name server is starting or stopping", "retry later");
         }
         if (!request.hasOnly("port", "portOffset")) {
             throw AdminException.badRequest("unknown parameter (expected: port or portOffset)");
@@ -85,7 +79,7 @@ public final class DiscoveryEndpoints {
         Map<String, String> labels = new LinkedHashMap<>();
         labels.put("cluster", broker.clusterName());
         labels.put("group", broker.brokerName());
-        labels.put("role", broker.brokerId() == MasterAddress.ID ? "master" : "slave");
+        labels.put("role", BrokerEndpoints.role(broker.brokerId()));
         labels.put("broker_id", Long.toString(broker.brokerId()));
         if (!broker.zoneName().isEmpty()) {
             labels.put("zone", broker.zoneName());

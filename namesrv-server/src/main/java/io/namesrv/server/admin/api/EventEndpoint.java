@@ -1,5 +1,6 @@
 package io.namesrv.server.admin.api;
 
+import io.namesrv.server.admin.api.Pagination.Page;
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -43,18 +45,20 @@ public final class EventEndpoint {
         long since = request.number("since", 0L, 0, Long.MAX_VALUE);
         long cursor = request.number("cursor", newestFirst ? Long.MAX_VALUE : 0L, 0, Long.MAX_VALUE);
         List<Event> matching = new ArrayList<>(eventLog.after(since, Integer.MAX_VALUE));
-        matching.removeIf(event ->
-                !kinds.contains(event.details().kind()) || !Pagination.matches(request, event.searchableFields()));
+        matching.removeIf(event -> !kinds.contains(event.details().kind())
+                || !Pagination.matches(request, event.toJson().searchableTexts()));
         if (newestFirst) {
             Collections.reverse(matching);
         }
         List<Event> remaining = matching.stream()
                 .filter(event -> newestFirst ? event.seq() < cursor : event.seq() > cursor)
                 .toList();
-        List<Event> page = remaining.subList(0, Math.min(limit, remaining.size()));
-        String next =
-                remaining.size() > limit ? Long.toString(page.get(limit - 1).seq()) : null;
-        return AdminResponse.json(new Pagination.Page(page, matching.size(), next));
+        List<Event.Json> page =
+                remaining.stream().limit(limit).map(Event::toJson).toList();
+        Optional<String> next = remaining.size() > limit
+                ? Optional.of(Long.toString(page.get(limit - 1).seq()))
+                : Optional.empty();
+        return AdminResponse.json(new Page<>(page, matching.size(), next));
     }
 
     /**

@@ -4,10 +4,10 @@ import io.namesrv.core.MonotonicClock;
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
-import io.namesrv.server.admin.http.JsonBodies;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventLog;
+import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.observe.status.StatusReport;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -15,7 +15,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.DefaultHttpContent;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,6 +42,11 @@ public final class EventStreamEndpoint {
 
     /** How often open streams are checked for new events. The threads that record events do no work for streams. */
     private static final long POLL_MILLIS = 50;
+
+    /** The number of events that a reader has missed; 0 if the server has only restarted. */
+    public record Gap(long missed) {}
+
+    private record Heartbeats(List<List<Object>> brokers) {}
 
     private final EventLog eventLog;
     private final StatusReport status;
@@ -88,8 +92,7 @@ public final class EventStreamEndpoint {
 
     private AdminResponse open(AdminRequest request) throws AdminException {
         if (streams.size() >= max) {
-            throw new AdminException(
-                    HttpResponseStatus.SERVICE_UNAVAILABLE,
+            throw AdminException.unavailable(
                     "too_many_streams",
                     "too many open event streams",
                     "close another stream, or increase adminStreamsMax");
@@ -188,7 +191,7 @@ public final class EventStreamEndpoint {
         List<List<Object>> brokers = stream.hasAllBrokers ? updates : heartbeatFeed.all();
         stream.hasAllBrokers = true;
         if (!brokers.isEmpty()) {
-            write(stream, frame("event: seen\ndata: ", JsonBodies.encode(Map.of("brokers", brokers))));
+            write(stream, frame("event: seen\ndata: ", new Heartbeats(brokers)));
         }
     }
 
@@ -204,7 +207,7 @@ public final class EventStreamEndpoint {
             long missed =
                     event.seq() - (restarted ? eventLog.first() : Math.max(stream.lastSentSeq + 1, eventLog.first()));
             if (missed > 0 || restarted) {
-                write(stream, text("event: gap\ndata: {\"missed\":" + missed + "}\n\n"));
+                write(stream, frame("event: gap\ndata: ", new Gap(missed)));
             }
             write(stream, encoded(event));
             stream.lastSentSeq = event.seq();
@@ -223,7 +226,7 @@ public final class EventStreamEndpoint {
         if (cached != null) {
             return cached;
         }
-        byte[] frame = frame("event: event\nid: " + event.seq() + "\ndata: ", event.json());
+        byte[] frame = frame("event: event\nid: " + event.seq() + "\ndata: ", event.toJson());
         if (encoded.size() < ENCODED_MAX) {
             encoded.put(event.seq(), frame);
         }
@@ -231,11 +234,11 @@ public final class EventStreamEndpoint {
     }
 
     private byte[] status() {
-        return frame("event: status\ndata: ", JsonBodies.encode(status.status()));
+        return frame("event: status\ndata: ", status.status());
     }
 
-    private static byte[] frame(String head, byte[] data) {
-        return ByteBufUtil.getBytes(Unpooled.wrappedBuffer(text(head), data, text("\n\n")));
+    private static byte[] frame(String head, Record data) {
+        return ByteBufUtil.getBytes(Unpooled.wrappedBuffer(text(head), RecordJson.encode(data), text("\n\n")));
     }
 
     private static byte[] text(String text) {

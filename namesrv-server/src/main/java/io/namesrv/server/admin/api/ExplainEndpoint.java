@@ -15,19 +15,45 @@ import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.request.query.RouteQueryService;
 import io.namesrv.server.request.query.StartupGate;
 import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.route.view.AddressViews;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The endpoint that explains the route of a topic: the steps that lead to the response, and the response itself. */
 public final class ExplainEndpoint {
+    /** The explanation of a route. The parameters {@code body} and {@code route} add the last two members. */
+    public record Explanation(
+            String topic,
+            Optional<String> zone,
+            String view,
+            List<String> views,
+            String version,
+            List<Step> steps,
+            int code,
+            Optional<String> remark,
+            int bytes,
+            @Inline Optional<Body> withBody,
+            @Inline Optional<Details> withRoute) {}
+
+    public record Step(String step, boolean ok, Optional<String> broker, String text) {
+        Step(String step, boolean ok, String text) {
+            this(step, ok, Optional.empty(), text);
+        }
+
+        Step(String step, boolean ok, String broker, String text) {
+            this(step, ok, Optional.of(broker), text);
+        }
+    }
+
+    public record Body(Optional<String> body) {}
+
+    public record Details(Optional<TopicEndpoints.Route> route) {}
+
     private final RouteInfoManager routes;
     private final TopicEndpoints topics;
     private final KVConfigManager kvConfig;
@@ -62,71 +88,58 @@ public final class ExplainEndpoint {
         AddressViews views = routeQueryService.addressViews();
         RouteQueryService.Preview response = routeQueryService.preview(
                 topic, zone, ViewParameters.parse(request, views).get());
-        Steps steps = new Steps();
+        List<Step> steps = new ArrayList<>();
         boolean waiting = isWaitingForService(steps);
         if (!views.all().isEmpty()) {
-            steps.add("view", true, describeView(response.view(), views));
+            steps.add(new Step("view", true, describeView(response.view(), views)));
         }
         routes.topic(topic)
                 .ifPresentOrElse(
                         state -> explainRoute(steps, state, response.registeredRoute(), zone, response.view()),
-                        () -> steps.add("topic", false, "no broker has registered this topic"));
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("topic", topic);
-        fields.put("zone", zone.orElse(null));
-        fields.put("view", response.view().name());
-        fields.put("views", views.names());
-        fields.put("version", response.version());
+                        () -> steps.add(new Step("topic", false, "no broker has registered this topic")));
         int code = waiting ? 1 : response.code();
-        String remark = waiting ? "name server not ready" : response.remark().orElse(null);
-        steps.add(
-                "answer",
-                code == 0,
-                code == 0 ? "code 0, route with " + response.bytes() + " bytes" : "code " + code + ", " + remark);
-        fields.put("steps", steps.entries);
-        fields.put("code", code);
-        fields.put("remark", remark);
-        fields.put("bytes", code == 0 ? response.bytes() : 0);
-        if (request.has("body")) {
-            fields.put("body", code == 0 ? response.body() : null);
-        }
-        if (request.has("route")) {
-            fields.put("route", topics.toJson(topic, response).orElse(null));
-        }
-        return AdminResponse.json(fields);
+        Optional<String> remark = waiting ? Optional.of("name server not ready") : response.remark();
+        String summary = code == 0 ? "route with " + response.bytes() + " bytes" : remark.orElse(null);
+        steps.add(new Step("answer", code == 0, "code " + code + ", " + summary));
+        Optional<Body> body = request.parameter("body")
+                .map(requested -> new Body(code == 0 ? Optional.of(response.body()) : Optional.empty()));
+        Optional<Details> details =
+                request.parameter("route").map(requested -> new Details(topics.toJson(topic, response)));
+        return AdminResponse.json(new Explanation(
+                topic,
+                zone,
+                response.view().name(),
+                views.names(),
+                response.version(),
+                steps,
+                code,
+                remark,
+                code == 0 ? response.bytes() : 0,
+                body,
+                details));
     }
 
-    private record Step(String step, boolean ok, @Nullable String broker, String text) {}
-
-    /** The steps of an explanation. */
-    private static final class Steps {
-        private final List<Step> entries = new ArrayList<>();
-
-        void add(String step, boolean ok, String text) {
-            add(step, ok, null, text);
-        }
-
-        void add(String step, boolean ok, @Nullable String broker, String text) {
-            entries.add(new Step(step, ok, broker, text));
-        }
-    }
-
-    private boolean isWaitingForService(Steps steps) {
+    private boolean isWaitingForService(List<Step> steps) {
         long remainingMillis = startupGate.remainingMillis();
         if (remainingMillis > 0) {
-            steps.add(
+            steps.add(new Step(
                     "service",
                     false,
-                    "needWaitForService: route queries are rejected for another " + remainingMillis + " ms");
+                    "needWaitForService: route queries are rejected for another " + remainingMillis + " ms"));
             return true;
         }
-        steps.add("service", true, "route queries are accepted");
+        steps.add(new Step("service", true, "route queries are accepted"));
         return false;
     }
 
     private void explainRoute(
-            Steps steps, TopicState topic, Optional<TopicRouteData> route, Optional<String> zone, AddressView view) {
-        steps.add("topic", true, "registered, broker groups: " + topic.queues().size());
+            List<Step> steps,
+            TopicState topic,
+            Optional<TopicRouteData> route,
+            Optional<String> zone,
+            AddressView view) {
+        steps.add(new Step(
+                "topic", true, "registered, broker groups: " + topic.queues().size()));
         NamesrvConfig settings = config.current();
         for (TopicQueueEntry queue : topic.queues()) {
             Optional<QueueData> published = route.flatMap(data -> data.queueDatas().stream()
@@ -141,29 +154,31 @@ public final class ExplainEndpoint {
         }
         explainOrderConf(steps, topic.topic(), settings.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
         if (zone.isPresent()) {
-            steps.add(
+            steps.add(new Step(
                     "zone",
                     true,
-                    "the route contains only broker groups of zone " + zone.get() + " and groups without a master");
+                    "the route contains only broker groups of zone " + zone.get() + " and groups without a master"));
         }
     }
 
-    private static void explainMembers(Steps steps, String broker, List<BrokerLiveInfo> members, boolean published) {
+    private static void explainMembers(
+            List<Step> steps, String broker, List<BrokerLiveInfo> members, boolean published) {
         if (members.isEmpty()) {
-            steps.add("group", false, broker, "no broker of this group is registered, its queues are omitted");
+            steps.add(
+                    new Step("group", false, broker, "no broker of this group is registered, its queues are omitted"));
             return;
         }
         for (BrokerLiveInfo member : members) {
             boolean omitted = member.state() == BrokerState.NOT_AVAILABLE;
-            steps.add(
+            steps.add(new Step(
                     "member",
                     !omitted,
                     broker,
                     "id " + member.brokerId() + " at " + member.brokerAddr() + " is " + member.state()
-                            + (omitted ? ", omitted" : ""));
+                            + (omitted ? ", omitted" : "")));
         }
         if (!published) {
-            steps.add("group", false, broker, "no broker of this group is available, its queues are omitted");
+            steps.add(new Step("group", false, broker, "no broker of this group is available, its queues are omitted"));
         }
     }
 
@@ -178,19 +193,19 @@ public final class ExplainEndpoint {
         return text.toString();
     }
 
-    private void explainAddresses(Steps steps, List<BrokerLiveInfo> members, AddressView view) {
+    private void explainAddresses(List<Step> steps, List<BrokerLiveInfo> members, AddressView view) {
         for (BrokerLiveInfo member : members) {
             Optional<String> conflict = routeQueryService.addressViews().conflict(view, member);
-            steps.add(
+            steps.add(new Step(
                     "address",
                     conflict.isEmpty() && view.addressOf(member).isPresent(),
                     member.brokerName(),
-                    conflict.orElse(member.brokerAddr() + " " + view.explain(member)));
+                    conflict.orElse(member.brokerAddr() + " " + view.explain(member))));
         }
     }
 
     private void explainPermission(
-            Steps steps, TopicQueueEntry declared, QueueData published, List<BrokerLiveInfo> members) {
+            List<Step> steps, TopicQueueEntry declared, QueueData published, List<BrokerLiveInfo> members) {
         String broker = published.brokerName();
         List<String> reasons = new ArrayList<>();
         if (declared.permOverride() != TopicQueueEntry.PermOverride.NONE) {
@@ -205,25 +220,25 @@ public final class ExplainEndpoint {
             reasons.add("the master is offline and a slave acts as master");
         }
         boolean unchanged = published.perm() == declared.declared().perm();
-        steps.add(
+        steps.add(new Step(
                 "permission",
                 unchanged,
                 broker,
                 unchanged
                         ? "permission " + published.perm() + ", as declared by the broker"
                         : "permission " + published.perm() + " instead of the declared "
-                                + declared.declared().perm() + ": " + String.join("; ", reasons));
+                                + declared.declared().perm() + ": " + String.join("; ", reasons)));
     }
 
-    private void explainOrderConf(Steps steps, String topic, boolean enabled) {
+    private void explainOrderConf(List<Step> steps, String topic, boolean enabled) {
         Optional<String> conf = kvConfig.getKVConfig(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, topic);
         if (conf.isPresent()) {
-            steps.add(
+            steps.add(new Step(
                     "order",
                     true,
                     enabled
                             ? "clients use the order configuration: " + conf.get()
-                            : "the order configuration is omitted, orderMessageEnable is false");
+                            : "the order configuration is omitted, orderMessageEnable is false"));
         }
     }
 }

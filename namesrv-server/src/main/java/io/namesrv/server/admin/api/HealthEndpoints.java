@@ -11,14 +11,16 @@ import io.namesrv.server.route.snapshot.LoadProgress;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The endpoints for liveness and readiness probes, the health report and the metrics. */
 public final class HealthEndpoints {
-    private record Report(String status, List<CheckResult> checks) {}
+    /** The health report. {@code status} is {@code ok}, {@code degraded} or {@code down}. */
+    public record Health(String status, List<Outcome> checks) {}
 
-    private record CheckResult(String name, boolean ok, String detail) {}
+    public record Outcome(String name, boolean ok, String detail) {}
+
+    record Loading(LoadProgress loading) {}
 
     private final HealthChecks health;
     private final NamesrvMetrics metrics;
@@ -56,7 +58,7 @@ public final class HealthEndpoints {
         }
         Optional<LoadProgress> loading = health.loading();
         if (!request.has("verbose") && weight == Weight.READINESS && loading.isPresent()) {
-            return AdminResponse.json(status, Map.of("loading", loading.get()));
+            return AdminResponse.json(status, new Loading(loading.get()));
         }
         StringBuilder text = new StringBuilder();
         for (Check check : checks) {
@@ -71,10 +73,10 @@ public final class HealthEndpoints {
         List<Check> checks = health.checkAll();
         boolean ready = HealthChecks.isHealthy(checks, Weight.READINESS);
         boolean healthy = HealthChecks.isHealthy(checks, Weight.DEGRADED);
-        List<CheckResult> results = checks.stream()
-                .map(check -> new CheckResult(check.name(), check.ok(), check.detail()))
+        List<Outcome> results = checks.stream()
+                .map(check -> new Outcome(check.name(), check.ok(), check.detail()))
                 .toList();
-        Report body = new Report(healthy ? "ok" : ready ? "degraded" : "down", results);
+        Health body = new Health(healthy ? "ok" : ready ? "degraded" : "down", results);
         return AdminResponse.json(ready ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE, body);
     }
 }

@@ -10,13 +10,17 @@ import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.HttpEndpoint;
 import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.cluster.compare.ComparisonResult;
+import io.namesrv.server.cluster.compare.PeerComparisonJob;
 import io.namesrv.server.cluster.impact.Impact;
 import io.namesrv.server.cluster.impact.ImpactAnalysis;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.observe.doctor.Inspector;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import java.net.InetSocketAddress;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,7 +32,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The endpoints for the standing checks and for the impact of losing brokers. */
+/** The endpoints for the standing checks, the impact of losing brokers, and the comparison with other name servers. */
 public final class InspectionEndpoints {
     private static final int NAMES_MAX = 10_000;
 
@@ -41,21 +45,52 @@ public final class InspectionEndpoints {
      * @param stopped the time if the connections of the brokers close
      * @param failed the time if the brokers' machine or the network fails, so that the brokers expire
      */
-    private record NoticeTimes(long stopped, long failed) {}
+    public record NoticeTimes(long stopped, long failed) {}
+
+    public record ImpactReport(@Inline Impact impact, NoticeTimes noticeMs) {}
+
+    record LatestComparison(long ageMs, @Inline ComparisonResult.Json comparison) {}
 
     private final Inspector inspector;
     private final RouteInfoManager routes;
     private final DynamicConfig config;
+    private final PeerComparisonJob comparisonJob;
+    private final Clock clock;
 
-    public InspectionEndpoints(Inspector inspector, RouteInfoManager routes, DynamicConfig config) {
+    public InspectionEndpoints(
+            Inspector inspector,
+            RouteInfoManager routes,
+            DynamicConfig config,
+            PeerComparisonJob comparisonJob,
+            Clock clock) {
         this.inspector = inspector;
         this.routes = routes;
         this.config = config;
+        this.comparisonJob = comparisonJob;
+        this.clock = clock;
     }
 
     public void addTo(Router router) {
         router.addAsync("/api/v1/checks", orBusy(request -> inspector.withReport(AdminResponse::json)))
-                .addAsync("/api/v1/impact", orBusy(this::impact));
+                .addAsync("/api/v1/impact", orBusy(this::impact))
+                .add("/api/v1/compare", request -> latestComparison());
+    }
+
+    private AdminResponse latestComparison() throws AdminException {
+        if (!comparisonJob.isEnabled()) {
+            throw AdminException.notFound(
+                    "no_peers",
+                    "comparePeers is empty or contains only this name server",
+                    "set comparePeers to the other name servers, or run mqnamesrv compare");
+        }
+        ComparisonResult latest = comparisonJob
+                .latest()
+                .orElseThrow(() -> AdminException.unavailable(
+                        "not_yet",
+                        "the first comparison has not finished yet",
+                        "retry after comparePeersIntervalSeconds"));
+        long age = Duration.between(latest.at(), clock.instant()).toMillis();
+        return AdminResponse.json(new LatestComparison(Math.max(0, age), latest.toJson()));
     }
 
     private static HttpEndpoint orBusy(HttpEndpoint endpoint) {
@@ -63,8 +98,7 @@ public final class InspectionEndpoints {
             try {
                 return endpoint.handle(request);
             } catch (RejectedExecutionException e) {
-                throw new AdminException(
-                        HttpResponseStatus.SERVICE_UNAVAILABLE, "busy", String.valueOf(e.getMessage()), "retry later");
+                throw AdminException.unavailable("busy", String.valueOf(e.getMessage()), "retry later");
             }
         };
     }
@@ -91,9 +125,7 @@ public final class InspectionEndpoints {
                     layout,
                     (group, id) -> members.contains(group + "/" + id),
                     config.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
-            Map<String, Object> json = analysis.run(limit).toJson();
-            json.put("noticeMs", noticeTimes(selected, brokers.size()));
-            return AdminResponse.json(json);
+            return AdminResponse.json(new ImpactReport(analysis.run(limit), noticeTimes(selected, brokers.size())));
         });
     }
 
@@ -121,10 +153,8 @@ public final class InspectionEndpoints {
                     : List.of(value.strip().split("\\s*[,;]\\s*"))) {
                 List<BrokerLiveInfo> matches = byName.get(name);
                 if (matches == null || name.isEmpty()) {
-                    throw AdminException.notFound(
-                            "broker_not_found",
-                            parameter + " \"" + UntrustedText.sanitizeForLog(name) + "\" matches no registered broker",
-                            "see /api/v1/brokers for all brokers");
+                    throw BrokerEndpoints.brokerNotFound(
+                            parameter + " \"" + UntrustedText.sanitizeForLog(name) + "\" matches no registered broker");
                 }
                 selected.addAll(matches);
             }

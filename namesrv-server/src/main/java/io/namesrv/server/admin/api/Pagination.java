@@ -2,24 +2,22 @@ package io.namesrv.server.admin.api;
 
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
-import io.namesrv.server.admin.http.AdminResponse;
-import io.namesrv.server.admin.http.JsonBodies;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Pagination, sorting and filtering of lists. The cursor is the position of the next item in the list. */
-final class Pagination {
+public final class Pagination {
     private static final int LIMIT_DEFAULT = 100;
     private static final int LIMIT_MAX = 1000;
 
     /** A part of a list with {@code total} items. {@code next} is the cursor of the next page, if there is one. */
-    record Page(List<?> items, int total, @Nullable String next) {}
+    public record Page<T>(List<T> items, int total, Optional<String> next) {}
 
     private Pagination() {}
 
@@ -28,22 +26,12 @@ final class Pagination {
      *
      * @param item converts an item to JSON; only called for the items of the page
      */
-    static <T> AdminResponse page(AdminRequest request, List<T> elements, Function<T, ?> item) throws AdminException {
-        return page(request, elements, item, Map.of());
-    }
-
-    /** Returns the requested page of a list, with additional members in the JSON object. */
-    static <T> AdminResponse page(
-            AdminRequest request, List<T> elements, Function<T, ?> item, Map<String, ?> additional)
-            throws AdminException {
+    static <T, R> Page<R> page(AdminRequest request, List<T> elements, Function<T, R> item) throws AdminException {
         int limit = limit(request);
         int start = Math.min(request.number("cursor", 0, 0, Integer.MAX_VALUE), elements.size());
         int end = Math.min(elements.size(), start + limit);
-        List<?> items = elements.subList(start, end).stream().map(item).toList();
-        String next = end < elements.size() ? Integer.toString(end) : null;
-        Map<String, @Nullable Object> body = JsonBodies.members(new Page(items, elements.size(), next));
-        body.putAll(additional);
-        return AdminResponse.json(body);
+        Optional<String> next = end < elements.size() ? Optional.of(Integer.toString(end)) : Optional.empty();
+        return new Page<>(elements.subList(start, end).stream().map(item).toList(), elements.size(), next);
     }
 
     /** Returns the maximum number of items on a page, from the parameter {@code limit}. */
@@ -77,10 +65,14 @@ final class Pagination {
      * Returns whether one of the texts contains the value of the parameter {@code q}, ignoring case. Returns true if
      * the request has no such parameter.
      */
-    static boolean matches(AdminRequest request, String... texts) {
-        String part = request.parameter("q").orElse("").toLowerCase(Locale.ROOT);
+    static boolean matches(AdminRequest request, Stream<String> texts) {
+        return contains(texts, request.parameter("q").orElse(""));
+    }
+
+    /** Returns whether one of the texts contains {@code part}, ignoring case. */
+    public static boolean contains(Stream<String> texts, String part) {
+        String lowerPart = part.toLowerCase(Locale.ROOT);
         return part.isEmpty()
-                || Stream.of(texts)
-                        .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(part));
+                || texts.anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(lowerPart));
     }
 }

@@ -60,8 +60,7 @@ public final class SnapshotEndpoints {
     }
 
     private static AdminException notWritten(String reason) {
-        return new AdminException(
-                HttpResponseStatus.SERVICE_UNAVAILABLE,
+        return AdminException.unavailable(
                 "snapshot_failed",
                 "the route snapshot was not written: " + reason,
                 "check the disk and the permissions of routeSnapshotDir");

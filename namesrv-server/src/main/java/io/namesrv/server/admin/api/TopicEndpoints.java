@@ -8,10 +8,12 @@ import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.TopicState;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.admin.api.Pagination.Page;
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.request.query.RouteChangeMonitor;
 import io.namesrv.server.request.query.RouteQueryService;
 import io.namesrv.server.route.change.VersionTimestamps;
@@ -28,8 +30,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The endpoints for topics and their routes. */
 public final class TopicEndpoints {
@@ -42,7 +42,8 @@ public final class TopicEndpoints {
             "brokers", Comparator.comparing(topic -> topic.state().queues().size()),
             "changedAt", Comparator.comparing(topic -> topic.state().version()));
 
-    private record Summary(
+    /** A topic in the list. {@code brokers} is the number of its broker groups. */
+    public record Summary(
             String topic,
             int brokers,
             int writeQueues,
@@ -52,8 +53,10 @@ public final class TopicEndpoints {
             long version,
             Optional<Instant> changedAt) {}
 
+    record TopicPage(@Inline Page<Summary> page, Map<String, Integer> kinds) {}
+
     /** A topic for which clients get a route. */
-    record Route(
+    public record Route(
             String topic,
             String version,
             Optional<Instant> changedAt,
@@ -63,17 +66,12 @@ public final class TopicEndpoints {
             Optional<String> orderConf,
             Wire wire) {}
 
-    record Queues(
-            String broker,
-            int write,
-            int read,
-            int perm,
-            @Nullable Integer declaredPerm,
-            int sysFlag) {}
+    public record Queues(String broker, int write, int read, int perm, Optional<Integer> declaredPerm, int sysFlag) {}
 
-    record Group(String cluster, String name, Map<Long, String> addrs) {}
+    /** A broker group with its addresses by broker ID. */
+    public record Group(String cluster, String name, Map<?, String> addrs) {}
 
-    record Wire(int code, int bytes) {}
+    public record Wire(int code, int bytes) {}
 
     /** A random text that is part of each ETag, so that ETags change after a restart even if version numbers repeat. */
     private final String epoch = Long.toHexString(ThreadLocalRandom.current().nextLong());
@@ -114,18 +112,17 @@ public final class TopicEndpoints {
         }
         Optional<TopicKind> kind = request.choice("kind", List.of(TopicKind.values()), TopicKind::label);
         List<TopicListItem> matching = matching(request, copy.topics());
-        Map<TopicKind, Integer> counts = matching.stream()
-                .collect(Collectors.groupingBy(TopicListItem::kind, Collectors.summingInt(topic -> 1)));
         Map<String, Integer> kinds = new LinkedHashMap<>();
         for (TopicKind topicKind : TopicKind.values()) {
-            kinds.put(topicKind.label(), counts.getOrDefault(topicKind, 0));
+            long count =
+                    matching.stream().filter(topic -> topic.kind() == topicKind).count();
+            kinds.put(topicKind.label(), (int) count);
         }
         List<TopicListItem> selected = kind.isEmpty()
                 ? matching
                 : matching.stream().filter(topic -> topic.kind() == kind.get()).toList();
-        return Pagination.page(
-                        request, Pagination.sorted(request, selected, ORDERS), this::toSummary, Map.of("kinds", kinds))
-                .with("ETag", tag);
+        Page<Summary> page = Pagination.page(request, Pagination.sorted(request, selected, ORDERS), this::toSummary);
+        return AdminResponse.json(new TopicPage(page, kinds)).with("ETag", tag);
     }
 
     /**
@@ -173,6 +170,11 @@ public final class TopicEndpoints {
                 .flatMap(route -> route.queueDatas().stream())
                 .mapToInt(QueueData::perm)
                 .reduce(0, (first, second) -> first | second);
+        return permLetters(perm);
+    }
+
+    /** Returns {@code R}, {@code W}, {@code RW} or an empty text. */
+    public static String permLetters(int perm) {
         return ((perm & PermName.READ) == 0 ? "" : "R") + ((perm & PermName.WRITE) == 0 ? "" : "W");
     }
 
@@ -241,7 +243,7 @@ public final class TopicEndpoints {
                         queue.writeQueueNums(),
                         queue.readQueueNums(),
                         queue.perm(),
-                        declaredPerms.get(queue.brokerName()),
+                        Optional.ofNullable(declaredPerms.get(queue.brokerName())),
                         queue.topicSysFlag()))
                 .toList();
     }

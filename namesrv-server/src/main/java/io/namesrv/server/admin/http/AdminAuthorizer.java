@@ -48,7 +48,7 @@ public final class AdminAuthorizer {
         List<String> hostHeaders = headers.getAll(HttpHeaderNames.HOST);
         if (hostHeaders.size() != 1
                 || !hosts.contains(withoutPort(hostHeaders.get(0)).toLowerCase(Locale.ROOT))) {
-            throw forbidden(
+            throw AdminException.forbidden(
                     "wrong_host",
                     "the Host header does not name this server",
                     "use adminBindAddress or a name in adminHosts");
@@ -70,7 +70,7 @@ public final class AdminAuthorizer {
         boolean link = readOnly && "navigate".equals(headers.get("Sec-Fetch-Mode"));
         boolean ownOrigin = headers.getAll(HttpHeaderNames.ORIGIN).stream().allMatch(this::isOwnOrigin);
         if (!ownOrigin || !(sameSite || link)) {
-            throw forbidden(
+            throw AdminException.forbidden(
                     "cross_site",
                     "requests from pages of other sites are not allowed",
                     "open the address of this server directly");
@@ -114,16 +114,13 @@ public final class AdminAuthorizer {
      */
     void checkChange(HttpHeaders headers) throws AdminException {
         if (!writeEnabled || token.isEmpty()) {
-            throw forbidden("read_only", "changes are disabled", "set adminWriteEnable=true and adminToken");
+            throw AdminException.forbidden(
+                    "read_only", "changes are disabled", "set adminWriteEnable=true and adminToken");
         }
         String type = headers.get(HttpHeaderNames.CONTENT_TYPE, "");
         int end = type.indexOf(';');
         if (!(end < 0 ? type : type.substring(0, end)).strip().equalsIgnoreCase("application/json")) {
             throw AdminException.badRequest("changes require the Content-Type application/json");
         }
-    }
-
-    private static AdminException forbidden(String code, String message, String hint) {
-        return new AdminException(HttpResponseStatus.FORBIDDEN, code, message, hint);
     }
 }

@@ -4,21 +4,27 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 
 /** An error that is returned to the caller as an HTTP response. */
 public final class AdminException extends Exception {
-    private final HttpResponseStatus status;
-    private final String code;
-    private final String hint;
+    /** The error code for a broker name that is not registered. */
+    public static final String BROKER_NOT_FOUND = "broker_not_found";
+
+    /** The body of an error response. */
+    public record Body(Details error) {}
 
     /**
-     * Creates an error.
+     * The description of an error.
      *
      * @param code the error code for programs, for example {@code topic_not_found}
      * @param hint a suggestion for how the user can correct the error
      */
+    public record Details(String code, String message, String hint) {}
+
+    private final HttpResponseStatus status;
+    private final Details details;
+
     public AdminException(HttpResponseStatus status, String code, String message, String hint) {
         super(message, null, false, false);
         this.status = status;
-        this.code = code;
-        this.hint = hint;
+        this.details = new Details(code, message, hint);
     }
 
     public static AdminException badRequest(String message) {
@@ -29,19 +35,19 @@ public final class AdminException extends Exception {
         return new AdminException(HttpResponseStatus.NOT_FOUND, code, message, hint);
     }
 
+    public static AdminException unavailable(String code, String message, String hint) {
+        return new AdminException(HttpResponseStatus.SERVICE_UNAVAILABLE, code, message, hint);
+    }
+
+    static AdminException forbidden(String code, String message, String hint) {
+        return new AdminException(HttpResponseStatus.FORBIDDEN, code, message, hint);
+    }
+
     HttpResponseStatus status() {
         return status;
     }
 
-    String code() {
-        return code;
-    }
-
-    String hint() {
-        return hint;
-    }
-
-    String message() {
-        return String.valueOf(getMessage());
+    Details details() {
+        return details;
     }
 }

@@ -98,11 +98,8 @@ public final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequ
     }
 
     private static AdminException busyError() {
-        return new AdminException(
-                HttpResponseStatus.SERVICE_UNAVAILABLE,
-                "busy",
-                "too many responses are waiting to be read",
-                "retry later, or request fewer items");
+        return AdminException.unavailable(
+                "busy", "too many responses are waiting to be read", "retry later, or request fewer items");
     }
 
     private static boolean isReadable(FullHttpRequest request) {
@@ -165,7 +162,7 @@ public final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequ
             return selected.get().endpoint().handle(adminRequest);
         } catch (AdminException e) {
             if (e.status().equals(HttpResponseStatus.UNAUTHORIZED) || e.status().equals(HttpResponseStatus.FORBIDDEN)) {
-                recordDenial(e.code(), request, peer(ctx));
+                recordDenial(e.details().code(), request, peer(ctx));
             }
             return CompletableFuture.completedFuture(AdminResponse.error(e));
         } catch (RuntimeException e) {

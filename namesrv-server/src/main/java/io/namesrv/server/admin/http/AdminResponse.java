@@ -1,5 +1,6 @@
 package io.namesrv.server.admin.http;
 
+import io.namesrv.server.json.RecordJson;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
@@ -22,8 +23,6 @@ record AdminResponse(
         byte[] body,
         Optional<Consumer<ChannelHandlerContext>> stream) {
     public static final String JSON_TYPE = "application/json; charset=utf-8";
-
-    private record ErrorBody(String code, String message, String hint) {}
 
     private static AdminResponse of(HttpResponseStatus status, String contentType, byte[] body) {
         return new AdminResponse(status, Map.of("content-type", contentType), body, Optional.empty());
@@ -53,7 +52,7 @@ record AdminResponse(
     }
 
     public static AdminResponse json(HttpResponseStatus status, Object value) {
-        return of(status, JSON_TYPE, JsonBodies.encode(value));
+        return of(status, JSON_TYPE, RecordJson.encode(value));
     }
 
     /**
@@ -67,8 +66,7 @@ record AdminResponse(
     }
 
     public static AdminResponse error(AdminException exception) {
-        ErrorBody error = new ErrorBody(exception.code(), exception.message(), exception.hint());
-        AdminResponse response = json(exception.status(), Map.of("error", error));
+        AdminResponse response = json(exception.status(), new AdminException.Body(exception.details()));
         return exception.status().equals(HttpResponseStatus.UNAUTHORIZED)
                 ? response.with("WWW-Authenticate", "Bearer") // required by RFC 9110, section 15.5.2
                 : response;

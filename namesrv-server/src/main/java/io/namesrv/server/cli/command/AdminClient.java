@@ -1,19 +1,19 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSONObject;
-import io.namesrv.server.cli.output.JsonFields;
+import io.namesrv.server.admin.api.Pagination.Page;
+import io.namesrv.server.admin.http.AdminException;
+import io.namesrv.server.json.RecordJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
-import java.net.NoRouteToHostException;
 import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -38,8 +38,8 @@ final class AdminClient {
         }
     }
 
-    /** The result of reading a list: the last page read, and the total number of items read. */
-    record ListEnd(JSONObject lastPage, int itemsRead) {}
+    /** The result of reading a list: the last page as parsed JSON, and the number of items read and in the list. */
+    record ListEnd(Object lastPage, int itemsRead, int total) {}
 
     private final String baseUrl;
     private final Optional<String> token;
@@ -101,52 +101,57 @@ final class AdminClient {
         return response.body();
     }
 
-    /** Sends a GET request and returns the body of the successful response as a JSON object. */
-    JSONObject json(String path) throws CliException {
-        return parseObject(getOrThrow(path));
+    /** Returns {@code &name=value}, or an empty string if there is no value. */
+    static String parameter(String name, Optional<?> value) {
+        return value.map(present -> "&" + name + "=" + urlEncode(present.toString()))
+                .orElse("");
     }
 
     /**
      * Reads a list page by page, up to {@code maximum} items.
      *
      * @param query the filter parameters, each starting with {@code &}
-     * @param reader receives each page, as text and parsed
+     * @param reader receives the text of each page, and its items as parsed JSON
      */
-    ListEnd readPages(String path, String query, int maximum, BiConsumer<String, JSONObject> reader)
-            throws CliException {
+    ListEnd readPages(String path, String query, int maximum, BiConsumer<String, List<?>> reader) throws CliException {
         int itemsRead = 0;
         String cursor = "";
         for (int pages = 1; ; pages++) {
             String body = getOrThrow(path + "?limit=" + Math.min(PAGE_SIZE, maximum - itemsRead) + query + cursor);
-            JSONObject page = parseObject(body);
-            reader.accept(body, page);
-            int items = JsonFields.array(page, "items").size();
-            itemsRead += items;
-            Optional<String> next = JsonFields.optionalText(page, "next");
-            if (next.isEmpty() || items == 0 || itemsRead >= maximum || pages == MAX_PAGES) {
-                return new ListEnd(page, itemsRead);
+            Object json = parse(body);
+            Page<?> page = RecordJson.read(json, Page.class);
+            reader.accept(body, page.items());
+            itemsRead += page.items().size();
+            if (page.next().isEmpty() || page.items().isEmpty() || itemsRead >= maximum || pages == MAX_PAGES) {
+                return new ListEnd(json, itemsRead, page.total());
             }
-            cursor = "&cursor=" + urlEncode(next.get());
+            cursor = parameter("cursor", page.next());
         }
     }
 
     /** Parses the body of a response, which must be a JSON object. */
-    JSONObject parseObject(String body) throws CliException {
-        return JsonFields.parseObject(body)
-                .orElseThrow(() -> new CliException(
-                        ExitCode.FAILURE, baseUrl + ": response is not JSON, is this an admin server?"));
+    Object parse(String body) throws CliException {
+        return RecordJson.parse(body).orElseThrow(() -> unexpected("response is not JSON"));
+    }
+
+    /** Returns the error for a response that no name server sends. */
+    CliException unexpected(String problem) {
+        return new CliException(ExitCode.FAILURE, baseUrl + ": " + problem + ", is this an admin server?");
     }
 
     private String errorMessage(Response response) {
-        JSONObject error =
-                JsonFields.object(JsonFields.parseObject(response.body()).orElseGet(JSONObject::new), "error");
-        if (error.isEmpty()) {
+        try {
+            Object json = RecordJson.parse(response.body()).orElse(Map.of());
+            AdminException.Details error =
+                    RecordJson.read(json, AdminException.Body.class).error();
+            // The hint of the server names a path of the HTTP API.
+            String hint = error.code().equals(AdminException.BROKER_NOT_FOUND)
+                    ? "see mqnamesrv brokers for all brokers"
+                    : error.hint();
+            return error.message() + (hint.isEmpty() ? "" : " (" + hint + ")");
+        } catch (RecordJson.ShapeException ignored) {
             return baseUrl + ": HTTP status " + response.status();
         }
-        String hint = JsonFields.optionalText(error, "hint")
-                .orElse("")
-                .replaceFirst("^see /api/v1/(brokers|config) ", "see mqnamesrv $1 ");
-        return JsonFields.text(error, "message") + (hint.isEmpty() ? "" : " (" + hint + ")");
     }
 
     /**
@@ -173,11 +178,10 @@ final class AdminClient {
     }
 
     /** Converts a connection or read error to an exception with a message for the user and an exit code. */
-    CliException toCliException(IOException failure) {
-        boolean unreachable = failure instanceof ConnectException
-                || failure instanceof NoRouteToHostException
-                || failure instanceof UnknownHostException;
-        if (unreachable) {
+    private CliException toCliException(IOException failure) {
+        if (failure
+                instanceof ConnectException) { // HttpURLConnection reconnects once if the server closes the connection
+
             return new CliException(ExitCode.UNREACHABLE, unreachableMessage(failure), failure);
         }
         String reason = failure instanceof SocketTimeoutException

@@ -1,6 +1,7 @@
 package io.namesrv.server.cli.command;
 
 import io.namesrv.server.cli.output.Terminal;
+import io.namesrv.server.json.RecordJson;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -41,11 +42,29 @@ abstract class AdminCommand implements Callable<Integer> {
         return options.json();
     }
 
+    /** Requests a response. With {@code --json}, also prints it as the server sent it. */
+    final <T> T fetch(AdminClient client, String path, Class<T> type) throws CliException {
+        String body = client.getOrThrow(path);
+        Object parsed = client.parse(body);
+        if (json()) {
+            terminal().json(body);
+        }
+        return RecordJson.read(parsed, type);
+    }
+
+    private int showOnce(AdminClient client) throws CliException {
+        try {
+            return show(client);
+        } catch (RecordJson.ShapeException e) {
+            throw client.unexpected("unexpected response (" + e.getMessage() + ")");
+        }
+    }
+
     @Override
     public final Integer call() throws CliException {
         Optional<Integer> seconds = options.watchInterval();
         AdminClient client = options.client(cliContext, isProbe());
-        return seconds.isEmpty() ? show(client) : repeat(client, Duration.ofSeconds(seconds.get()));
+        return seconds.isEmpty() ? showOnce(client) : repeat(client, Duration.ofSeconds(seconds.get()));
     }
 
     /**
@@ -60,7 +79,7 @@ abstract class AdminCommand implements Callable<Integer> {
                 terminal().clearScreen();
             }
             try {
-                exitCode = show(client);
+                exitCode = showOnce(client);
             } catch (CliException e) {
                 terminal().error(String.valueOf(e.getMessage()));
                 exitCode = e.exitCode();

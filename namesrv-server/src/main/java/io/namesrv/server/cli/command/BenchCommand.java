@@ -1,6 +1,5 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.server.bench.Benchmark;
 import io.namesrv.server.bench.Series;
 import io.namesrv.server.bench.Target;
@@ -8,6 +7,7 @@ import io.namesrv.server.bench.Timing;
 import io.namesrv.server.bench.Workload;
 import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.cli.output.Terminal;
+import io.namesrv.server.json.RecordJson;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -93,6 +93,8 @@ public final class BenchCommand implements Callable<Integer> {
     public BenchCommand(CliContext cliContext) {
         terminal = cliContext.terminal();
     }
+
+    private record Measurement(String workload, String server, String metric, double median, List<Double> values) {}
 
     static final class WorkloadNames implements Iterable<String> {
         @Override
@@ -181,11 +183,8 @@ public final class BenchCommand implements Callable<Integer> {
 
     private void printJson(Workload workload, List<Series> results) {
         for (Series series : results) {
-            terminal.json(JSONObject.of("workload", workload.name(), "server", series.server())
-                    .fluentPut("metric", series.metric().key())
-                    .fluentPut("median", series.median())
-                    .fluentPut("values", series.values())
-                    .toString());
+            terminal.json(RecordJson.toText(new Measurement(
+                    workload.name(), series.server(), series.metric().key(), series.median(), series.values())));
         }
     }
 

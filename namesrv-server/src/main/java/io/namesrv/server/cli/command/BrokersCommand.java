@@ -1,11 +1,18 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.server.admin.api.BrokerEndpoints;
+import io.namesrv.server.admin.api.BrokerEndpoints.Broker;
+import io.namesrv.server.admin.api.Pagination;
 import io.namesrv.server.cli.output.AnsiStyle;
-import io.namesrv.server.cli.output.JsonFields;
+import io.namesrv.server.cli.output.HumanReadable;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
+import io.namesrv.server.event.Event;
+import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.RecordJson;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -17,22 +24,15 @@ import picocli.CommandLine.Parameters;
         name = "brokers",
         description = "list brokers with their state and the time since the last heartbeat, also the brokers that went"
                 + " offline in the last 24 hours")
-public final class BrokersCommand extends ListCommand {
+public final class BrokersCommand extends ListCommand<Broker> {
     @Parameters(arity = "0..1", paramLabel = "TEXT", description = "part of a cluster, name or address")
     private Optional<String> text = Optional.empty();
 
     public BrokersCommand(CliContext cliContext) {
-        super(cliContext, "/api/v1/brokers");
-    }
-
-    @Override
-    String query() {
-        return parameter("q", text);
-    }
-
-    @Override
-    Table table() {
-        return new Table(
+        super(
+                cliContext,
+                "/api/v1/brokers",
+                Broker.class,
                 "CLUSTER",
                 "NAME",
                 ">ID",
@@ -47,48 +47,60 @@ public final class BrokersCommand extends ListCommand {
     }
 
     @Override
-    void addRow(JSONObject item, Table table) {
-        table.row(
-                JsonFields.cell(item, "cluster"),
-                JsonFields.cell(item, "name"),
-                JsonFields.cell(item, "id"),
-                JsonFields.cell(item, "role"),
-                JsonFields.cell(item, "addr"),
-                StyledText.ofState(JsonFields.text(item, "state")),
-                JsonFields.millis(item, "ageMs"),
-                JsonFields.millis(item, "timeoutMs"),
-                JsonFields.cell(item, "topics"),
-                JsonFields.cell(JsonFields.object(item, "dataVersion"), "counter"),
-                writable(item));
-    }
-
-    /** Returns whether clients can send to the broker group, for example "no" for a drained group. */
-    private static StyledText writable(JSONObject item) {
-        if (JsonFields.number(item, "topics") == 0 || !item.containsKey("writable")) {
-            return StyledText.NONE;
-        }
-        return JsonFields.flag(item, "writable") ? StyledText.of("yes") : new StyledText("no", AnsiStyle.WARNING);
+    String query() {
+        return AdminClient.parameter("q", text);
     }
 
     @Override
-    void addLastRows(JSONObject lastPage, Table table, int limit) {
+    void addRow(Broker broker, Table table) {
+        table.row(
+                broker.cluster(),
+                broker.name(),
+                broker.id(),
+                broker.role(),
+                broker.addr(),
+                StyledText.ofState(broker.state()),
+                HumanReadable.millis(broker.ageMs()),
+                HumanReadable.millis(broker.timeoutMs()),
+                broker.topics(),
+                broker.dataVersion().counter(),
+                writable(broker));
+    }
+
+    /** Returns whether clients can send to the broker group, for example "no" for a drained group. */
+    private static StyledText writable(Broker broker) {
+        if (broker.topics() == 0) {
+            return StyledText.NONE;
+        }
+        return broker.writable() ? StyledText.of("yes") : new StyledText("no", AnsiStyle.WARNING);
+    }
+
+    @Override
+    void addLastRows(Object lastPage, Table table, int limit) {
         // The server filters only the registered brokers.
-        JsonFields.objects(lastPage, "gone").stream()
-                .filter(event -> JsonFields.anyContains(event, text, "cluster", "broker", "addr"))
+        RecordJson.read(lastPage, BrokerEndpoints.BrokerPage.class).gone().stream()
+                .filter(this::matches)
                 .limit(limit)
                 .forEach(event -> addOfflineBroker(event, table));
     }
 
-    private void addOfflineBroker(JSONObject event, Table table) {
-        boolean unregistered = JsonFields.text(event, "kind").equals("broker_unregistered");
+    private boolean matches(Event.Json event) {
+        Stream<String> names =
+                Stream.of(event.cluster(), event.broker(), event.addr()).flatMap(Optional::stream);
+        return Pagination.contains(names, text.orElse(""));
+    }
+
+    private void addOfflineBroker(Event.Json event, Table table) {
+        boolean unregistered = event.kind().equals(EventType.BROKER_UNREGISTERED.label());
+        Duration age = Duration.between(event.at(), context().clock().instant());
         table.row(
-                JsonFields.cell(event, "cluster"),
-                JsonFields.cell(event, "broker"),
-                JsonFields.cell(event, "id"),
-                JsonFields.number(event, "id") == 0 ? "master" : "slave",
-                JsonFields.cell(event, "addr"),
+                event.cluster(),
+                event.broker(),
+                event.id(),
+                event.id().map(BrokerEndpoints::role),
+                event.addr(),
                 StyledText.ofState(unregistered ? "UNREGISTERED" : "OFFLINE"),
-                JsonFields.since(event, "at", context().clock().instant()),
+                HumanReadable.millis(Math.max(0, age.toMillis())),
                 StyledText.NONE,
                 StyledText.NONE,
                 StyledText.NONE,

@@ -1,13 +1,13 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSONArray;
-import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.server.cli.output.AnsiStyle;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.config.ConfigValidator.Finding;
+import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.preflight.PreflightCheck;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -56,16 +56,14 @@ public final class CheckConfigCommand implements Callable<Integer> {
             case WARNING -> AnsiStyle.WARNING;
             case NOTE -> AnsiStyle.FAINT;
         };
-        cliContext
-                .terminal()
-                .line(new StyledText(finding.level().label() + ":", style), StyledText.of(" " + finding.text()));
+        cliContext.terminal().line(new StyledText(finding.level().label() + ":", style), " " + finding.text());
     }
 
     private void printJson(List<Finding> findings) {
-        JSONArray items = new JSONArray();
-        for (Finding finding : findings) {
-            items.add(JSONObject.of("level", finding.level().label(), "text", finding.text()));
-        }
-        cliContext.terminal().json(JSONObject.of("findings", items).toString());
+        record Line(String level, String text) {}
+        List<Line> lines = findings.stream()
+                .map(finding -> new Line(finding.level().label(), finding.text()))
+                .toList();
+        cliContext.terminal().json(RecordJson.toText(Map.of("findings", lines)));
     }
 }

@@ -1,14 +1,12 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONWriter.Feature;
 import io.namesrv.core.Plurals;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.cli.output.ComparisonPrinter;
-import io.namesrv.server.cluster.compare.ComparisonJson;
 import io.namesrv.server.cluster.compare.ComparisonResult;
 import io.namesrv.server.cluster.compare.ServerComparator;
 import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.route.view.AddressView;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -104,7 +102,7 @@ public final class CompareCommand implements Callable<Integer> {
         try (ServerComparator serverComparator = createComparator()) {
             ComparisonResult comparison = compareUntilEqual(serverComparator);
             if (remotingOptions.json()) {
-                cliContext.terminal().json(JSON.toJSONString(ComparisonJson.of(comparison), Feature.WriteNulls));
+                cliContext.terminal().json(RecordJson.toText(comparison.toJson()));
             } else {
                 ComparisonPrinter.print(comparison, limit, cliContext.terminal());
             }

@@ -1,15 +1,15 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSONArray;
-import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.Plurals;
 import io.namesrv.server.cli.output.AnsiStyle;
-import io.namesrv.server.cli.output.JsonFields;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.cli.output.TerminalText;
+import io.namesrv.server.cluster.impact.Names;
+import io.namesrv.server.observe.doctor.CheckReport;
+import io.namesrv.server.observe.doctor.CheckResult;
+import io.namesrv.server.observe.doctor.Finding;
 import java.util.List;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** The command {@code doctor}: shows the findings of the standing checks, and the commands that fix them. */
@@ -25,60 +25,49 @@ public final class DoctorCommand extends AdminCommand {
 
     @Override
     int show(AdminClient client) throws CliException {
-        String body = client.getOrThrow("/api/v1/checks");
-        JSONObject report = client.parseObject(body);
-        if (json()) {
-            terminal().json(body);
-        } else {
+        CheckReport report = fetch(client, "/api/v1/checks", CheckReport.class);
+        if (!json()) {
             Table summary = new Table("CHECK", "RESULT");
-            for (JSONObject check : JsonFields.objects(report, "checks")) {
-                summary.row(JsonFields.cell(check, "name"), result(check));
+            for (CheckResult check : report.checks()) {
+                summary.row(check.name(), result(check));
                 printFindings(check);
             }
             summary.printTo(terminal());
         }
-        return JsonFields.number(report, "total") == 0 ? ExitCode.SUCCESS : ExitCode.FAILURE;
+        return report.total() == 0 ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }
 
-    private static StyledText result(JSONObject check) {
-        long total = JsonFields.number(check, "total");
-        long silenced = JsonFields.number(check, "silenced");
-        String suffix = silenced == 0 ? "" : ", " + silenced + " silenced";
-        if (total > 0) {
-            return new StyledText(Plurals.count(total, "finding") + suffix, AnsiStyle.BAD);
+    private static StyledText result(CheckResult check) {
+        String suffix = check.silenced() == 0 ? "" : ", " + check.silenced() + " silenced";
+        if (check.total() > 0) {
+            return new StyledText(Plurals.count(check.total(), "finding") + suffix, AnsiStyle.BAD);
         }
-        return JsonFields.optionalText(check, "skipped")
+        return check.skipped()
                 .map(reason -> new StyledText("skipped: " + reason, AnsiStyle.FAINT))
                 .orElse(new StyledText("ok" + suffix, AnsiStyle.GOOD));
     }
 
-    private void printFindings(JSONObject check) {
-        List<JSONObject> findings = JsonFields.objects(check, "findings");
-        if (findings.isEmpty()) {
+    private void printFindings(CheckResult check) {
+        if (check.findings().isEmpty()) {
             return;
         }
-        terminal().line(new StyledText(JsonFields.text(check, "name"), AnsiStyle.BAD));
-        terminal().line(new StyledText(JsonFields.text(check, "advice"), AnsiStyle.FAINT));
-        findings.forEach(this::printFinding);
-        long omitted = JsonFields.number(check, "total") - findings.size();
+        terminal().line(new StyledText(check.name(), AnsiStyle.BAD));
+        terminal().line(new StyledText(check.advice(), AnsiStyle.FAINT));
+        check.findings().forEach(this::printFinding);
+        long omitted = check.total() - check.findings().size();
         if (omitted > 0) {
             terminal().line("  and " + omitted + " more");
         }
         terminal().line("");
     }
 
-    private void printFinding(JSONObject finding) {
-        StyledText object = new StyledText("  " + JsonFields.text(finding, "object"), AnsiStyle.HEADING);
-        terminal().line(object, StyledText.of(": " + JsonFields.text(finding, "cause")));
-        JSONArray affected = JsonFields.array(finding, "affected");
-        if (!affected.isEmpty()) {
-            String names =
-                    affected.stream().limit(NAMES_MAX).map(String::valueOf).collect(Collectors.joining(", "));
-            terminal().line("    affected: " + names + (affected.size() > NAMES_MAX ? ", ..." : ""));
+    private void printFinding(Finding finding) {
+        terminal().line(new StyledText("  " + finding.object(), AnsiStyle.HEADING), ": " + finding.cause());
+        if (!finding.affected().isEmpty()) {
+            List<String> shown = finding.affected().stream().limit(NAMES_MAX).toList();
+            terminal().line("    affected: " + new Names(finding.affected().size(), shown).examples());
         }
-        for (Object command : JsonFields.array(finding, "commands")) {
-            // line() would truncate a long command.
-            terminal().printRaw("    " + TerminalText.escapeJson(String.valueOf(command)) + "\n");
-        }
+        // line() would truncate a long command.
+        finding.commands().forEach(command -> terminal().printRaw("    " + TerminalText.escapeJson(command) + "\n"));
     }
 }

@@ -1,8 +1,5 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONObject;
-import com.alibaba.fastjson2.JSONWriter.Feature;
 import io.namesrv.core.Plurals;
 import io.namesrv.server.cli.output.DrainResultPrinter;
 import io.namesrv.server.cli.output.ImpactPrinter;
@@ -80,7 +77,7 @@ public final class DrainCommand implements Callable<Integer> {
             }
             DrainResult result = drain.run(broker, undo, RemotingClientOptions.progress(terminal));
             if (remotingOptions.json()) {
-                terminal.json(JSON.toJSONString(DrainResultPrinter.json(result), Feature.WriteNulls));
+                terminal.json(DrainResultPrinter.json(result));
             } else {
                 DrainResultPrinter.lines(result, cliContext.clock().instant()).forEach(terminal::line);
             }
@@ -106,8 +103,8 @@ public final class DrainCommand implements Callable<Integer> {
             if (impact.isEmpty()) {
                 return; // the result of the drain reports the unknown broker
             }
-            JSONObject json = JSON.parseObject(JSON.toJSONString(impact.get().toJson()));
-            ImpactPrinter.lines("If you stop " + broker + " after the drain:", json)
+
+            ImpactPrinter.lines("If you stop " + broker + " after the drain:", impact.get())
                     .forEach(line -> terminal.error(line.text()));
             if (impact.get().affectsOrderTopics()) {
                 terminal.error("warning: producers of order topics ignore the drain and continue to send to " + broker);

@@ -1,7 +1,7 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSONObject;
-import io.namesrv.server.cli.output.JsonFields;
+import io.namesrv.server.admin.api.EventStreamEndpoint.Gap;
+import io.namesrv.server.json.RecordJson;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +27,7 @@ final class EventStreamReader {
 
     private final AdminClient client;
     private final CliContext cliContext;
-    private final Consumer<JSONObject> listener;
+    private final Consumer<Object> listener;
     private String lastEventId = "0";
     private boolean outputOpen = true;
 
@@ -36,7 +36,7 @@ final class EventStreamReader {
     private String id = "";
     private final StringBuilder data = new StringBuilder();
 
-    EventStreamReader(AdminClient client, CliContext cliContext, Consumer<JSONObject> reader) {
+    EventStreamReader(AdminClient client, CliContext cliContext, Consumer<Object> reader) {
         this.client = client;
         this.cliContext = cliContext;
         this.listener = reader;
@@ -149,14 +149,13 @@ final class EventStreamReader {
 
     private void dispatch() {
         if (event.equals("event")) {
-            Optional<JSONObject> parsedEvent = JsonFields.parseObject(data.toString());
-            parsedEvent.ifPresent(listener);
+            RecordJson.parse(data.toString()).ifPresent(listener);
             if (id.matches("[0-9]{1,19}")) {
                 lastEventId = id;
             }
         } else if (event.equals("gap")) {
-            Optional<JSONObject> gap = JsonFields.parseObject(data.toString());
-            if (gap.isEmpty() || gap.get().getLongValue("missed", 1) > 0) {
+            Optional<Gap> gap = RecordJson.parse(data.toString()).map(parsed -> RecordJson.read(parsed, Gap.class));
+            if (gap.isEmpty() || gap.get().missed() > 0) {
                 cliContext.terminal().error("some events are missing: the server no longer has them");
             }
         } else {

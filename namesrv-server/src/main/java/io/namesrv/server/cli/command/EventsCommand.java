@@ -1,17 +1,15 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSONObject;
-import com.alibaba.fastjson2.JSONWriter;
+import io.namesrv.server.admin.api.Pagination;
 import io.namesrv.server.cli.output.AnsiStyle;
-import io.namesrv.server.cli.output.JsonFields;
 import io.namesrv.server.cli.output.StyledText;
+import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.RecordJson;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,6 +18,8 @@ import picocli.CommandLine.Parameters;
 /** The command {@code events}: lists events of brokers, topics and the name server. */
 @Command(name = "events", description = "list events of brokers, topics and the name server, the latest last")
 public final class EventsCommand extends AdminCommand {
+    private static final String PATH = "/api/v1/events";
+
     /** The number of past events that {@code --follow} prints first. */
     private static final int DEFAULT_HISTORY = 10;
 
@@ -65,78 +65,68 @@ public final class EventsCommand extends AdminCommand {
         if (maximum < 0) {
             throw new CliException(ExitCode.FAILURE, "--limit: " + maximum + " (expected: 0 or more)");
         }
+        String query = AdminClient.parameter("kind", kind)
+                + AdminClient.parameter("q", text)
+                + AdminClient.parameter("since", since);
         if (json() && !follow && limit.isEmpty()) {
-            readPages(client, (body, page) -> terminal().json(body));
+            client.readPages(
+                    PATH, query, Integer.MAX_VALUE, (body, items) -> terminal().json(body));
             return ExitCode.SUCCESS;
         }
-        Deque<JSONObject> latest = new ArrayDeque<>();
-        long[] lastSeq = {since.orElse(0L)};
-        readPages(client, (body, page) -> {
-            for (JSONObject event : JsonFields.objects(page, "items")) {
-                lastSeq[0] = Math.max(lastSeq[0], JsonFields.number(event, "seq"));
-                latest.add(event);
-                if (latest.size() > maximum) {
-                    latest.remove();
-                }
-            }
-        });
-        latest.forEach(this::print);
-        return follow
-                ? new EventStreamReader(client, context(), this::onStreamEvent).readEvents(lastSeq[0])
-                : ExitCode.SUCCESS;
-    }
-
-    private void readPages(AdminClient client, BiConsumer<String, JSONObject> reader) throws CliException {
-        String query = ListCommand.parameter("kind", kind)
-                + ListCommand.parameter("q", text)
-                + ListCommand.parameter("since", since.map(String::valueOf));
-        client.readPages("/api/v1/events", query, Integer.MAX_VALUE, reader);
+        // The latest event is needed even if none is printed, because the stream continues after it.
+        Deque<Object> latest = new ArrayDeque<>();
+        client.readPages(
+                PATH,
+                query,
+                Integer.MAX_VALUE,
+                (body, items) -> items.forEach(event -> {
+                    latest.add(event);
+                    if (latest.size() > Math.max(1, maximum)) {
+                        latest.remove();
+                    }
+                }));
+        latest.stream().limit(maximum).forEach(this::print);
+        if (!follow) {
+            return ExitCode.SUCCESS;
+        }
+        long lastSeq = latest.isEmpty()
+                ? since.orElse(0L)
+                : RecordJson.read(latest.getLast(), Event.Json.class).seq();
+        return new EventStreamReader(client, context(), this::onStreamEvent).readEvents(lastSeq);
     }
 
     /** Prints an event if it matches the options. The stream contains all events, so the command must filter them. */
-    private void onStreamEvent(JSONObject event) {
-        boolean matchesKind = kind.isEmpty() || kind.get().equals(JsonFields.text(event, "kind"));
-        if (matchesKind && JsonFields.anyContains(event, text, "cluster", "broker", "addr", "topic", "peer", "text")) {
-            print(event);
+    private void onStreamEvent(Object parsed) {
+        Event.Json event = RecordJson.read(parsed, Event.Json.class);
+        if (kind.orElse(event.kind()).equals(event.kind())
+                && Pagination.contains(event.searchableTexts(), text.orElse(""))) {
+            print(parsed);
         }
     }
 
-    private void print(JSONObject event) {
+    /** Prints parsed JSON, so that {@code --json} also shows the members that only a later release has. */
+    private void print(Object parsed) {
         if (json()) {
-            terminal().json(event.toString(JSONWriter.Feature.WriteNulls));
+            terminal().json(RecordJson.toText(parsed));
             return;
         }
-        String eventKind = JsonFields.text(event, "kind");
+        Event.Json event = RecordJson.read(parsed, Event.Json.class);
+        boolean failure =
+                EventType.of(event.kind()).filter(EventType::isFailure).isPresent();
+        String subject = prefixed("  ", event.topic())
+                + prefixed("  ", event.broker())
+                + prefixed("/", event.id())
+                + prefixed(" ", event.addr());
         terminal()
                 .line(
-                        new StyledText(JsonFields.text(event, "at"), AnsiStyle.FAINT),
-                        StyledText.of("  "),
-                        new StyledText(eventKind, style(eventKind)),
-                        StyledText.of(subject(event) + "  " + JsonFields.text(event, "text")),
-                        new StyledText(peerSuffix(event), AnsiStyle.FAINT));
+                        new StyledText(RecordJson.format(event.at()), AnsiStyle.FAINT),
+                        "  ",
+                        new StyledText(event.kind(), failure ? AnsiStyle.BAD : AnsiStyle.HEADING),
+                        subject + "  " + event.text(),
+                        new StyledText(prefixed("  by ", event.peer()), AnsiStyle.FAINT));
     }
 
-    /** Returns the topic and broker of an event, for example {@code "  broker-a/0 10.0.0.1:10911"}. */
-    private static String subject(JSONObject event) {
-        StringBuilder subject = new StringBuilder();
-        JsonFields.optionalText(event, "topic")
-                .ifPresent(topic -> subject.append("  ").append(topic));
-        JsonFields.optionalText(event, "broker")
-                .ifPresent(broker -> subject.append("  ").append(broker));
-        JsonFields.optionalText(event, "id").ifPresent(id -> subject.append('/').append(id));
-        JsonFields.optionalText(event, "addr")
-                .ifPresent(addr -> subject.append(' ').append(addr));
-        return subject.toString();
-    }
-
-    private static String peerSuffix(JSONObject event) {
-        return JsonFields.optionalText(event, "peer")
-                .map(peer -> "  by " + peer)
-                .orElse("");
-    }
-
-    private static AnsiStyle style(String kind) {
-        List<String> bad = List.of("evicted", "failed", "not_available", "refused", "limit_hit", "braked");
-        return bad.stream().anyMatch(kind::contains) ? AnsiStyle.BAD : AnsiStyle.HEADING;
+    private static String prefixed(String prefix, Optional<?> value) {
+        return value.map(present -> prefix + present).orElse("");
     }
 }

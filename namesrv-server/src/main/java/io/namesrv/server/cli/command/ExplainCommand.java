@@ -1,8 +1,8 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.server.admin.api.ExplainEndpoint.Explanation;
+import io.namesrv.server.admin.api.ExplainEndpoint.Step;
 import io.namesrv.server.cli.output.AnsiStyle;
-import io.namesrv.server.cli.output.JsonFields;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
 import picocli.CommandLine.Command;
@@ -27,31 +27,25 @@ public final class ExplainCommand extends AdminCommand {
 
     @Override
     int show(AdminClient client) throws CliException {
-        String body = client.getOrThrow(viewOptions.addTo("/api/v1/explain?topic=" + AdminClient.urlEncode(topic)));
-        JSONObject explanation = client.parseObject(body);
-        if (json()) {
-            terminal().json(body);
-        } else {
+        String path = viewOptions.addTo("/api/v1/explain?topic=" + AdminClient.urlEncode(topic));
+        Explanation explanation = fetch(client, path, Explanation.class);
+        if (!json()) {
             Table steps = new Table("STEP", "RESULT", "DETAIL");
-            for (JSONObject step : JsonFields.objects(explanation, "steps")) {
-                StyledText mark = JsonFields.flag(step, "ok")
-                        ? new StyledText("ok", AnsiStyle.GOOD)
-                        : new StyledText("no", AnsiStyle.BAD);
-                steps.row(JsonFields.cell(step, "step"), mark, StyledText.of(oneLine(JsonFields.text(step, "text"))));
+            for (Step step : explanation.steps()) {
+                StyledText mark =
+                        step.ok() ? new StyledText("ok", AnsiStyle.GOOD) : new StyledText("no", AnsiStyle.BAD);
+                steps.row(step.step(), mark, oneLine(step.text()));
             }
             steps.printTo(terminal());
-            String remark = JsonFields.optionalText(explanation, "remark")
-                    .map(text -> ": " + oneLine(text))
-                    .orElse("");
+            String remark =
+                    explanation.remark().map(text -> ": " + oneLine(text)).orElse("");
             terminal().line("");
-            terminal().line("response: code " + JsonFields.text(explanation, "code") + remark);
+            terminal().line("response: code " + explanation.code() + remark);
         }
-        return JsonFields.number(explanation, "code") == 0 ? ExitCode.SUCCESS : ExitCode.FAILURE;
+        return explanation.code() == 0 ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }
 
-    /**
-     * Replaces line breaks with blanks. The remark for an unknown topic has two lines, as with Apache's name server.
-     */
+    /** Replaces line breaks with blanks. The remark for an unknown topic has two lines, as with Apache's server. */
     private static String oneLine(String text) {
         return text.replace('\n', ' ');
     }

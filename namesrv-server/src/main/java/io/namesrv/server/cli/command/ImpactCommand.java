@@ -1,8 +1,8 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.server.admin.api.InspectionEndpoints.ImpactReport;
+import io.namesrv.server.cli.output.HumanReadable;
 import io.namesrv.server.cli.output.ImpactPrinter;
-import io.namesrv.server.cli.output.JsonFields;
 import io.namesrv.server.cluster.impact.Impact;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -38,19 +38,15 @@ public final class ImpactCommand extends AdminCommand {
         StringBuilder path = new StringBuilder("/api/v1/impact?limit=" + limit);
         brokers.forEach(broker -> path.append("&broker=").append(AdminClient.urlEncode(broker)));
         zones.forEach(zone -> path.append("&zone=").append(AdminClient.urlEncode(zone)));
-        String body = client.getOrThrow(path.toString());
-        JSONObject impact = client.parseObject(body);
-        if (json()) {
-            terminal().json(body);
-        } else {
-            String members =
-                    JsonFields.joined(JsonFields.array(impact, "brokers")).text();
-            ImpactPrinter.lines("Without " + members + ":", impact).forEach(terminal()::line);
-            JSONObject notice = JsonFields.object(impact, "noticeMs");
-            String stopped = JsonFields.millis(notice, "stopped").text();
-            String failed = JsonFields.millis(notice, "failed").text();
+        ImpactReport report = fetch(client, path.toString(), ImpactReport.class);
+        if (!json()) {
+            String members = String.join(", ", report.impact().brokers());
+            ImpactPrinter.lines("Without " + (members.isEmpty() ? "-" : members) + ":", report.impact())
+                    .forEach(terminal()::line);
+            String stopped = HumanReadable.millis(report.noticeMs().stopped());
+            String failed = HumanReadable.millis(report.noticeMs().failed());
             terminal().line("Clients notice a stop within " + stopped + ", a failed machine within " + failed + ".");
         }
-        return JsonFields.flag(impact, "loss") ? ExitCode.FAILURE : ExitCode.SUCCESS;
+        return report.impact().loss() ? ExitCode.FAILURE : ExitCode.SUCCESS;
     }
 }

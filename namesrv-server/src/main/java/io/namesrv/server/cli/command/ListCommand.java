@@ -1,22 +1,30 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSONObject;
-import io.namesrv.server.cli.output.JsonFields;
 import io.namesrv.server.cli.output.Table;
+import io.namesrv.server.json.RecordJson;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** A command that prints a list from the admin server as a table. The command reads the list page by page. */
-abstract class ListCommand extends AdminCommand {
+abstract class ListCommand<T> extends AdminCommand {
     private final String path;
+    private final Class<T> itemType;
+    private final String[] columns;
 
     @Option(names = "--limit", paramLabel = "N", description = "show at most N entries (default: all)")
     private Optional<Integer> limit = Optional.empty();
 
-    /** @param path the path of the list in the HTTP API */
-    ListCommand(CliContext cliContext, String path) {
+    /**
+     * Creates the command.
+     *
+     * @param path the path of the list in the HTTP API
+     * @param columns the column names, as for {@link Table}
+     */
+    ListCommand(CliContext cliContext, String path, Class<T> itemType, String... columns) {
         super(cliContext);
         this.path = path;
+        this.itemType = itemType;
+        this.columns = columns;
     }
 
     /** Returns the filter parameters, each starting with {@code &}, or an empty string. */
@@ -24,24 +32,16 @@ abstract class ListCommand extends AdminCommand {
         return "";
     }
 
-    /** Creates an empty table with the columns of the list. */
-    abstract Table table();
-
     /** Adds a row for an item, unless an option hides it. */
-    abstract void addRow(JSONObject item, Table table);
-
-    /** Returns {@code &name=value}, or an empty string if there is no value. */
-    static String parameter(String name, Optional<String> value) {
-        return value.map(text -> "&" + name + "=" + AdminClient.urlEncode(text)).orElse("");
-    }
+    abstract void addRow(T item, Table table);
 
     /**
      * Adds rows that follow the items.
      *
-     * @param lastPage the last response of the server
+     * @param lastPage the last response of the server, as parsed JSON
      * @param limit the maximum number of rows to add
      */
-    void addLastRows(JSONObject lastPage, Table table, int limit) {
+    void addLastRows(Object lastPage, Table table, int limit) {
         // most lists contain only items
     }
 
@@ -52,20 +52,19 @@ abstract class ListCommand extends AdminCommand {
             throw new CliException(ExitCode.FAILURE, "--limit: " + maximum + " (expected: 1 or more)");
         }
         if (json()) {
-            client.readPages(path, query(), maximum, (body, page) -> terminal().json(body));
+            client.readPages(path, query(), maximum, (body, items) -> terminal().json(body));
             return ExitCode.SUCCESS;
         }
-        Table table = table();
+        Table table = new Table(columns);
         AdminClient.ListEnd end = client.readPages(
                 path,
                 query(),
                 maximum,
-                (body, page) -> JsonFields.objects(page, "items").forEach(item -> addRow(item, table)));
+                (body, items) -> items.forEach(item -> addRow(RecordJson.read(item, itemType), table)));
         addLastRows(end.lastPage(), table, Math.max(0, maximum - end.itemsRead()));
         table.printTo(terminal());
-        long total = JsonFields.number(end.lastPage(), "total");
-        if (end.itemsRead() < total) {
-            terminal().error(end.itemsRead() + " of " + total);
+        if (end.itemsRead() < end.total()) {
+            terminal().error(end.itemsRead() + " of " + end.total());
         }
         return ExitCode.SUCCESS;
     }

@@ -1,10 +1,8 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSONObject;
-import io.namesrv.core.data.PermName;
+import io.namesrv.server.admin.api.TopicEndpoints;
+import io.namesrv.server.admin.api.TopicEndpoints.Route;
 import io.namesrv.server.cli.output.AnsiStyle;
-import io.namesrv.server.cli.output.JsonFields;
-import io.namesrv.server.cli.output.KeyValueTable;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
 import java.util.stream.Collectors;
@@ -27,58 +25,44 @@ public final class RouteCommand extends AdminCommand {
 
     @Override
     int show(AdminClient client) throws CliException {
-        String body = client.getOrThrow(viewOptions.addTo("/api/v1/topics/" + AdminClient.urlEncode(topic)));
+        Route route = fetch(client, viewOptions.addTo("/api/v1/topics/" + AdminClient.urlEncode(topic)), Route.class);
         if (json()) {
-            terminal().json(body);
             return ExitCode.SUCCESS;
         }
-        JSONObject route = client.parseObject(body);
-        KeyValueTable table = new KeyValueTable()
-                .add("topic", JsonFields.cell(route, "topic"))
-                .add("kind", JsonFields.cell(route, "kind"))
-                .add("version", JsonFields.cell(route, "version"));
-        JsonFields.optionalText(route, "orderConf").ifPresent(order -> table.add("order", StyledText.of(order)));
+        Table table = Table.ofPairs()
+                .add("topic", route.topic())
+                .add("kind", route.kind())
+                .add("version", route.version());
+        route.orderConf().ifPresent(order -> table.add("order", order));
         table.printTo(terminal());
         terminal().line("");
+
         Table queues = new Table("BROKER", ">WRITE", ">READ", "PERM");
-        for (JSONObject queue : JsonFields.objects(route, "queues")) {
-            queues.row(
-                    JsonFields.cell(queue, "broker"),
-                    JsonFields.cell(queue, "write"),
-                    JsonFields.cell(queue, "read"),
-                    perm(queue));
-        }
+        route.queues().forEach(queue -> queues.row(queue.broker(), queue.write(), queue.read(), perm(queue)));
         queues.printTo(terminal());
         terminal().line("");
+
         Table brokers = new Table("CLUSTER", "BROKER", "ADDRESSES");
-        for (JSONObject broker : JsonFields.objects(route, "brokers")) {
-            String addresses = JsonFields.object(broker, "addrs").entrySet().stream()
+        for (TopicEndpoints.Group group : route.brokers()) {
+            String addresses = group.addrs().entrySet().stream()
                     .map(address -> address.getKey() + "=" + address.getValue())
                     .collect(Collectors.joining(" "));
-            brokers.row(JsonFields.cell(broker, "cluster"), JsonFields.cell(broker, "name"), addresses);
+            brokers.row(group.cluster(), group.name(), addresses);
         }
         brokers.printTo(terminal());
         return ExitCode.SUCCESS;
     }
 
-    /**
-     * Returns the permission as letters. If the broker declared a different permission, the text also contains the
-     * declared permission.
-     */
-    private static StyledText perm(JSONObject queue) {
-        long effectivePerm = JsonFields.number(queue, "perm");
-        boolean unchanged = JsonFields.optionalText(queue, "declaredPerm").isEmpty()
-                || JsonFields.number(queue, "declaredPerm") == effectivePerm;
-        return unchanged
-                ? StyledText.of(permText(effectivePerm))
-                : new StyledText(
-                        permText(effectivePerm) + " (declared " + permText(JsonFields.number(queue, "declaredPerm"))
-                                + ")",
-                        AnsiStyle.WARNING);
+    /** Returns the permission as letters, and also the permission that the broker declared if that is different. */
+    private static StyledText perm(TopicEndpoints.Queues queue) {
+        int declared = queue.declaredPerm().orElse(queue.perm());
+        return declared == queue.perm()
+                ? StyledText.of(permText(declared))
+                : new StyledText(permText(queue.perm()) + " (declared " + permText(declared) + ")", AnsiStyle.WARNING);
     }
 
-    private static String permText(long perm) {
-        String letters = ((perm & PermName.READ) == 0 ? "" : "R") + ((perm & PermName.WRITE) == 0 ? "" : "W");
+    private static String permText(int perm) {
+        String letters = TopicEndpoints.permLetters(perm);
         return letters.isEmpty() ? "none" : letters;
     }
 }

@@ -2,8 +2,8 @@ package io.namesrv.server.cli.command;
 
 import io.namesrv.server.cli.output.AnsiStyle;
 import io.namesrv.server.cli.output.HumanReadable;
-import io.namesrv.server.cli.output.KeyValueTable;
 import io.namesrv.server.cli.output.StyledText;
+import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigValidator;
 import io.namesrv.server.config.LoadedConfig;
@@ -41,20 +41,18 @@ public final class SnapshotCommand {
         } catch (IOException e) {
             throw toCliException(file, e);
         }
-        KeyValueTable table = new KeyValueTable()
-                .add("file", StyledText.of(report.file()))
-                .add("size", StyledText.of(HumanReadable.bytes(report.bytes()) + " (" + report.bytes() + " bytes)"));
+        Table table = Table.ofPairs()
+                .add("file", report.file())
+                .add("size", HumanReadable.bytes(report.bytes()) + " (" + report.bytes() + " bytes)");
         report.head()
-                .ifPresent(head -> table.add("format", StyledText.of(head.format()))
-                        .add("written by", StyledText.of(head.version()))
-                        .add("sequence", StyledText.of(head.seq()))
-                        .add("written at", StyledText.of(Instant.ofEpochMilli(head.savedAt()))));
+                .ifPresent(head -> table.add("format", head.format())
+                        .add("written by", head.version())
+                        .add("sequence", head.seq())
+                        .add("written at", Instant.ofEpochMilli(head.savedAt())));
         if (report.head().isPresent()) {
             addCounts(table, report.counts());
         }
-        table.add(
-                "changes",
-                StyledText.of(report.changes() + (report.head().isPresent() ? " in the matching inc file" : "")));
+        table.add("changes", report.changes() + (report.head().isPresent() ? " in the matching inc file" : ""));
         return printVerdict(table, report.notes(), report.faults(), "length and checksums are valid");
     }
 
@@ -69,11 +67,11 @@ public final class SnapshotCommand {
         } catch (IOException e) {
             throw toCliException(directory, e);
         }
-        KeyValueTable table = new KeyValueTable().add("directory", StyledText.of(directory));
+        Table table = Table.ofPairs().add("directory", directory);
         Optional<Counts> loaded = report.loaded();
         String files =
                 report.seq() == 0 ? "the changes in inc-0.log" : "full-" + report.seq() + ".json and its changes";
-        table.add("start loads", StyledText.of(loaded.isEmpty() ? "nothing" : files));
+        table.add("start loads", loaded.isEmpty() ? "nothing" : files);
         loaded.ifPresent(counts -> addCounts(table, counts));
         return printVerdict(table, report.notes(), report.faults(), "no damage found");
     }
@@ -93,15 +91,15 @@ public final class SnapshotCommand {
         return new CliException(ExitCode.FAILURE, path + ": " + reason, failure);
     }
 
-    private static void addCounts(KeyValueTable table, Counts counts) {
-        table.add("groups", StyledText.of(counts.groups()))
-                .add("brokers", StyledText.of(counts.members()))
-                .add("topics", StyledText.of(counts.topics()))
-                .add("mappings", StyledText.of(counts.mappings()));
+    private static void addCounts(Table table, Counts counts) {
+        table.add("groups", counts.groups())
+                .add("brokers", counts.members())
+                .add("topics", counts.topics())
+                .add("mappings", counts.mappings());
     }
 
-    private int printVerdict(KeyValueTable table, List<String> notes, List<String> faults, String successText) {
-        notes.forEach(note -> table.add("note", StyledText.of(note)));
+    private int printVerdict(Table table, List<String> notes, List<String> faults, String successText) {
+        notes.forEach(note -> table.add("note", note));
         faults.forEach(fault -> table.add("damaged", new StyledText(fault, AnsiStyle.BAD)));
         if (faults.isEmpty()) {
             table.add("result", new StyledText(successText, AnsiStyle.GOOD));

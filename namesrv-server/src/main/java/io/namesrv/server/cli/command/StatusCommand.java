@@ -1,10 +1,16 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.data.BrokerState;
+import io.namesrv.server.admin.api.HealthEndpoints;
+import io.namesrv.server.admin.api.HealthEndpoints.Health;
 import io.namesrv.server.cli.output.AnsiStyle;
-import io.namesrv.server.cli.output.JsonFields;
-import io.namesrv.server.cli.output.KeyValueTable;
+import io.namesrv.server.cli.output.HumanReadable;
 import io.namesrv.server.cli.output.StyledText;
+import io.namesrv.server.cli.output.Table;
+import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.observe.status.StatusReport;
+import io.namesrv.server.observe.status.StatusReport.About;
+import io.namesrv.server.observe.status.StatusReport.Status;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -18,79 +24,65 @@ public final class StatusCommand extends AdminCommand {
 
     @Override
     int show(AdminClient client) throws CliException {
-        String body = client.getOrThrow("/api/v1/status");
-        JSONObject health = client.parseObject(client.get("/healthz").body());
-        String healthStatus = JsonFields.text(health, "status");
-        if (json()) {
-            terminal().json(body);
-        } else {
-            JSONObject status = client.parseObject(body);
-            JSONObject version = client.json("/api/v1/version");
-            createTable(status, version, healthStatus).printTo(terminal());
-            for (JSONObject check : JsonFields.objects(health, "checks")) {
-                if (!JsonFields.flag(check, "ok")) {
-                    terminal()
-                            .line(
-                                    new StyledText("failed ", AnsiStyle.BAD),
-                                    StyledText.of(
-                                            JsonFields.text(check, "name") + ": " + JsonFields.text(check, "detail")));
+        Status status = fetch(client, "/api/v1/status", Status.class);
+        Health health = RecordJson.read(client.parse(client.get("/healthz").body()), Health.class);
+        if (!json()) {
+            createTable(status, fetch(client, "/api/v1/version", About.class), health)
+                    .printTo(terminal());
+            for (HealthEndpoints.Outcome check : health.checks()) {
+                if (!check.ok()) {
+                    terminal().line(new StyledText("failed ", AnsiStyle.BAD), check.name() + ": " + check.detail());
                 }
             }
         }
-        return healthStatus.equals("ok") ? ExitCode.SUCCESS : ExitCode.FAILURE;
+        return health.status().equals("ok") ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }
 
-    private static KeyValueTable createTable(JSONObject status, JSONObject version, String health) {
-        JSONObject memory = JsonFields.object(status, "memory");
-        return new KeyValueTable()
-                .add("health", StyledText.ofState(health))
-                .add(
-                        "version",
-                        StyledText.of(JsonFields.text(version, "name") + " " + JsonFields.text(version, "version")
-                                + " (commit " + JsonFields.text(version, "commit") + ", java "
-                                + JsonFields.text(version, "java") + ")"))
-                .add("listens", JsonFields.cell(version, "listen"))
-                .add("process", JsonFields.cell(version, "pid"))
-                .add("up for", JsonFields.millis(version, "uptimeMs"))
-                .add("clusters", JsonFields.cell(status, "clusters"))
-                .add("groups", JsonFields.cell(status, "groups"))
+    private static Table createTable(Status status, About about, Health health) {
+        String version =
+                "%s %s (commit %s, java %s)".formatted(about.name(), about.version(), about.commit(), about.java());
+        String memory = HumanReadable.bytes(status.memory().heapUsed()) + " of "
+                + HumanReadable.bytes(status.memory().heapMax()) + ", tables "
+                + HumanReadable.bytes(status.memory().tables());
+        return Table.ofPairs()
+                .add("health", StyledText.ofState(health.status()))
+                .add("version", version)
+                .add("listens", about.listen())
+                .add("process", about.pid())
+                .add("up for", HumanReadable.millis(about.uptimeMs()))
+                .add("clusters", status.sizes().clusters())
+                .add("groups", status.sizes().groups())
                 .add("brokers", brokers(status))
-                .add("topics", JsonFields.cell(status, "topics"))
-                .add("connections", JsonFields.cell(status, "connections"))
-                .add("requests", JsonFields.cell(status, "requests"))
-                .add(
-                        "memory",
-                        StyledText.of(JsonFields.bytes(memory, "heapUsed").text() + " of "
-                                + JsonFields.bytes(memory, "heapMax").text() + ", tables "
-                                + JsonFields.bytes(memory, "tables").text()))
-                .add("snapshot", snapshot(JsonFields.object(status, "snapshot")));
+                .add("topics", status.sizes().topics())
+                .add("connections", status.connections())
+                .add("requests", status.requests())
+                .add("memory", memory)
+                .add("snapshot", snapshot(status.snapshot()));
     }
 
     /** Returns the total number of brokers, and the number of brokers in each state. */
-    private static StyledText brokers(JSONObject status) {
+    private static StyledText brokers(Status status) {
         List<String> states = new ArrayList<>();
         boolean allAlive = true;
-        for (var state : JsonFields.object(status, "states").entrySet()) {
-            if (state.getValue() instanceof Number number && number.longValue() > 0) {
-                states.add(state.getKey() + " " + number);
-                allAlive &= state.getKey().equals("ALIVE");
+        for (var state : status.states().entrySet()) {
+            if (state.getValue() > 0) {
+                states.add(state.getKey() + " " + state.getValue());
+                allAlive &= state.getKey().equals(BrokerState.ALIVE.name());
             }
         }
-        String text =
-                JsonFields.text(status, "brokers") + (states.isEmpty() ? "" : " (" + String.join(", ", states) + ")");
+        String text = status.sizes().brokers() + (states.isEmpty() ? "" : " (" + String.join(", ", states) + ")");
         return new StyledText(text, allAlive ? AnsiStyle.PLAIN : AnsiStyle.WARNING);
     }
 
-    private static StyledText snapshot(JSONObject snapshot) {
-        if (!JsonFields.flag(snapshot, "enabled")) {
+    private static StyledText snapshot(StatusReport.Snapshot snapshot) {
+        if (!snapshot.enabled()) {
             return new StyledText("off", AnsiStyle.FAINT);
         }
-        if (JsonFields.flag(snapshot, "fails")) {
+        if (snapshot.fails()) {
             return new StyledText("cannot be written", AnsiStyle.BAD);
         }
-        return JsonFields.optionalText(snapshot, "ageMs").isEmpty()
-                ? StyledText.of("on, nothing written yet")
-                : StyledText.of(
-                        "written " + JsonFields.millis(snapshot, "ageMs").text() + " ago");
+        return StyledText.of(snapshot.ageMs()
+                .map(age -> "written " + HumanReadable.millis(age) + " ago")
+                .orElse("on, nothing written yet"));
     }
 }

@@ -1,18 +1,18 @@
 package io.namesrv.server.cli.command;
 
-import com.alibaba.fastjson2.JSONObject;
-import io.namesrv.server.cli.output.JsonFields;
+import io.namesrv.core.data.TopicKind;
+import io.namesrv.server.admin.api.TopicEndpoints.Summary;
 import io.namesrv.server.cli.output.Table;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code topics}: lists topics with their queues and permissions. */
 @Command(name = "topics", description = "list topics with their queues and permissions")
-public final class TopicsCommand extends ListCommand {
+public final class TopicsCommand extends ListCommand<Summary> {
     @Parameters(arity = "0..1", paramLabel = "TEXT", description = "part of a name")
     private Optional<String> text = Optional.empty();
 
@@ -20,7 +20,7 @@ public final class TopicsCommand extends ListCommand {
     private static final class KindCandidates implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return List.of("normal", "retry", "dlq", "system").iterator();
+            return Stream.of(TopicKind.values()).map(TopicKind::label).iterator();
         }
     }
 
@@ -32,27 +32,16 @@ public final class TopicsCommand extends ListCommand {
     private Optional<String> kind = Optional.empty();
 
     public TopicsCommand(CliContext cliContext) {
-        super(cliContext, "/api/v1/topics");
+        super(cliContext, "/api/v1/topics", Summary.class, "TOPIC", "KIND", "PERM", ">WRITE", ">READ", ">BROKERS");
     }
 
     @Override
     String query() {
-        return parameter("q", text) + parameter("kind", kind);
+        return AdminClient.parameter("q", text) + AdminClient.parameter("kind", kind);
     }
 
     @Override
-    Table table() {
-        return new Table("TOPIC", "KIND", "PERM", ">WRITE", ">READ", ">BROKERS");
-    }
-
-    @Override
-    void addRow(JSONObject item, Table table) {
-        table.row(
-                JsonFields.cell(item, "topic"),
-                JsonFields.cell(item, "kind"),
-                JsonFields.cell(item, "perm"),
-                JsonFields.cell(item, "writeQueues"),
-                JsonFields.cell(item, "readQueues"),
-                JsonFields.cell(item, "brokers"));
+    void addRow(Summary topic, Table table) {
+        table.row(topic.topic(), topic.kind(), topic.perm(), topic.writeQueues(), topic.readQueues(), topic.brokers());
     }
 }

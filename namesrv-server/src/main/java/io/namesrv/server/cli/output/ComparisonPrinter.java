@@ -4,17 +4,15 @@ import io.namesrv.core.Plurals;
 import io.namesrv.server.cluster.compare.ComparisonResult;
 import io.namesrv.server.cluster.compare.Difference;
 import io.namesrv.server.cluster.compare.ServerSummary;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
 /** Prints the result of a comparison as text. */
 public final class ComparisonPrinter {
-    private static final double NANOS_PER_MILLI = 1e6;
 
     private ComparisonPrinter() {}
 
-    /** @param limit the maximum number of differences to print */
+    /** Prints the servers, at most {@code limit} differences and notes, and the verdict. */
     public static void print(ComparisonResult comparison, int limit, Terminal terminal) {
         Table servers = new Table("SERVER", ">CLUSTERS", ">BROKERS", ">TOPICS", ">MEDIAN MS", ">SLOWEST MS");
         comparison.servers().forEach(server -> add(server, servers));
@@ -22,11 +20,7 @@ public final class ComparisonPrinter {
         servers.row("together", all.clusters(), all.brokers(), all.topics(), "", "");
         servers.printTo(terminal);
         terminal.line("");
-        comparison.differences().stream()
-                .limit(limit)
-                .map(Difference::text)
-                .map(HumanReadable::failure)
-                .forEach(terminal::line);
+        comparison.differences().stream().limit(limit).map(Difference::summary).forEach(terminal::line);
         int remaining = comparison.differences().size() - limit;
         if (remaining > 0) {
             terminal.line(remaining + " more, use --limit to show them");
@@ -37,7 +31,7 @@ public final class ComparisonPrinter {
         }
         comparison.notes().stream()
                 .limit(limit)
-                .map(note -> "note: " + HumanReadable.failure(note.text()))
+                .map(note -> "note: " + note.summary())
                 .forEach(terminal::line);
         terminal.line(
                 verdict(comparison),
@@ -53,27 +47,17 @@ public final class ComparisonPrinter {
     }
 
     private static void add(ServerSummary server, Table table) {
-        if (!server.responded()) {
-            table.row(
-                    server.server(),
-                    StyledText.NONE,
-                    StyledText.NONE,
-                    StyledText.NONE,
-                    StyledText.NONE,
-                    StyledText.NONE);
-            return;
-        }
+        Optional<ServerSummary> responded = Optional.of(server).filter(ServerSummary::responded);
         table.row(
                 server.server(),
-                server.clusters(),
-                server.brokers(),
-                server.topics().isPresent() ? server.topics().getAsInt() : StyledText.NONE,
-                millis(server.median()),
-                millis(server.slowest()));
+                responded.map(ServerSummary::clusters),
+                responded.map(ServerSummary::brokers),
+                server.topics(),
+                server.medianMs().map(ComparisonPrinter::format),
+                server.slowestMs().map(ComparisonPrinter::format));
     }
 
-    private static StyledText millis(Optional<Duration> time) {
-        return time.map(took -> StyledText.of(String.format(Locale.ROOT, "%.1f", took.toNanos() / NANOS_PER_MILLI)))
-                .orElse(StyledText.NONE);
+    private static String format(double millis) {
+        return String.format(Locale.ROOT, "%.1f", millis);
     }
 }

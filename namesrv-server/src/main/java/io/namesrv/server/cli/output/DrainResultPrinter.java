@@ -2,24 +2,22 @@ package io.namesrv.server.cli.output;
 
 import io.namesrv.core.Plurals;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.cluster.compare.ProbeFailure;
 import io.namesrv.server.cluster.drain.DrainResult;
 import io.namesrv.server.cluster.drain.DrainResult.Change;
 import io.namesrv.server.cluster.drain.DrainResult.Outcome;
-import io.namesrv.server.cluster.impact.NameSample.Names;
+import io.namesrv.server.cluster.impact.Names;
+import io.namesrv.server.json.RecordJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Converts the result of a drain to text and JSON. */
 public final class DrainResultPrinter {
@@ -38,6 +36,15 @@ public final class DrainResultPrinter {
     private static final String UNDO_NOTE =
             "Note: Apache's name servers can only make all topics of a broker readable and writable (permission 6),"
                     + " even read-only topics. A restart of the broker corrects this. Affected if they are Apache's: ";
+
+    private record Json(
+            String broker,
+            boolean undo,
+            boolean everywhere,
+            boolean known,
+            boolean well,
+            Optional<String> noticedAt,
+            List<Outcome> servers) {}
 
     private DrainResultPrinter() {}
 
@@ -101,7 +108,8 @@ public final class DrainResultPrinter {
 
     private static String describeOutcome(DrainResult result, Outcome server) {
         if (server.touched().isEmpty()) {
-            return server.server() + ": " + HumanReadable.failure(server.failure());
+            return server.server() + ": "
+                    + server.failure().map(ProbeFailure::summary).orElse("");
         }
         long touched = server.touched().get();
         String action = result.undo() ? " restored" : " removed";
@@ -116,60 +124,38 @@ public final class DrainResultPrinter {
         if (!server.reached()) {
             return Optional.empty();
         }
-        if (!server.unseen().isEmpty()) {
-            return Optional.of(
-                    server.server() + ": not all routes could be checked: " + HumanReadable.failure(server.unseen()));
+        if (server.unverified().isPresent()) {
+            return Optional.of(server.server() + ": not all routes could be checked: "
+                    + server.unverified().get().summary());
         }
-        if (!result.undo() && server.writable().total() == 0) {
+        if (!result.undo() && server.writable() == 0) {
             return Optional.empty();
         }
-        if (server.writable().total() == 0 && server.touched().orElse(0L) > 0) {
+        if (server.writable() == 0 && server.touched().orElse(0L) > 0) {
             // For example, the routes of a bootstrap peer do not show the permissions from before the drain.
             return Optional.of(server.server() + ": broker is not writable yet: its master must first register at this"
                     + " name server with writable topics");
         }
-        return Optional.of(
-                server.server() + ": broker is writable in the routes of " + describeTopics(server.writable()));
+        return Optional.of(server.server() + ": broker is writable in the routes of "
+                + describeTopics(new Names(server.writable(), server.examples())));
     }
 
     private static String describeTopics(Names topics) {
-        String examples = topics.items().isEmpty() ? "" : ": " + String.join(", ", topics.items());
-        String ellipsis = topics.total() > topics.items().size() ? ", ..." : "";
-        return Plurals.count(topics.total(), "topic") + examples + ellipsis;
+        return Plurals.count(topics.total(), "topic") + (topics.total() == 0 ? "" : ": " + topics.examples());
     }
 
-    public static Map<String, @Nullable Object> json(DrainResult result) {
-        Map<String, @Nullable Object> json = new LinkedHashMap<>();
-        json.put("broker", UntrustedText.sanitizeForLog(result.broker()));
-        json.put("undo", result.undo());
-        json.put("everywhere", result.everywhere());
-        json.put("known", result.known());
-        json.put("well", result.isSuccessful());
-        json.put(
-                "noticedAt",
-                result.lastSuccess()
-                        .map(last -> last.plus(ROUTE_REFRESH_TIME)
-                                .truncatedTo(ChronoUnit.MILLIS)
-                                .toString())
-                        .orElse(null));
-        json.put(
-                "servers",
-                result.servers().stream().map(DrainResultPrinter::serverJson).toList());
-        return json;
-    }
-
-    private static Map<String, @Nullable Object> serverJson(Outcome server) {
-        Map<String, @Nullable Object> json = new LinkedHashMap<>();
-        json.put("server", server.server());
-        json.put("topics", server.touched().orElse(null));
-        json.put("failure", server.failure().isEmpty() ? null : server.failure());
-        json.put("registered", server.registered());
-        json.put("stored", server.stored());
-        json.put("writable", server.writable().total());
-        json.put("examples", server.writable().items());
-        json.put("change", server.change().name().toLowerCase(Locale.ROOT));
-        json.put("opened", server.opened().toJson());
-        json.put("unseen", server.unseen().isEmpty() ? null : server.unseen());
-        return json;
+    public static String json(DrainResult result) {
+        Optional<String> noticedAt = result.lastSuccess()
+                .map(last -> last.plus(ROUTE_REFRESH_TIME)
+                        .truncatedTo(ChronoUnit.MILLIS)
+                        .toString());
+        return RecordJson.toText(new Json(
+                UntrustedText.sanitizeForLog(result.broker()),
+                result.undo(),
+                result.everywhere(),
+                result.known(),
+                result.isSuccessful(),
+                noticedAt,
+                result.servers()));
     }
 }

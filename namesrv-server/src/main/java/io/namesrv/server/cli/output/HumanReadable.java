@@ -10,7 +10,7 @@ public final class HumanReadable {
     private HumanReadable() {}
 
     /** Formats a duration in at most two units: {@code 812 ms}, {@code 12 s}, {@code 3m 5s}, {@code 2d 4h}. */
-    static String millis(long millis) {
+    public static String millis(long millis) {
         if (millis < 1_000) {
             return millis + " ms";
         }
@@ -36,13 +36,5 @@ public final class HumanReadable {
             unit++;
         }
         return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", size, SIZES.get(unit));
-    }
-
-    /**
-     * Replaces {@code host:port refused:} in an error message by {@code rejected with}, for output lines that already
-     * name the server. JSON output keeps the original message.
-     */
-    static String failure(String text) {
-        return text.replaceAll("\\S+:\\d+ refused: ", "rejected with ");
     }
 }

@@ -1,5 +1,7 @@
 package io.namesrv.server.cli.output;
 
+import java.util.Optional;
+
 /**
  * A text with a style. The constructor escapes control characters, so that names from peers cannot control the
  * terminal.
@@ -11,8 +13,12 @@ public record StyledText(String text, AnsiStyle style) {
         text = TerminalText.escape(text);
     }
 
+    /** Returns a value as plain text. An empty optional becomes a dash, and a styled text stays as it is. */
     public static StyledText of(Object value) {
-        return new StyledText(value.toString(), AnsiStyle.PLAIN);
+        if (value instanceof Optional<?> optional) {
+            return optional.map(StyledText::of).orElse(NONE);
+        }
+        return value instanceof StyledText styled ? styled : new StyledText(value.toString(), AnsiStyle.PLAIN);
     }
 
     /** Returns a broker state or a health status, styled as good, bad or a warning. */

@@ -2,6 +2,7 @@ package io.namesrv.server.cli.output;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A table with aligned columns, separated by two spaces. Lines have no trailing spaces. */
 public final class Table {
@@ -26,16 +27,22 @@ public final class Table {
         head = List.copyOf(names);
     }
 
-    /** Adds a row. Each value is a {@link StyledText} or any object that is printed as plain text. */
+    /** Creates a table of names and values, without column names. */
+    public static Table ofPairs() {
+        return new Table("", "");
+    }
+
+    /** Adds a row to a table of names and values. */
+    public Table add(String name, Object value) {
+        return row(new StyledText(name, AnsiStyle.HEADING), value);
+    }
+
+    /** Adds a row. See {@link StyledText#of} for the values. */
     public Table row(Object... values) {
         if (values.length != head.size()) {
             throw new IllegalArgumentException(values.length + " cells for " + head.size() + " columns");
         }
-        List<StyledText> row = new ArrayList<>();
-        for (Object value : values) {
-            row.add(value instanceof StyledText styledText ? styledText : StyledText.of(value));
-        }
-        rows.add(row);
+        rows.add(Stream.of(values).map(StyledText::of).toList());
         return this;
     }
 
@@ -43,7 +50,9 @@ public final class Table {
         int[] widths = new int[head.size()];
         measure(head, widths);
         rows.forEach(row -> measure(row, widths));
-        print(terminal, head, widths);
+        if (head.get(0).width() > 0) {
+            print(terminal, head, widths);
+        }
         rows.forEach(row -> print(terminal, row, widths));
     }
 
@@ -67,6 +76,6 @@ public final class Table {
             }
             padding += (rightAligned.get(i) ? 0 : fill) + GAP.length();
         }
-        terminal.line(line.toArray(StyledText[]::new));
+        terminal.line(line.toArray());
     }
 }

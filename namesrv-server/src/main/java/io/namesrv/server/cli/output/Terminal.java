@@ -80,17 +80,14 @@ public final class Terminal {
         return colours;
     }
 
-    /** Prints the given parts as one line. */
-    public void line(StyledText... cells) {
+    /** Prints the given parts as one line. See {@link StyledText#of} for the parts. */
+    public void line(Object... parts) {
         StringBuilder line = new StringBuilder();
-        for (StyledText styledText : cells) {
-            line.append(colours ? styledText.style().apply(styledText.text()) : styledText.text());
+        for (Object part : parts) {
+            StyledText text = StyledText.of(part);
+            line.append(colours ? text.style().apply(text.text()) : text.text());
         }
         out.append(line).append('\n');
-    }
-
-    public void line(String text) {
-        line(StyledText.of(text));
     }
 
     /**

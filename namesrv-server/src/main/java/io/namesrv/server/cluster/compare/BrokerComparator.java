@@ -23,8 +23,8 @@ import java.util.function.Function;
  */
 public final class BrokerComparator {
     private final Map<String, ClusterInfo> clusterInfos;
-    private final Map<String, Set<DifferenceKey>> differencesByBroker = new TreeMap<>();
-    private final Set<DifferenceKey> allDifferences = new LinkedHashSet<>();
+    private final Map<String, Set<Difference>> differencesByBroker = new TreeMap<>();
+    private final Set<Difference> allDifferences = new LinkedHashSet<>();
     private final Map<String, Set<String>> missingWithCluster = new HashMap<>();
 
     /** @param clusterInfos the clusters and brokers of each server, by server address */
@@ -35,7 +35,7 @@ public final class BrokerComparator {
     }
 
     /** Returns all differences. */
-    Set<DifferenceKey> differences() {
+    Set<Difference> differences() {
         return Collections.unmodifiableSet(allDifferences);
     }
 
@@ -53,7 +53,7 @@ public final class BrokerComparator {
     }
 
     /** Returns the differences that concern the given broker group. */
-    Set<DifferenceKey> differencesOf(String brokerName) {
+    Set<Difference> differencesOf(String brokerName) {
         return differencesByBroker.getOrDefault(brokerName, Set.of());
     }
 
@@ -94,7 +94,7 @@ public final class BrokerComparator {
         String brokers = missingBrokers.isEmpty() ? "" : " (" + String.join(", ", missingBrokers) + ")";
         addDifference(
                 missingBrokers,
-                DifferenceKey.missing(
+                Difference.missing(
                         DifferenceKind.CLUSTER, "cluster " + cluster + brokers, clusterInfos.keySet(), missingAt));
     }
 
@@ -117,13 +117,12 @@ public final class BrokerComparator {
                 missing.computeIfAbsent(missingAt, first -> new ArrayList<>())
                         .add(member + " " + String.join(" or ", distinct));
             }
-            DifferenceKey.ifDifferent(DifferenceKind.BROKER_ADDRESS, "address of " + member, addrs)
+            Difference.ifDifferent(DifferenceKind.BROKER_ADDRESS, "address of " + member, addrs)
                     .ifPresent(difference -> addDifference(Set.of(brokerName), difference));
         }
         missing.forEach((servers, members) -> addDifference(
                 Set.of(brokerName),
-                DifferenceKey.missing(
-                        DifferenceKind.BROKER, String.join(", ", members), clusterInfos.keySet(), servers)));
+                Difference.missing(DifferenceKind.BROKER, String.join(", ", members), clusterInfos.keySet(), servers)));
         compareClusterNames(brokerName);
     }
 
@@ -132,14 +131,14 @@ public final class BrokerComparator {
         clusterInfos
                 .keySet()
                 .forEach(server -> group(server, brokerName).ifPresent(group -> clusters.put(server, group.cluster())));
-        DifferenceKey.ifDifferent(DifferenceKind.BROKER_CLUSTER, "cluster of " + brokerName, clusters)
+        Difference.ifDifferent(DifferenceKind.BROKER_CLUSTER, "cluster of " + brokerName, clusters)
                 .ifPresent(difference -> addDifference(Set.of(brokerName), difference));
     }
 
-    private void addDifference(Set<String> brokers, DifferenceKey differenceKey) {
-        allDifferences.add(differenceKey);
+    private void addDifference(Set<String> brokers, Difference difference) {
+        allDifferences.add(difference);
         brokers.forEach(broker -> differencesByBroker
                 .computeIfAbsent(broker, first -> new LinkedHashSet<>())
-                .add(differenceKey));
+                .add(difference));
     }
 }

@@ -4,6 +4,7 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.ClusterInfo;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,10 +59,33 @@ public record ComparisonResult(
         }
     }
 
+    /** A comparison in the HTTP API and in {@code compare --json}. */
+    public record Json(
+            String at,
+            long tookMs,
+            boolean equal,
+            int topics,
+            List<ServerSummary> servers,
+            List<Difference.Json> differences,
+            List<String> notes,
+            long differencesOmitted) {}
+
     public ComparisonResult {
         servers = List.copyOf(servers);
         differences = List.copyOf(differences);
         notes = List.copyOf(notes);
+    }
+
+    public Json toJson() {
+        return new Json(
+                at.truncatedTo(ChronoUnit.MILLIS).toString(),
+                took.toMillis(),
+                equal(),
+                topics,
+                servers,
+                differences.stream().map(Difference::toJson).toList(),
+                notes.stream().map(Difference::text).toList(),
+                omitted);
     }
 
     /** Returns whether all servers responded and returned the same data. */

@@ -1,7 +1,6 @@
 package io.namesrv.server.cluster.compare;
 
-import io.namesrv.server.cluster.impact.NameSample;
-import java.util.ArrayList;
+import io.namesrv.server.cluster.impact.Sample;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,7 +13,7 @@ import java.util.Map;
  */
 final class DifferenceCollector {
     private final int maximum;
-    private final Map<DifferenceKey, NameSample> samples = new LinkedHashMap<>();
+    private final Map<Difference, Sample<String>> samples = new LinkedHashMap<>();
     private long omitted;
 
     /** @param maximum the maximum number of distinct differences to keep */
@@ -23,36 +22,31 @@ final class DifferenceCollector {
     }
 
     /** Adds a difference that does not concern topics. */
-    synchronized void add(DifferenceKey differenceKey) {
-        var ignored = sampleOf(differenceKey);
+    synchronized void add(Difference difference) {
+        var ignored = sampleOf(difference);
     }
 
     /** Adds the differences in the routes of a topic. */
-    synchronized void add(String topic, Collection<DifferenceKey> findings) {
-        findings.forEach(differenceKey -> sampleOf(differenceKey).add(topic));
+    synchronized void add(String topic, Collection<Difference> differences) {
+        differences.forEach(difference -> sampleOf(difference).add(topic, topic));
     }
 
-    private NameSample sampleOf(DifferenceKey differenceKey) {
-        if (samples.size() < maximum || samples.containsKey(differenceKey)) {
-            return samples.computeIfAbsent(differenceKey, first -> new NameSample(Difference.MAX_EXAMPLES));
+    private Sample<String> sampleOf(Difference difference) {
+        if (samples.size() < maximum || samples.containsKey(difference)) {
+            return samples.computeIfAbsent(difference, first -> new Sample<>(Difference.MAX_EXAMPLES));
         }
         omitted++;
-        return new NameSample(Difference.MAX_EXAMPLES);
+        return new Sample<>(Difference.MAX_EXAMPLES);
     }
 
     /** Returns the collected differences and notes, sorted by kind. */
     synchronized List<Difference> differences() {
-        List<Difference> differences = new ArrayList<>();
-        samples.forEach((differenceKey, topics) -> differences.add(new Difference(
-                differenceKey.kind(),
-                differenceKey.subject(),
-                differenceKey.valuesByServer(),
-                topics.names().total(),
-                topics.names().items())));
-        differences.sort(Comparator.comparing(Difference::kind)
-                .thenComparing(Difference::subject)
-                .thenComparing(Difference::text));
-        return differences;
+        return samples.entrySet().stream()
+                .map(entry -> entry.getKey().withTopics(entry.getValue().names()))
+                .sorted(Comparator.comparing(Difference::kind)
+                        .thenComparing(Difference::subject)
+                        .thenComparing(Difference::text))
+                .toList();
     }
 
     /** Returns how often a difference was found but not kept, because the maximum was reached. */

@@ -57,12 +57,4 @@ public enum DifferenceKind {
     boolean isNote() {
         return this == INHERIT_FLAG || this == UNDETERMINED_ORDER || this == SETTINGS_UNKNOWN;
     }
-
-    /**
-     * Returns whether this kind means that an entry is missing at some servers. {@link Difference#text} then names only
-     * the servers without the entry.
-     */
-    boolean isMissingEntry() {
-        return this == CLUSTER || this == BROKER || this == TOPIC || this == TOPIC_QUEUES;
-    }
 }

@@ -23,7 +23,7 @@ final class KVComparator {
      *
      * @param tables the key/value settings of each server, by server address
      */
-    static List<DifferenceKey> compare(String namespace, Map<String, SortedMap<String, String>> tables) {
+    static List<Difference> compare(String namespace, Map<String, SortedMap<String, String>> tables) {
         Set<String> emptyServers = new LinkedHashSet<>();
         SortedSet<String> keys = new TreeSet<>();
         tables.forEach((server, table) -> {
@@ -35,26 +35,26 @@ final class KVComparator {
         if (!emptyServers.isEmpty() && !keys.isEmpty()) {
             return List.of(namespaceMissing(namespace, tables, emptyServers));
         }
-        List<DifferenceKey> differences = new ArrayList<>();
+        List<Difference> differences = new ArrayList<>();
         for (String key : keys) {
             Map<String, Optional<String>> values = new LinkedHashMap<>();
             tables.forEach((server, table) -> values.put(server, Optional.ofNullable(table.get(key))));
             if (new LinkedHashSet<>(values.values()).size() > 1) {
                 Map<String, String> descriptions = new LinkedHashMap<>();
                 values.forEach((server, value) -> descriptions.put(
-                        server, value.map(KVComparator::describeValue).orElse(DifferenceKey.MISSING)));
-                differences.add(new DifferenceKey(DifferenceKind.KV, namespace + "/" + key, descriptions));
+                        server, value.map(KVComparator::describeValue).orElse(Difference.MISSING)));
+                differences.add(Difference.of(DifferenceKind.KV, namespace + "/" + key, descriptions));
             }
         }
         return differences;
     }
 
-    private static DifferenceKey namespaceMissing(
+    private static Difference namespaceMissing(
             String namespace, Map<String, SortedMap<String, String>> tables, Set<String> emptyServers) {
         Map<String, String> descriptions = new LinkedHashMap<>();
-        tables.forEach((server, table) -> descriptions.put(
-                server, emptyServers.contains(server) ? DifferenceKey.MISSING : table.size() + " keys"));
-        return new DifferenceKey(DifferenceKind.KV, "namespace " + namespace, descriptions);
+        tables.forEach((server, table) ->
+                descriptions.put(server, emptyServers.contains(server) ? Difference.MISSING : table.size() + " keys"));
+        return Difference.of(DifferenceKind.KV, "namespace " + namespace, descriptions);
     }
 
     /**

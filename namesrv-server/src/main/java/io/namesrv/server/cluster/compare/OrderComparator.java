@@ -31,7 +31,7 @@ final class OrderComparator {
      *
      * @param responses the response of each server, by server address
      */
-    Optional<DifferenceKey> compare(Map<String, RouteAnswer> responses) {
+    Optional<Difference> compare(Map<String, RouteAnswer> responses) {
         // On some JDKs, the table from which Apache's 5.x lists brokerDatas grows one entry earlier.
         return compare("order of brokers in routes", orders(responses, TopicRoute::queueOrder), 0)
                 .or(() -> compare("order of brokerDatas in routes", orders(responses, TopicRoute::brokerOrder), 1));
@@ -49,7 +49,7 @@ final class OrderComparator {
     }
 
     /** @param extraEntries how many entries earlier Apache's table can grow */
-    private Optional<DifferenceKey> compare(String subject, Map<String, List<String>> orders, int extraEntries) {
+    private Optional<Difference> compare(String subject, Map<String, List<String>> orders, int extraEntries) {
         Set<List<String>> distinct = new HashSet<>(orders.values());
         if (distinct.size() < 2 || !haveSameNames(distinct)) {
             return Optional.empty();
@@ -59,7 +59,7 @@ final class OrderComparator {
         int start = commonPrefixLength(distinct);
         Map<String, String> valuesByServer = new LinkedHashMap<>();
         orders.forEach((server, names) -> valuesByServer.put(server, describe(names, start)));
-        return Optional.of(new DifferenceKey(
+        return Optional.of(Difference.of(
                 unavoidable ? DifferenceKind.UNDETERMINED_ORDER : DifferenceKind.ROUTE_ORDER, subject, valuesByServer));
     }
 

@@ -32,7 +32,7 @@ final class RouteComparator {
     private final BrokerComparator brokers;
     private final TopicPresence listing;
     private final Map<String, SortedMap<String, String>> orderConfs;
-    private final Map<String, DifferenceKey> settingDifferences;
+    private final Map<String, Difference> settingDifferences;
     private final OrderComparator orders;
 
     /**
@@ -56,8 +56,8 @@ final class RouteComparator {
      *
      * @param responses the response of each server, by server address
      */
-    Set<DifferenceKey> compare(String topic, Map<String, RouteAnswer> responses) {
-        Set<DifferenceKey> differences = new LinkedHashSet<>();
+    Set<Difference> compare(String topic, Map<String, RouteAnswer> responses) {
+        Set<Difference> differences = new LinkedHashSet<>();
         Map<String, RouteView> views = new LinkedHashMap<>();
         responses.forEach((server, response) -> views.put(server, RouteView.of(response)));
         if (new LinkedHashSet<>(views.values()).size() > 1) {
@@ -77,7 +77,7 @@ final class RouteComparator {
             Map<String, String> valuesByServer = new LinkedHashMap<>();
             listing.presenceByServer(topic)
                     .forEach((server, listed) -> valuesByServer.put(server, listed ? "listed" : "not listed"));
-            differences.add(new DifferenceKey(
+            differences.add(Difference.of(
                     DifferenceKind.TOPIC_LIST, "topics without a difference in their routes", valuesByServer));
         }
         return differences;
@@ -128,9 +128,9 @@ final class RouteComparator {
         }
     }
 
-    private Collection<DifferenceKey> compareBroker(
+    private Collection<Difference> compareBroker(
             String broker, Map<String, RouteView> views, Map<Set<String>, List<String>> unexplained) {
-        Set<DifferenceKey> differences = new LinkedHashSet<>();
+        Set<Difference> differences = new LinkedHashSet<>();
         Map<String, RouteView> viewsWithBroker = new LinkedHashMap<>();
         Set<String> missingAt = new LinkedHashSet<>();
         views.forEach((server, view) -> {
@@ -184,7 +184,7 @@ final class RouteComparator {
         return differences;
     }
 
-    private static boolean onlyNotes(Collection<DifferenceKey> differences) {
+    private static boolean onlyNotes(Collection<Difference> differences) {
         return differences.stream().allMatch(difference -> difference.kind().isNote());
     }
 
@@ -197,11 +197,11 @@ final class RouteComparator {
         return effective > 1 ? DifferenceKind.PERM : DifferenceKind.INHERIT_FLAG;
     }
 
-    private static Optional<DifferenceKey> findDifference(
+    private static Optional<Difference> findDifference(
             DifferenceKind kind, String subject, Map<String, RouteView> views, Function<RouteView, String> value) {
         Map<String, String> valuesByServer = new LinkedHashMap<>();
         views.forEach((server, view) -> valuesByServer.put(server, value.apply(view)));
-        return DifferenceKey.ifDifferent(kind, subject, valuesByServer);
+        return Difference.ifDifferent(kind, subject, valuesByServer);
     }
 
     private static QueueData queue(RouteView view, String broker) {
@@ -231,8 +231,8 @@ final class RouteComparator {
      * Compares the members of a broker group in the routes. If the route at each server matches the cluster list of
      * that server, the cause is a difference between the cluster lists. The method then returns that difference.
      */
-    private Collection<DifferenceKey> compareMembers(String broker, Map<String, RouteView> viewsWithBroker) {
-        Optional<DifferenceKey> difference = findDifference(
+    private Collection<Difference> compareMembers(String broker, Map<String, RouteView> viewsWithBroker) {
+        Optional<Difference> difference = findDifference(
                 DifferenceKind.ROUTE_BROKERS,
                 "members of " + broker + " in routes",
                 viewsWithBroker,
@@ -247,22 +247,21 @@ final class RouteComparator {
                 : List.of(settingDifferences.getOrDefault(SettingsComparator.ACTING_MASTER, difference.get()));
     }
 
-    private static DifferenceKey missingDifference(
+    private static Difference missingDifference(
             Map<String, RouteView> views, Set<String> servers, List<String> missing) {
         boolean noRoute = views.entrySet().stream()
                 .filter(view -> servers.contains(view.getKey()))
                 .allMatch(view -> view.getValue().queues().isEmpty());
-        String names = String.join(", ", missing);
-        return noRoute
-                ? DifferenceKey.missing(DifferenceKind.TOPIC, names, views.keySet(), servers)
-                : DifferenceKey.missing(DifferenceKind.TOPIC_QUEUES, names + " in routes", views.keySet(), servers);
+
+        DifferenceKind kind = noRoute ? DifferenceKind.TOPIC : DifferenceKind.TOPIC_QUEUES;
+        return Difference.missing(kind, String.join(", ", missing), views.keySet(), servers);
     }
 
     /**
      * Compares the order configurations in the routes. If the key/value settings differ, returns an empty value,
      * because {@link KVComparator} reports that difference.
      */
-    private Optional<DifferenceKey> compareOrderConf(String topic, Map<String, RouteView> views) {
+    private Optional<Difference> compareOrderConf(String topic, Map<String, RouteView> views) {
         Map<String, RouteView> viewsWithBroker = new LinkedHashMap<>(views);
         viewsWithBroker.values().removeIf(view -> view.queues().isEmpty());
         Set<Optional<String>> settings = new LinkedHashSet<>();

@@ -9,14 +9,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -84,9 +85,13 @@ public final class ServerComparator implements AutoCloseable {
         ServerInventories inventories = pass.inventories();
         // TBW102 is the default topic of brokers.
         String anyTopic = inventories.topics(options).stream().findFirst().orElse("TBW102");
-        Map<String, ResponseTimes> times = ResponseTimes.measure(inventories.responding(), anyTopic);
+        Map<ServerProbe, CompletableFuture<List<Duration>>> times = new HashMap<>();
+        inventories.responding().forEach(server -> times.put(server, server.responseTimes(anyTopic)));
         List<ServerSummary> reports = servers.stream()
-                .map(server -> summarize(server, inventories, times.getOrDefault(server.address(), ResponseTimes.NONE)))
+                .map(server -> summarize(
+                        server,
+                        inventories,
+                        times.containsKey(server) ? times.get(server).join() : List.of()))
                 .toList();
         Map<Boolean, List<Difference>> byNote = pass.differences().differences().stream()
                 .collect(Collectors.partitioningBy(
@@ -140,7 +145,7 @@ public final class ServerComparator implements AutoCloseable {
                 new RouteComparator(brokers, inventories.listing(), inventories.orderConfs(), configs);
         SortedSet<String> differing = Collections.synchronizedSortedSet(new TreeSet<>());
         RouteFetcher.fetch(responding, topics, options.concurrency(), progress, (topic, responses) -> {
-            Set<DifferenceKey> routeDifferences = routeComparator.compare(topic, responses);
+            Set<Difference> routeDifferences = routeComparator.compare(topic, responses);
             differences.add(topic, routeDifferences);
             if (!routeDifferences.isEmpty() || responses.size() < responding.size()) {
                 differing.add(topic);
@@ -149,24 +154,24 @@ public final class ServerComparator implements AutoCloseable {
         if (closed.getCount() == 0) {
             throw new InterruptedException("closed");
         }
-        responding.forEach(server -> server.describeFailures()
+        responding.forEach(server -> server.routeFailure()
                 .ifPresent(reason -> differences.add(
-                        new DifferenceKey(DifferenceKind.UNANSWERED, "all routes", Map.of(server.address(), reason)))));
+                        Difference.failed(DifferenceKind.UNANSWERED, "all routes", server.address(), reason))));
         return new Pass(inventories, topics.size(), differing, differences);
     }
 
     /** Compares the settings of the servers. Returns the settings by server address, and collects the differences. */
     private static Map<String, SortedMap<String, String>> compareSettings(
             List<ServerProbe> responding, DifferenceCollector differences) {
-        List<DifferenceKey> missing = new ArrayList<>();
+        List<Difference> missing = new ArrayList<>();
         Map<String, SortedMap<String, String>> configs = ServerInventories.queryPart(
-                responding, ServerProbe::config, DifferenceKind.SETTINGS_UNKNOWN, "its settings", missing);
+                responding, ServerProbe::settings, DifferenceKind.SETTINGS_UNKNOWN, "its settings", missing);
         missing.forEach(differences::add);
         SettingsComparator.compare(configs).values().forEach(differences::add);
         return configs;
     }
 
-    private static ServerSummary summarize(ServerProbe server, ServerInventories inventories, ResponseTimes times) {
+    private static ServerSummary summarize(ServerProbe server, ServerInventories inventories, List<Duration> times) {
         String address = server.address();
         ClusterInfo clusters = inventories
                 .clusters()
@@ -175,16 +180,23 @@ public final class ServerComparator implements AutoCloseable {
                 .map(BrokerData::brokerAddrs)
                 .mapToInt(Map::size)
                 .sum();
-        Integer topics = inventories.topicCounts().get(address);
+        Optional<ProbeFailure> failure =
+                Optional.ofNullable(inventories.unreachable().get(address));
+        // milliseconds with three decimal places
+        List<Double> millis = times.stream()
+                .sorted()
+                .map(time -> Math.round(time.toNanos() / 1e3) / 1e3)
+                .toList();
         return new ServerSummary(
                 address,
-                server.reached(),
-                inventories.unreachable().getOrDefault(address, ""),
+                failure.isEmpty(),
+                failure,
                 clusters.clusterAddrTable().size(),
                 brokers,
-                topics == null ? OptionalInt.empty() : OptionalInt.of(topics),
-                times.median(),
-                times.slowest());
+                Optional.ofNullable(inventories.topicCounts().get(address)),
+                millis.stream().skip((millis.size() - 1) / 2).findFirst(),
+                millis.stream().max(Double::compare),
+                server.reached());
     }
 
     /** Cancels a running comparison and closes the connections. Idempotent. Any thread can call this method. */

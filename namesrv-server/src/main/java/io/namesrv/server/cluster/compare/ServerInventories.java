@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
@@ -22,45 +24,45 @@ import java.util.function.Function;
  * @param listing the topics of all servers, and which servers list each topic
  * @param topicCounts the number of topics of each server, by server address; servers that did not return their topic
  *     list are missing
- * @param settings the key/value settings, grouped by namespace and then by server address
+ * @param keyValues the key/value settings, grouped by namespace and then by server address
  * @param missingData a difference for each part of the data that a server did not return
  */
 public record ServerInventories(
         List<ServerProbe> responding,
-        Map<String, String> unreachable,
+        Map<String, ProbeFailure> unreachable,
         Map<String, ClusterInfo> clusters,
         TopicPresence listing,
         Map<String, Integer> topicCounts,
-        SortedMap<String, Map<String, SortedMap<String, String>>> settings,
-        List<DifferenceKey> missingData) {
+        SortedMap<String, Map<String, SortedMap<String, String>>> keyValues,
+        List<Difference> missingData) {
 
     /** Queries all servers in parallel and waits for their responses. */
     public static ServerInventories query(List<ServerProbe> servers, CompareOptions options) {
-        Map<String, String> unreachable = new LinkedHashMap<>();
+        Map<String, ProbeFailure> unreachable = new LinkedHashMap<>();
         Map<String, ClusterInfo> clusters = queryAll(servers, ServerProbe::clusterInfo, unreachable);
         List<ServerProbe> responding = servers.stream()
                 .filter(server -> clusters.containsKey(server.address()))
                 .toList();
-        List<DifferenceKey> missingData = new ArrayList<>();
+        List<Difference> missingData = new ArrayList<>();
         unreachable.forEach((server, reason) ->
-                missingData.add(new DifferenceKey(DifferenceKind.UNANSWERED, "any data", Map.of(server, reason))));
+                missingData.add(Difference.failed(DifferenceKind.UNANSWERED, "any data", server, reason)));
         Map<String, List<String>> topics =
                 queryPart(responding, ServerProbe::topicList, DifferenceKind.UNANSWERED, "its topic list", missingData);
         Map<String, Integer> topicCounts = new LinkedHashMap<>();
         topics.forEach((server, list) -> topicCounts.put(server, list.size()));
-        SortedMap<String, Map<String, SortedMap<String, String>>> settings = new TreeMap<>();
+        SortedMap<String, Map<String, SortedMap<String, String>>> keyValues = new TreeMap<>();
         for (String namespace : options.namespaces()) {
-            settings.put(
+            keyValues.put(
                     namespace,
                     queryPart(
                             responding,
-                            server -> server.settings(namespace),
+                            server -> server.keyValues(namespace),
                             DifferenceKind.UNANSWERED,
                             "its settings in namespace " + namespace,
                             missingData));
         }
         return new ServerInventories(
-                responding, unreachable, clusters, new TopicPresence(topics), topicCounts, settings, missingData);
+                responding, unreachable, clusters, new TopicPresence(topics), topicCounts, keyValues, missingData);
     }
 
     /**
@@ -71,13 +73,13 @@ public record ServerInventories(
      */
     static <T> Map<String, T> queryPart(
             List<ServerProbe> servers,
-            Function<ServerProbe, CompletableFuture<ServerReply<T>>> request,
+            Function<ServerProbe, CompletableFuture<T>> request,
             DifferenceKind kind,
             String subject,
-            List<DifferenceKey> missingData) {
-        Map<String, String> failures = new LinkedHashMap<>();
+            List<Difference> missingData) {
+        Map<String, ProbeFailure> failures = new LinkedHashMap<>();
         Map<String, T> values = queryAll(servers, request, failures);
-        failures.forEach((server, reason) -> missingData.add(new DifferenceKey(kind, subject, Map.of(server, reason))));
+        failures.forEach((server, reason) -> missingData.add(Difference.failed(kind, subject, server, reason)));
         return values;
     }
 
@@ -87,15 +89,17 @@ public record ServerInventories(
      */
     public static <T> Map<String, T> queryAll(
             List<ServerProbe> servers,
-            Function<ServerProbe, CompletableFuture<ServerReply<T>>> request,
-            Map<String, String> failures) {
-        Map<String, CompletableFuture<ServerReply<T>>> pending = new LinkedHashMap<>();
+            Function<ServerProbe, CompletableFuture<T>> request,
+            Map<String, ProbeFailure> failures) {
+        Map<String, CompletableFuture<T>> pending = new LinkedHashMap<>();
         servers.forEach(server -> pending.put(server.address(), request.apply(server)));
         Map<String, T> values = new LinkedHashMap<>();
         pending.forEach((server, response) -> {
-            ServerReply<T> reply = response.join();
-            reply.value()
-                    .ifPresentOrElse(value -> values.put(server, value), () -> failures.put(server, reply.failure()));
+            try {
+                values.put(server, response.join());
+            } catch (CompletionException | CancellationException e) {
+                failures.put(server, ProbeFailure.of(e));
+            }
         });
         return values;
     }
@@ -107,14 +111,14 @@ public record ServerInventories(
 
     /** Returns the order configurations, grouped by server address and then by topic. */
     public Map<String, SortedMap<String, String>> orderConfs() {
-        return settings.getOrDefault(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, Map.of());
+        return keyValues.getOrDefault(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, Map.of());
     }
 
     /** Returns all differences between the servers in this data. */
-    List<DifferenceKey> differences(BrokerComparator brokers) {
-        List<DifferenceKey> differences = new ArrayList<>(missingData);
+    List<Difference> differences(BrokerComparator brokers) {
+        List<Difference> differences = new ArrayList<>(missingData);
         differences.addAll(brokers.differences());
-        settings.forEach((namespace, tables) -> differences.addAll(KVComparator.compare(namespace, tables)));
+        keyValues.forEach((namespace, tables) -> differences.addAll(KVComparator.compare(namespace, tables)));
         return differences;
     }
 }

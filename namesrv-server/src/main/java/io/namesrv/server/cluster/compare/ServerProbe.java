@@ -2,8 +2,6 @@ package io.namesrv.server.cluster.compare;
 
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.remoting.netty.ClientOptions;
-import io.namesrv.remoting.netty.NoResponseException;
-import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.client.Answer;
 import io.namesrv.server.client.Answers;
 import io.namesrv.server.client.NamesrvClient;
@@ -19,7 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queries one server over its own connection. After 20 consecutive route queries without a response, the probe stops
@@ -30,14 +30,17 @@ public final class ServerProbe implements AutoCloseable {
     /** The number of consecutive route queries without a response after which the probe stops sending route queries. */
     private static final int MAX_CONSECUTIVE_TIMEOUTS = 20;
 
+    /** The number of route queries that measure the response time. */
+    static final int TIMED_QUERIES = 20;
+
     private final String address;
     private final NamesrvClient client;
     private long routeQueries;
     private long failedRouteQueries;
     private int consecutiveTimeouts;
-    private String firstFailure = "";
-    private boolean reached;
-    private Optional<ServerReply<SortedMap<String, String>>> configRejection = Optional.empty();
+    private Optional<ProbeFailure> firstFailure = Optional.empty();
+    private volatile boolean reached;
+    private volatile @Nullable Throwable settingsRejection;
 
     private ServerProbe(String address, CompareOptions options, Supplier<Optional<SslContext>> tls) {
         this.address = address;
@@ -76,55 +79,51 @@ public final class ServerProbe implements AutoCloseable {
         routeQueries = 0;
         failedRouteQueries = 0;
         consecutiveTimeouts = 0;
-        firstFailure = "";
+        firstFailure = Optional.empty();
         reached = false;
     }
 
     /** Returns whether the server has responded since the last {@link #reset}, even if only with an error. */
-    public synchronized boolean reached() {
+    public boolean reached() {
         return reached;
     }
 
-    CompletableFuture<ServerReply<ClusterInfo>> clusterInfo() {
-        return toReply(client.askAllForClusterInfo());
+    CompletableFuture<ClusterInfo> clusterInfo() {
+        return valueOf(client.askAllForClusterInfo());
     }
 
-    CompletableFuture<ServerReply<List<String>>> topicList() {
-        return toReply(client.askAllForTopicList());
+    CompletableFuture<List<String>> topicList() {
+        return valueOf(client.askAllForTopicList());
     }
 
-    public CompletableFuture<ServerReply<SortedMap<String, String>>> settings(String namespace) {
-        return toReply(client.askAllForKVList(namespace))
-                .thenApply(reply -> new ServerReply<>(
-                        reply.value().map(table -> table.orElseGet(Collections::emptySortedMap)),
-                        reply.failure(),
-                        reply.rejected()));
+    /** Queries the key/value settings of a namespace; empty if the namespace does not exist. */
+    public CompletableFuture<SortedMap<String, String>> keyValues(String namespace) {
+        return valueOf(client.askAllForKVList(namespace))
+                .thenApply(table -> table.orElseGet(Collections::emptySortedMap));
     }
 
     /**
      * Queries the settings of the server. If the server rejects the request, the probe does not repeat it, because
      * servers log each request that they deny.
      */
-    synchronized CompletableFuture<ServerReply<SortedMap<String, String>>> config() {
-        return configRejection
-                .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> toReply(client.askAllForNamesrvConfig()).thenApply(this::rememberRejection));
-    }
-
-    private synchronized ServerReply<SortedMap<String, String>> rememberRejection(
-            ServerReply<SortedMap<String, String>> reply) {
-        configRejection = Optional.of(reply).filter(ServerReply::rejected);
-        return reply;
+    CompletableFuture<SortedMap<String, String>> settings() {
+        Throwable rejection = settingsRejection;
+        if (rejection != null) {
+            return CompletableFuture.failedFuture(rejection);
+        }
+        return valueOf(client.askAllForNamesrvConfig())
+                .whenComplete((settings, thrown) -> settingsRejection =
+                        thrown != null && ProbeFailure.of(thrown).isRejection() ? thrown : null);
     }
 
     /** Restores or removes the write permission of a broker and returns the number of changed topics. */
-    public CompletableFuture<ServerReply<Long>> writePerm(boolean add, String brokerName) {
-        return toReply(add ? client.addWritePerm(brokerName) : client.wipeWritePerm(brokerName));
+    public CompletableFuture<Long> changeWritePerm(boolean add, String brokerName) {
+        return valueOf(add ? client.addWritePerm(brokerName) : client.wipeWritePerm(brokerName));
     }
 
     /** See {@link NamesrvClient#restoreWritePerm}. */
-    public CompletableFuture<ServerReply<Optional<RestoredWritePerm>>> restoreWritePerm(String brokerName) {
-        return toReply(client.restoreWritePerm(brokerName));
+    public CompletableFuture<Optional<RestoredWritePerm>> restoreWritePerm(String brokerName) {
+        return valueOf(client.restoreWritePerm(brokerName));
     }
 
     /** Queries the route of a topic; empty if there is no valid response. */
@@ -132,29 +131,24 @@ public final class ServerProbe implements AutoCloseable {
         if (!startRouteQuery()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        return client.askEachForRoute(topic).handle((responses, thrown) -> {
-            if (responses == null) {
-                recordResult(false, true, String.valueOf(thrown.getMessage()));
-                return Optional.empty();
-            }
-            Optional<IOException> failure =
-                    responses.failures().values().stream().findFirst();
-            Optional<Answer<RouteAnswer>> response =
-                    responses.given().values().stream().findFirst();
-            recordResult(
-                    response.isPresent(),
-                    failure.filter(NoResponseException.class::isInstance).isPresent(),
-                    failure.map(IOException::getMessage).orElse(""));
-            return response.map(Answer::value);
+        return responseOf(client.askEachForRoute(topic)).handle((response, thrown) -> {
+            recordRouteQuery(Optional.ofNullable(thrown).map(ProbeFailure::of));
+            return Optional.ofNullable(response).map(Answer::value);
         });
     }
 
-    /** Measures the response time of a route query; empty if there is no valid response. */
-    CompletableFuture<Optional<Duration>> responseTime(String topic) {
-        return client.askEachForRoute(topic)
-                .handle((responses, thrown) -> Optional.ofNullable(responses)
-                        .flatMap(all -> all.given().values().stream().findFirst())
-                        .map(Answer::took));
+    /**
+     * Measures route queries that are sent one at a time, until one fails. The queries of a comparison are not
+     * measured, because they delay each other.
+     */
+    CompletableFuture<List<Duration>> responseTimes(String topic) {
+        List<Duration> times = new ArrayList<>();
+        CompletableFuture<Void> queries = CompletableFuture.completedFuture(null);
+        for (int i = 0; i < TIMED_QUERIES; i++) {
+            queries = queries.thenCompose(previous -> responseOf(client.askEachForRoute(topic)))
+                    .thenAccept(response -> times.add(response.took()));
+        }
+        return queries.handle((last, thrown) -> times);
     }
 
     private synchronized boolean startRouteQuery() {
@@ -166,40 +160,34 @@ public final class ServerProbe implements AutoCloseable {
         return false;
     }
 
-    private synchronized void recordResult(boolean succeeded, boolean timedOut, String failure) {
-        consecutiveTimeouts = timedOut ? consecutiveTimeouts + 1 : 0;
-        if (!succeeded) {
-            failedRouteQueries++;
-            firstFailure = firstFailure.isEmpty() ? UntrustedText.sanitizeForLog(failure) : firstFailure;
-        }
+    private synchronized void recordRouteQuery(Optional<ProbeFailure> failure) {
+        consecutiveTimeouts = failure.filter(ProbeFailure::isTimeout).isPresent() ? consecutiveTimeouts + 1 : 0;
+        failedRouteQueries += failure.isPresent() ? 1 : 0;
+        firstFailure = firstFailure.or(() -> failure);
     }
 
-    private <T> CompletableFuture<ServerReply<T>> toReply(CompletableFuture<Answers<T>> pending) {
-        return pending.handle((responses, thrown) -> {
-            if (responses == null) {
-                return ServerReply.failed(String.valueOf(thrown.getMessage()));
-            }
-            ServerReply<T> reply = responses.given().values().stream()
-                    .findFirst()
-                    .map(response -> ServerReply.of(response.value()))
-                    .orElseGet(() -> responses.failures().values().stream()
-                            .findFirst()
-                            .map(ServerReply::<T>failed)
-                            .orElse(ServerReply.failed("not queried")));
-            recordReply(reply);
-            return reply;
-        });
+    private <T> CompletableFuture<T> valueOf(CompletableFuture<Answers<T>> pending) {
+        return responseOf(pending)
+                .whenComplete((response, thrown) -> {
+                    if (thrown == null || ProbeFailure.of(thrown).isRejection()) {
+                        reached = true;
+                    }
+                })
+                .thenApply(Answer::value);
     }
 
-    private synchronized void recordReply(ServerReply<?> reply) {
-        reached |= reply.value().isPresent() || reply.rejected();
+    private static <T> CompletableFuture<Answer<T>> responseOf(CompletableFuture<Answers<T>> pending) {
+        return pending.thenApply(responses -> responses.given().values().stream()
+                .findFirst()
+                .orElseThrow(() -> new CompletionException(responses.failures().values().stream()
+                        .findFirst()
+                        .orElseGet(() -> new IOException("not queried")))));
     }
 
     /** Describes how many route queries failed, with the first reason; empty if none failed. */
-    public synchronized Optional<String> describeFailures() {
-        return failedRouteQueries == 0
-                ? Optional.empty()
-                : Optional.of(failedRouteQueries + " of " + routeQueries + " queries failed, first: " + firstFailure);
+    public synchronized Optional<ProbeFailure> routeFailure() {
+        return firstFailure.map(
+                first -> first.within(failedRouteQueries + " of " + routeQueries + " queries failed, first: "));
     }
 
     @Override

@@ -64,8 +64,8 @@ final class SettingsComparator {
      *
      * @param configs the settings of each server, by server address
      */
-    static SortedMap<String, DifferenceKey> compare(Map<String, SortedMap<String, String>> configs) {
-        SortedMap<String, DifferenceKey> differences = new TreeMap<>();
+    static SortedMap<String, Difference> compare(Map<String, SortedMap<String, String>> configs) {
+        SortedMap<String, Difference> differences = new TreeMap<>();
         Stream.concat(DEFAULTS.keySet().stream(), OWN_SETTINGS.stream()).forEach(key -> {
             Map<String, String> values = new LinkedHashMap<>();
             configs.forEach((server, config) -> {
@@ -74,7 +74,7 @@ final class SettingsComparator {
                     values.put(server, value);
                 }
             });
-            DifferenceKey.ifDifferent(DifferenceKind.SETTING, Difference.SETTING_PREFIX + key, values)
+            Difference.ifDifferent(DifferenceKind.SETTING, key, values)
                     .ifPresent(difference -> differences.put(key, difference));
         });
         return Collections.unmodifiableSortedMap(differences);

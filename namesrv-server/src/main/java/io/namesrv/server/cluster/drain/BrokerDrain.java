@@ -5,13 +5,14 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.cluster.compare.CompareOptions;
 import io.namesrv.server.cluster.compare.Difference;
 import io.namesrv.server.cluster.compare.FetchedRoutes;
+import io.namesrv.server.cluster.compare.ProbeFailure;
 import io.namesrv.server.cluster.compare.ProgressListener;
 import io.namesrv.server.cluster.compare.RouteFetcher;
 import io.namesrv.server.cluster.compare.ServerComparator;
 import io.namesrv.server.cluster.compare.ServerInventories;
 import io.namesrv.server.cluster.compare.ServerProbe;
 import io.namesrv.server.cluster.impact.Impact;
-import io.namesrv.server.cluster.impact.NameSample;
+import io.namesrv.server.cluster.impact.Names;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.time.Clock;
@@ -74,9 +75,9 @@ public final class BrokerDrain implements AutoCloseable {
                         options.concurrency(),
                         progress,
                         (topic, responses) -> responses.values().forEach(response -> routes.add(topic, response)));
-                String failure = DrainState.whyUnverified(server, inventories, options);
-                if (!failure.isEmpty()) {
-                    throw new IOException(failure);
+                Optional<ProbeFailure> failure = DrainState.whyUnverified(server, inventories, options);
+                if (failure.isPresent()) {
+                    throw new IOException(failure.get().toString());
                 }
                 SortedMap<String, String> orderConfs =
                         inventories.orderConfs().getOrDefault(server.address(), Collections.emptySortedMap());
@@ -115,22 +116,21 @@ public final class BrokerDrain implements AutoCloseable {
             outcomes.add(new DrainResult.Outcome(
                     address,
                     requests.touched(address),
-                    requests.change(address),
                     requests.failure(address),
-                    server.reached(),
                     !state.members().isEmpty(),
                     state.stored(),
-                    sample(writable.stream()),
+                    writable.size(),
+                    sample(writable.stream()).items(),
+                    requests.change(address),
                     sample(writable.stream().filter(declaredReadOnly::contains)),
-                    state.unverified()));
+                    state.unverified(),
+                    server.reached()));
         }
         return new DrainResult(broker, undo, outcomes, lastSuccess);
     }
 
-    private static NameSample.Names sample(Stream<String> topics) {
-        NameSample sample = new NameSample(Difference.MAX_EXAMPLES);
-        topics.map(UntrustedText::sanitizeForLog).forEach(sample::add);
-        return sample.names();
+    private static Names sample(Stream<String> topics) {
+        return Names.of(topics.map(UntrustedText::sanitizeForLog), Difference.MAX_EXAMPLES);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.namesrv.server.cluster.drain;
 
 import io.namesrv.server.client.RestoredWritePerm;
+import io.namesrv.server.cluster.compare.ProbeFailure;
 import io.namesrv.server.cluster.compare.ServerInventories;
 import io.namesrv.server.cluster.compare.ServerProbe;
 import io.namesrv.server.cluster.drain.DrainResult.Change;
@@ -22,7 +23,7 @@ final class DrainRequests {
     private final String broker;
     private final List<ServerProbe> servers;
     private final Map<String, Long> touched = new HashMap<>();
-    private final Map<String, String> failures = new HashMap<>();
+    private final Map<String, ProbeFailure> failures = new HashMap<>();
     private final Map<String, Change> changes = new HashMap<>();
 
     /** The servers whose routes show the permissions that the broker declared. */
@@ -34,7 +35,7 @@ final class DrainRequests {
     }
 
     void wipe() {
-        touched.putAll(ServerInventories.queryAll(servers, server -> server.writePerm(false, broker), failures));
+        touched.putAll(ServerInventories.queryAll(servers, server -> server.changeWritePerm(false, broker), failures));
     }
 
     /** Restores the declared permissions at the servers that support this. */
@@ -63,8 +64,10 @@ final class DrainRequests {
         for (ServerProbe server : remaining()) {
             String address = server.address();
             DrainState state = Objects.requireNonNull(states.get(address));
-            if (!state.failure().isEmpty()) {
-                failures.put(address, "nothing was changed, because the routes cannot be read: " + state.failure());
+            if (state.failure().isPresent()) {
+                failures.put(
+                        address,
+                        state.failure().get().within("nothing was changed, because the routes cannot be read: "));
             } else if (isDrained(state, declared)) {
                 drained.add(server);
             } else {
@@ -72,7 +75,7 @@ final class DrainRequests {
                 changes.put(address, Change.NOT_NEEDED);
             }
         }
-        ServerInventories.queryAll(drained, server -> server.writePerm(true, broker), failures)
+        ServerInventories.queryAll(drained, server -> server.changeWritePerm(true, broker), failures)
                 .forEach((server, topics) -> {
                     touched.put(server, topics);
                     changes.put(server, Change.ALL_TOPICS_OPENED);
@@ -106,8 +109,8 @@ final class DrainRequests {
         return Optional.ofNullable(touched.get(server));
     }
 
-    String failure(String server) {
-        return failures.getOrDefault(server, "");
+    Optional<ProbeFailure> failure(String server) {
+        return Optional.ofNullable(failures.get(server));
     }
 
     Change change(String server) {

@@ -1,8 +1,11 @@
 package io.namesrv.server.cluster.drain;
 
-import io.namesrv.server.cluster.impact.NameSample.Names;
+import io.namesrv.server.cluster.compare.ProbeFailure;
+import io.namesrv.server.cluster.impact.Names;
+import io.namesrv.server.json.RecordJson;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -25,7 +28,12 @@ public record DrainResult(String broker, boolean undo, List<Outcome> servers, Op
         /** The server got no request to add the write permission, because its routes showed no drain. */
         NOT_NEEDED,
         /** The server got the plain request 327, with which Apache's servers make all topics writable. */
-        ALL_TOPICS_OPENED
+        ALL_TOPICS_OPENED;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /**
@@ -36,21 +44,23 @@ public record DrainResult(String broker, boolean undo, List<Outcome> servers, Op
      * @param reached whether the server responded to any request, even if only with an error
      * @param registered whether the broker is registered at the server
      * @param stored whether the server has stored the removal permanently, because {@code permWipeSticky} is true
-     * @param writable the topics whose routes show the broker as writable after the change
+     * @param writable the number of topics whose routes show the broker as writable after the change
+     * @param examples some of these topics
      * @param opened the writable topics that the broker is known to declare read-only
-     * @param unseen the reason why some routes could not be checked; empty if all routes were checked
+     * @param unverified why some routes could not be read; empty if all routes were read
      */
     public record Outcome(
             String server,
-            Optional<Long> touched,
-            Change change,
-            String failure,
-            boolean reached,
+            @RecordJson.Name("topics") Optional<Long> touched,
+            Optional<ProbeFailure> failure,
             boolean registered,
             boolean stored,
-            Names writable,
+            long writable,
+            List<String> examples,
+            Change change,
             Names opened,
-            String unseen) {}
+            @RecordJson.Name("unseen") Optional<ProbeFailure> unverified,
+            @RecordJson.Omit boolean reached) {}
 
     /** Returns whether all servers changed the permission. */
     public boolean everywhere() {
@@ -69,20 +79,13 @@ public record DrainResult(String broker, boolean undo, List<Outcome> servers, Op
     }
 
     /**
-     * Returns whether the broker may still be writable: a route shows it as writable, or some routes were not checked.
-     */
-    public boolean maybeWritable() {
-        return servers.stream()
-                .anyMatch(server ->
-                        server.writable().total() > 0 || !server.unseen().isEmpty());
-    }
-
-    /**
      * Returns whether all servers changed the permission and at least one server knows the broker. After a removal of
      * the write permission, the result is false if any route still shows the broker as writable or could not be
      * checked.
      */
     public boolean isSuccessful() {
-        return everywhere() && known() && (undo || !maybeWritable());
+        boolean maybeWritable = servers.stream()
+                .anyMatch(server -> server.writable() > 0 || server.unverified().isPresent());
+        return everywhere() && known() && (undo || !maybeWritable);
     }
 }

@@ -4,15 +4,18 @@ import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.server.cluster.compare.BrokerComparator;
 import io.namesrv.server.cluster.compare.CompareOptions;
+import io.namesrv.server.cluster.compare.ProbeFailure;
 import io.namesrv.server.cluster.compare.ProgressListener;
 import io.namesrv.server.cluster.compare.RouteFetcher;
 import io.namesrv.server.cluster.compare.ServerInventories;
 import io.namesrv.server.cluster.compare.ServerProbe;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -27,8 +30,8 @@ record DrainState(
         SortedMap<Long, String> members,
         BrokerPermissions permissions,
         boolean stored,
-        String failure,
-        String unverified) {
+        Optional<ProbeFailure> failure,
+        Optional<ProbeFailure> unverified) {
 
     /** Reads all routes of all servers. Returns the state of each server, by address. */
     static Map<String, DrainState> query(
@@ -68,26 +71,26 @@ record DrainState(
     }
 
     private static boolean isStored(ServerProbe server, String broker) {
-        return server.settings(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED)
-                .join()
-                .value()
-                .map(brokers -> brokers.containsKey(broker))
-                .orElse(false);
+        return server.keyValues(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED)
+                .handle((brokers, thrown) -> brokers != null && brokers.containsKey(broker))
+                .join();
     }
 
     private static boolean hasTopics(ServerInventories inventories, CompareOptions options) {
         return !inventories.topicCounts().isEmpty() || !options.topics().isEmpty();
     }
 
-    private static String failure(ServerProbe server, ServerInventories inventories) {
-        return inventories
-                .unreachable()
-                .getOrDefault(server.address(), server.describeFailures().orElse(""));
+    private static Optional<ProbeFailure> failure(ServerProbe server, ServerInventories inventories) {
+        return Optional.ofNullable(inventories.unreachable().get(server.address()))
+                .or(server::routeFailure);
     }
 
-    /** Returns the reason why some routes of a server could not be checked, or an empty string if all were checked. */
-    static String whyUnverified(ServerProbe server, ServerInventories inventories, CompareOptions options) {
-        String failure = failure(server, inventories);
-        return failure.isEmpty() && !hasTopics(inventories, options) ? "no server returned its topic list" : failure;
+    /** Returns why some routes of a server could not be read; empty if all were read. */
+    static Optional<ProbeFailure> whyUnverified(
+            ServerProbe server, ServerInventories inventories, CompareOptions options) {
+        Optional<ProbeFailure> failure = failure(server, inventories);
+        return failure.isEmpty() && !hasTopics(inventories, options)
+                ? Optional.of(ProbeFailure.of(new IOException("no server returned its topic list")))
+                : failure;
     }
 }

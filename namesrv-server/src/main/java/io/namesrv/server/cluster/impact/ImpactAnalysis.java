@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * Compares the queues that clients can use now with the queues that remain if some brokers stop. Producers need the
@@ -70,40 +71,41 @@ public final class ImpactAnalysis {
     public Impact run(int limit) {
         Losses losses = new Losses(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         layout.placements().forEach(placement -> addLosses(placement, losses));
-        NameSample orderConfs = new NameSample(limit);
-        layout.pinned().keySet().stream()
-                .filter(topic ->
-                        layout.orderConf(topic).queues().keySet().stream().anyMatch(this::isAffected))
-                .forEach(orderConfs::add);
-        NameSample masterless = new NameSample(limit);
-        groups.forEach((name, group) -> {
-            if (group.before() == Members.MASTER && group.after() == Members.SLAVES) {
-                masterless.add(name);
-            }
-        });
+        Names unwritable = topicsOf(losses.unwritable(), limit);
+        Names unreadable = topicsOf(losses.unreadable(), limit);
+        Names reduced = topicsOf(losses.reduced(), limit);
+        Names orderConfs = Names.of(layout.pinned().keySet().stream().filter(this::hasAffectedOrderConf), limit);
+        Names masterless = Names.of(groups.keySet().stream().filter(this::losesOnlyMaster), limit);
+        boolean affectsOrderTopics = orderConfsApply && orderConfs.total() > 0;
+        boolean loss = affectsOrderTopics
+                || Stream.of(unwritable, unreadable, reduced, masterless).anyMatch(names -> names.total() > 0);
         return new Impact(
                 List.copyOf(stoppedBrokers),
-                topicsOf(losses.unwritable(), limit),
-                topicsOf(losses.unreadable(), limit),
-                topicsOf(losses.reduced(), limit),
-                orderConfs.names(),
-                masterless.names(),
-                orderConfsApply);
+                loss,
+                unwritable,
+                unreadable,
+                reduced,
+                orderConfs,
+                masterless,
+                affectsOrderTopics);
     }
 
-    private static NameSample.Names topicsOf(List<Placement> placements, int limit) {
-        NameSample sample = new NameSample(limit);
-        placements.forEach(placement -> {
-            for (int i = 0; i < placement.topics().size(); i++) {
-                sample.add(placement.topics().get(i));
-            }
-        });
-        return sample.names();
+    private static Names topicsOf(List<Placement> placements, int limit) {
+        return Names.of(
+                placements.stream()
+                        .mapMulti((placement, names) -> placement.topics().forEach(names)),
+                limit);
     }
 
-    private boolean isAffected(String name) {
+    private boolean hasAffectedOrderConf(String topic) {
+        return layout.orderConf(topic).queues().keySet().stream()
+                .map(name -> groups.getOrDefault(name, REMOVED))
+                .anyMatch(group -> group.before() != group.after());
+    }
+
+    private boolean losesOnlyMaster(String name) {
         Group group = groups.getOrDefault(name, REMOVED);
-        return group.before() != group.after();
+        return group.before() == Members.MASTER && group.after() == Members.SLAVES;
     }
 
     private void addLosses(Placement placement, Losses losses) {

@@ -1,5 +1,6 @@
 package io.namesrv.server.cluster.impact;
 
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -8,7 +9,7 @@ import java.util.TreeMap;
  * Counts named values and stores the first ones in alphabetical order. The sample therefore does not depend on the
  * order in which values are added. Thread-safe.
  */
-public class Sample<T> {
+public final class Sample<T> {
     private final int limit;
     private final NavigableMap<String, T> first = new TreeMap<>();
     private long total;
@@ -19,7 +20,7 @@ public class Sample<T> {
     }
 
     /** Adds a value. The caller must not add the same name twice. */
-    public final synchronized void add(String name, T value) {
+    public synchronized void add(String name, T value) {
         total++;
         if (first.size() < limit || name.compareTo(first.lastKey()) < 0) {
             first.put(name, value);
@@ -29,12 +30,12 @@ public class Sample<T> {
         }
     }
 
-    public final synchronized long total() {
-        return total;
+    public synchronized Names names() {
+        return new Names(total, List.copyOf(first.keySet()));
     }
 
     /** Returns a copy of the stored values, by name. */
-    public final synchronized SortedMap<String, T> first() {
+    public synchronized SortedMap<String, T> first() {
         return new TreeMap<>(first);
     }
 }

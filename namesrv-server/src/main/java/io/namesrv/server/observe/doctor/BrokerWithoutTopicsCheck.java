@@ -115,7 +115,7 @@ final class BrokerWithoutTopicsCheck extends StandingCheck {
                 .forEach((topic, share) -> commands.addAll(mqadmin.updateTopic(topic, share.model())
                         .with("-b", cluster.masterOf(group))
                         .ifSafe()));
-        String cause = "lacks " + missing.total() + " of the topics of cluster " + cluster.name();
-        return new Finding(group, cause, List.copyOf(missing.first().keySet()), commands);
+        String cause = "lacks " + missing.names().total() + " of the topics of cluster " + cluster.name();
+        return new Finding(group, cause, missing.names().items(), commands);
     }
 }

@@ -75,6 +75,7 @@ final class Findings {
         List<Finding> findings = describers.first().entrySet().stream()
                 .map(entry -> entry.getValue().apply(entry.getKey()))
                 .toList();
-        return new CheckResult(check.label(), advice, skipped, describers.total(), silenced, findings);
+        return new CheckResult(
+                check.label(), advice, skipped, describers.names().total(), silenced, findings);
     }
 }

@@ -31,7 +31,9 @@ final class PeerSettingsCheck extends PeerCheck {
                 .findFirst()
                 .ifPresent(note -> findings.skip(note.text()));
         for (Difference difference : comparison.differences()) {
-            difference.setting().ifPresent(setting -> findings.add(describe(setting, difference)));
+            if (difference.kind() == DifferenceKind.SETTING) {
+                findings.add(describe(difference.subject(), difference));
+            }
         }
     }
 

@@ -73,7 +73,7 @@ public final class HealthChecks {
     public List<Check> checkAll() {
         List<Check> checks = new ArrayList<>(List.of(
                 scanner(watchdog.ageMillis()),
-                port(phase),
+                port(phase.stage()),
                 serviceWait(phase.startupGate().remainingMillis()),
                 eviction(scanner.isSuppressed()),
                 snapshot(phase.snapshots().status().isFailing()),
@@ -100,10 +100,9 @@ public final class HealthChecks {
         return new Check("scanner", Weight.LIVENESS, ok, "last " + ageMillis / 1000 + " s ago");
     }
 
-    private static Check port(ServerPhase phase) {
-        String phaseLabel = phase.label();
-        boolean ready = phaseLabel.equals("ready");
-        return new Check("port", Weight.READINESS, ready, ready ? "open" : "server is " + phaseLabel);
+    private static Check port(ServerPhase.Stage stage) {
+        boolean ready = stage == ServerPhase.Stage.READY;
+        return new Check("port", Weight.READINESS, ready, ready ? "open" : "server is " + stage.label());
     }
 
     private static Check serviceWait(long remainingMillis) {

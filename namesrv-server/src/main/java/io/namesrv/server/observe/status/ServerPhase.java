@@ -3,9 +3,20 @@ package io.namesrv.server.observe.status;
 import io.namesrv.server.cluster.bootstrap.Peers;
 import io.namesrv.server.request.query.StartupGate;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
+import java.util.Locale;
 
 /** Describes the phase of the server between startup and shutdown. */
 public record ServerPhase(ReadinessState state, RouteSnapshotManager snapshots, StartupGate startupGate, Peers peers) {
+    enum Stage {
+        STARTING,
+        LOADING,
+        READY,
+        STOPPING;
+
+        String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     /**
      * Returns whether the server is ready and accepts route queries. Until the server is ready, its route tables can be
@@ -15,14 +26,13 @@ public record ServerPhase(ReadinessState state, RouteSnapshotManager snapshots, 
         return state.isReady() && startupGate.remainingMillis() == 0;
     }
 
-    /** Returns {@code starting}, {@code loading}, {@code ready} or {@code stopping}. */
-    String label() {
+    Stage stage() {
         if (state.isReady()) {
-            return "ready";
+            return Stage.READY;
         }
         if (state.isStopping()) {
-            return "stopping";
+            return Stage.STOPPING;
         }
-        return snapshots.loading().isPresent() ? "loading" : "starting";
+        return snapshots.loading().isPresent() ? Stage.LOADING : Stage.STARTING;
     }
 }

@@ -1,15 +1,18 @@
 package io.namesrv.server.observe.status;
 
 import io.namesrv.core.data.BrokerState;
+import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.RouteTableStats;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.logging.LogDirectory;
 import io.namesrv.server.logging.LoggingBackend;
 import io.namesrv.server.process.BuildInfo;
 import io.namesrv.server.process.MemoryMonitor;
+import io.namesrv.server.route.snapshot.LoadProgress;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.netty.util.Version;
 import java.io.IOException;
@@ -29,9 +32,63 @@ import org.slf4j.LoggerFactory;
 public final class StatusReport {
     private static final Logger log = LoggerFactory.getLogger(StatusReport.class);
 
-    private record Queue(int waiting, int capacity) {}
+    /** The build and the process of the server. {@code logs} is the directory of the log files. */
+    public record About(
+            String name,
+            String version,
+            String commit,
+            String java,
+            String netty,
+            int protocolVersion,
+            Instant startedAt,
+            long uptimeMs,
+            long pid,
+            String listen,
+            Optional<String> logs) {}
 
-    private record Memory(long heapUsed, long heapMax, long tables, Optional<Long> gcCount, Optional<Long> gcMs) {}
+    /** The state of the server. The OpenAPI description explains each member. */
+    public record Status(
+            String version,
+            Optional<String> host,
+            int port,
+            boolean ready,
+            String phase,
+            Optional<LoadProgress> loading,
+            long serviceWaitMs,
+            long uptimeMs,
+            long tableVersion,
+            @Inline RouteTableSizes sizes,
+            Map<String, Integer> states,
+            int connections,
+            long pending,
+            long outboundPendingBytes,
+            long requests,
+            long refused,
+            Map<String, ThroughputSampler.Rate> rates,
+            ThroughputSampler.History history,
+            ThroughputSampler.Percentiles latencyMs,
+            Map<String, Queue> queues,
+            int comparePeers,
+            long events,
+            Memory memory,
+            Snapshot snapshot) {}
+
+    public record Queue(int waiting, int capacity) {}
+
+    public record Memory(long heapUsed, long heapMax, long tables, Optional<Long> gcCount, Optional<Long> gcMs) {}
+
+    /** The state of the route snapshot. {@code lastWrite} and {@code ageMs} are empty before the first write. */
+    public record Snapshot(
+            boolean enabled,
+            String dir,
+            boolean fails,
+            long errors,
+            Optional<Instant> lastWrite,
+            Optional<Long> ageMs,
+            long bytes,
+            long writeMs,
+            long loadMs,
+            long pendingChanges) {}
 
     private final NamesrvConfig config;
     private final RemotingServer server;
@@ -43,7 +100,7 @@ public final class StatusReport {
     private final Clock clock = Clock.systemUTC();
     private final Instant startedAt = clock.instant();
     private final long startedNanos = System.nanoTime();
-    private final @Nullable String host = host();
+    private final Optional<String> host = Optional.ofNullable(host());
 
     public StatusReport(
             NamesrvConfig config,
@@ -62,26 +119,21 @@ public final class StatusReport {
         this.phase = phase;
     }
 
-    /** Returns the version of the server, and data about its process such as the start time and the process ID. */
-    public Map<String, @Nullable Object> version() {
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("name", "namesrv");
-        fields.putAll(BuildInfo.properties());
-        fields.put(
-                "netty",
-                Version.identify().values().stream()
-                        .findFirst()
-                        .map(Version::artifactVersion)
-                        .orElse("unknown"));
-        fields.put("protocolVersion", config.get(ConfigKeys.PROTOCOL_VERSION));
-        fields.put("startedAt", startedAt);
-        fields.put("uptimeMs", uptimeMillis());
-        fields.put("pid", ProcessHandle.current().pid());
-        fields.put(
-                "listen",
-                config.get(ConfigKeys.BIND_ADDRESS) + ":" + phase.state().port());
-        fields.put("logs", LoggingBackend.isLogback() ? LogDirectory.directory().map(Path::toString) : null);
-        return fields;
+    public About about() {
+        Map<String, String> build = BuildInfo.properties();
+        Optional<Version> netty = Version.identify().values().stream().findFirst();
+        return new About(
+                "namesrv",
+                build.getOrDefault("version", ""),
+                build.getOrDefault("commit", ""),
+                build.getOrDefault("java", ""),
+                netty.map(Version::artifactVersion).orElse("unknown"),
+                config.get(ConfigKeys.PROTOCOL_VERSION),
+                startedAt,
+                uptimeMillis(),
+                ProcessHandle.current().pid(),
+                config.get(ConfigKeys.BIND_ADDRESS) + ":" + phase.state().port(),
+                LoggingBackend.isLogback() ? LogDirectory.directory().map(Path::toString) : Optional.empty());
     }
 
     private long uptimeMillis() {
@@ -101,39 +153,34 @@ public final class StatusReport {
         }
     }
 
-    /** Returns the status summary for {@code /api/v1/status}. */
-    public Map<String, @Nullable Object> status() {
-        String phaseLabel = phase.label();
+    public Status status() {
+        ServerPhase.Stage stage = phase.stage();
         RouteTableStats stats = routeTableStats.stats();
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("version", BuildInfo.properties().get("version"));
-        fields.put("host", host);
-        fields.put("port", phase.state().port());
-        fields.put("ready", phaseLabel.equals("ready"));
-        fields.put("phase", phaseLabel);
-        fields.put("loading", phase.snapshots().loading());
-        fields.put("serviceWaitMs", phase.startupGate().remainingMillis());
-        fields.put("uptimeMs", uptimeMillis());
-        fields.put("tableVersion", stats.version());
-        fields.put("clusters", stats.sizes().clusters());
-        fields.put("groups", stats.sizes().groups());
-        fields.put("brokers", stats.sizes().brokers());
-        fields.put("topics", stats.sizes().topics());
-        fields.put("states", states(stats));
-        fields.put("connections", server.connections().size());
-        fields.put("pending", server.pending());
-        fields.put("outboundPendingBytes", server.pendingOutboundBytes());
-        fields.put("requests", requestStats.requests());
-        fields.put("refused", requestStats.rejected());
-        fields.put("rates", throughputSampler.rates());
-        fields.put("history", throughputSampler.history());
-        fields.put("latencyMs", throughputSampler.latency());
-        fields.put("queues", queues());
-        fields.put("comparePeers", config.get(ConfigKeys.COMPARE_PEERS).size());
-        fields.put("events", throughputSampler.total(ThroughputSampler.EVENTS));
-        fields.put("memory", memory(stats));
-        fields.put("snapshot", snapshot());
-        return fields;
+        return new Status(
+                BuildInfo.properties().getOrDefault("version", ""),
+                host,
+                phase.state().port(),
+                stage == ServerPhase.Stage.READY,
+                stage.label(),
+                phase.snapshots().loading(),
+                phase.startupGate().remainingMillis(),
+                uptimeMillis(),
+                stats.version(),
+                stats.sizes(),
+                states(stats),
+                server.connections().size(),
+                server.pending(),
+                server.pendingOutboundBytes(),
+                requestStats.requests(),
+                requestStats.rejected(),
+                throughputSampler.rates(),
+                throughputSampler.history(),
+                throughputSampler.latency(),
+                queues(),
+                config.get(ConfigKeys.COMPARE_PEERS).size(),
+                throughputSampler.total(ThroughputSampler.EVENTS),
+                memory(stats),
+                snapshot());
     }
 
     /** Returns the number of brokers in each state, including the states without brokers. */
@@ -181,21 +228,19 @@ public final class StatusReport {
         return queues;
     }
 
-    /** Returns the state of the route snapshot. */
-    public Map<String, @Nullable Object> snapshot() {
+    public Snapshot snapshot() {
         RouteSnapshotManager snapshots = phase.snapshots();
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        long lastSuccessMillis = snapshots.status().lastSuccess();
-        fields.put("enabled", snapshots.isActive());
-        fields.put("dir", config.get(ConfigKeys.ROUTE_SNAPSHOT_DIR).toString());
-        fields.put("fails", snapshots.status().isFailing());
-        fields.put("errors", snapshots.status().errors());
-        fields.put("lastWrite", lastSuccessMillis == 0 ? null : Instant.ofEpochMilli(lastSuccessMillis));
-        fields.put("ageMs", lastSuccessMillis == 0 ? null : Math.max(0, clock.millis() - lastSuccessMillis));
-        fields.put("bytes", snapshots.status().bytes());
-        fields.put("writeMs", Duration.ofNanos(snapshots.status().writeNanos()).toMillis());
-        fields.put("loadMs", Duration.ofNanos(snapshots.loadNanos()).toMillis());
-        fields.put("pendingChanges", snapshots.pendingChanges());
-        return fields;
+        Optional<Long> lastWrite = Optional.of(snapshots.status().lastSuccess()).filter(millis -> millis != 0);
+        return new Snapshot(
+                snapshots.isActive(),
+                config.get(ConfigKeys.ROUTE_SNAPSHOT_DIR).toString(),
+                snapshots.status().isFailing(),
+                snapshots.status().errors(),
+                lastWrite.map(Instant::ofEpochMilli),
+                lastWrite.map(millis -> Math.max(0, clock.millis() - millis)),
+                snapshots.status().bytes(),
+                Duration.ofNanos(snapshots.status().writeNanos()).toMillis(),
+                Duration.ofNanos(snapshots.loadNanos()).toMillis(),
+                snapshots.pendingChanges());
     }
 }

@@ -4,12 +4,12 @@ import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.event.EventLog;
+import io.namesrv.server.json.RecordJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -34,10 +34,15 @@ public final class ThroughputSampler implements Runnable {
     }
 
     /** The requests per second in each interval of {@code seconds}, oldest first. */
-    record History(int seconds, List<Double> requests) {}
+    public record History(int seconds, List<Double> requests) {}
+
+    /** The increase of a counter per second, over the last 10 and 60 seconds. */
+    public record Rate(
+            @RecordJson.Name("10s") double last10,
+            @RecordJson.Name("60s") double last60) {}
 
     /** Latencies in milliseconds; empty if there were no requests. */
-    record Percentiles(Optional<Double> p50, Optional<Double> p99) {}
+    public record Percentiles(Optional<Double> p50, Optional<Double> p99) {}
 
     private final Supplier<Sample> source;
     private final List<Sample> samples = new ArrayList<>();
@@ -83,10 +88,10 @@ public final class ThroughputSampler implements Runnable {
     }
 
     /** Returns the rates over the last 10 and 60 seconds, by counter name. */
-    synchronized Map<String, Map<String, Double>> rates() {
-        Map<String, Map<String, Double>> rates = new LinkedHashMap<>();
+    synchronized Map<String, Rate> rates() {
+        Map<String, Rate> rates = new LinkedHashMap<>();
         for (String name : sample(0).counts().keySet()) {
-            rates.put(name, new TreeMap<>(Map.of("10s", rate(name, 10), "60s", rate(name, 60))));
+            rates.put(name, new Rate(rate(name, 10), rate(name, 60)));
         }
         return rates;
     }

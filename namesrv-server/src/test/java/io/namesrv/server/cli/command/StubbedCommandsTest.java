@@ -192,6 +192,28 @@ final class StubbedCommandsTest {
     }
 
     @Test
+    void response_of_the_wrong_shape_is_reported() {
+        admin.on("/api/v1/clusters", 200, page("null", "{\"name\":\"c1\",\"topics\":\"many\"}"))
+                .on("/api/v1/checks", 200, "{\"ok\":true}");
+        String error = "http://" + admin.address() + ": unexpected response (%s), is this an admin server?\n";
+
+        assertThat(run("clusters")).isEqualTo(new Result(1, "", error.formatted("topics is not a number")));
+        assertThat(run("doctor", "--json"))
+                .isEqualTo(
+                        new Result(1, "{\"ok\":true}\n", error.formatted("the object is not of the type CheckReport")));
+    }
+
+    @Test
+    void event_of_a_later_release_is_printed_with_its_unknown_kind_and_members() {
+        String event = event(1, "broker_moved", "a", "one").replace("}", ",\"later\":{\"share\":0.5,\"zone\":null}}");
+        admin.on("/api/v1/events", 200, page("null", event));
+
+        assertThat(run("events").out())
+                .isEqualTo("2026-05-01T10:00:01.000Z  broker_moved  a/0 10.0.0.1:10911  one  by 10.0.0.1:4\n");
+        assertThat(run("events", "--limit", "1", "--json").out()).isEqualTo(event + "\n");
+    }
+
+    @Test
     void token_is_read_from_option_or_environment() {
         admin.on("/api/v1/clusters", 200, page("null"));
 
@@ -254,7 +276,7 @@ final class StubbedCommandsTest {
                 .on(
                         "/api/v1/stream",
                         200,
-                        "event: gap\ndata: {}\n\n" + message(9, "k", "a", "nine") + "id: 10\ndata: {")
+                        "event: gap\ndata: {\"missed\":6}\n\n" + message(9, "k", "a", "nine") + "id: 10\ndata: {")
                 .on("/api/v1/stream", 401, "");
 
         Result end = run("events", "-f");

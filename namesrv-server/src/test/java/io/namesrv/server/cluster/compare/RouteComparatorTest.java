@@ -174,7 +174,7 @@ class RouteComparatorTest {
                 .containsExactly(
                         "2 topics of b1 are missing at ns2: T1, T2",
                         "topic T3 of b2 is missing at ns1",
-                        "b2 in routes is missing at ns2; 1 topic affected: T4");
+                        "queues of b2 are missing at ns2; 1 topic affected: T4");
     }
 
     @Test

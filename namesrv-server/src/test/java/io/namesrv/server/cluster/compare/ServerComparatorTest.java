@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.server.cluster.impact.Names;
 import io.namesrv.server.support.FakeNamesrv;
 import java.io.IOException;
 import java.time.Clock;
@@ -75,7 +76,7 @@ class ServerComparatorTest {
                 .filter(request -> request.code() == GET_ROUTEINFO_BY_TOPIC)
                 .map(request -> request.extFields().getOrDefault("topic", ""))
                 .toList();
-        return topics.subList(0, topics.size() - ResponseTimes.QUERY_COUNT);
+        return topics.subList(0, topics.size() - ServerProbe.TIMED_QUERIES);
     }
 
     private static List<String> texts(ComparisonResult comparison) {
@@ -98,12 +99,12 @@ class ServerComparatorTest {
         assertThat(queriedTopics(one)).containsExactlyInAnyOrder("T1", "T2");
         ServerSummary report = comparison.servers().get(0);
         assertThat(report.server()).isEqualTo(one.address());
-        assertThat(List.of(report.clusters(), report.brokers(), report.topics().getAsInt()))
+        assertThat(List.of(report.clusters(), report.brokers(), report.topics().orElseThrow()))
                 .containsExactly(1, 1, 2);
         assertThat(comparison.union()).isEqualTo(new ComparisonResult.Union(1, 1, 2));
-        assertThat(report.median().orElseThrow())
+        assertThat(report.medianMs().orElseThrow())
                 .isPositive()
-                .isLessThanOrEqualTo(report.slowest().orElseThrow());
+                .isLessThanOrEqualTo(report.slowestMs().orElseThrow());
     }
 
     @Test
@@ -243,7 +244,7 @@ class ServerComparatorTest {
 
         ComparisonResult comparison = compare(QUICK.withTopics(List.of("T2")), one.address(), other.address());
 
-        assertThat(comparison.differences().get(0).examples()).containsExactly("T2");
+        assertThat(comparison.differences().get(0).topics().items()).containsExactly("T2");
         assertThat(comparison.topics()).isEqualTo(1);
     }
 
@@ -318,21 +319,21 @@ class ServerComparatorTest {
     /** Otherwise, two runs with the same servers would print different lines. */
     @Test
     void examples_do_not_depend_on_the_order_of_responses() {
-        DifferenceKey cause = new DifferenceKey(DifferenceKind.PERM, "p", Map.of());
+        Difference cause = Difference.of(DifferenceKind.PERM, "p", Map.of());
         DifferenceCollector differences = new DifferenceCollector(1);
         for (String topic : List.of("T5", "T2", "T4", "T1", "T3")) {
             differences.add(topic, List.of(cause));
         }
 
         assertThat(differences.differences())
-                .containsExactly(new Difference(DifferenceKind.PERM, "p", Map.of(), 5, List.of("T1", "T2", "T3")));
+                .containsExactly(cause.withTopics(new Names(5, List.of("T1", "T2", "T3"))));
     }
 
     @Test
     void differences_above_the_limit_are_counted() {
         DifferenceCollector differences = new DifferenceCollector(2);
         for (int i = 0; i < 5; i++) {
-            differences.add("T" + i, List.of(new DifferenceKey(DifferenceKind.PERM, "p" + i, Map.of())));
+            differences.add("T" + i, List.of(Difference.of(DifferenceKind.PERM, "p" + i, Map.of())));
         }
 
         assertThat(differences.differences()).hasSize(2);

@@ -25,7 +25,7 @@ class ThroughputSamplerTest {
 
     @Test
     void rates_are_zero_without_requests() {
-        assertThat(throughputSampler.rates()).isEqualTo(Map.of("requests", Map.of("10s", 0.0, "60s", 0.0)));
+        assertThat(throughputSampler.rates()).isEqualTo(Map.of("requests", new ThroughputSampler.Rate(0.0, 0.0)));
     }
 
     @Test
@@ -45,7 +45,7 @@ class ThroughputSamplerTest {
     void rates_cover_the_time_since_the_start_if_it_is_short() {
         runSeconds(4, 50);
 
-        assertThat(throughputSampler.rates()).isEqualTo(Map.of("requests", Map.of("10s", 50.0, "60s", 50.0)));
+        assertThat(throughputSampler.rates()).isEqualTo(Map.of("requests", new ThroughputSampler.Rate(50.0, 50.0)));
     }
 
     @Test
@@ -53,6 +53,6 @@ class ThroughputSamplerTest {
         runSeconds(100, 1_000);
         runSeconds(5, 0);
 
-        assertThat(throughputSampler.rates()).isEqualTo(Map.of("requests", Map.of("10s", 500.0, "60s", 916.7)));
+        assertThat(throughputSampler.rates()).isEqualTo(Map.of("requests", new ThroughputSampler.Rate(500.0, 916.7)));
     }
 }
