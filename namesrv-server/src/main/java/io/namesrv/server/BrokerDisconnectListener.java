@@ -54,7 +54,7 @@ final class BrokerDisconnectListener implements ConnectionListener {
         }
         for (Map<ConnectionId, String> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
             try {
-                routeChangePublisher.connectionsClosed(routes.connectionsClosed(batch.keySet()), batch);
+                routeChangePublisher.connectionsClosed(routes.connectionClosed(batch.keySet()), batch);
             } catch (RuntimeException | Error e) {
                 // No other thread would process the later connections.
                 log.error("removal of brokers failed connections={}", batch.size(), e);

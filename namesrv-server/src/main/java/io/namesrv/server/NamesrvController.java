@@ -302,10 +302,10 @@ public final class NamesrvController implements AutoCloseable {
 
     /** Returns the route of a topic as clients receive it now; empty if the topic has no route. */
     public Optional<TopicRouteData> route(String topic) {
-        boolean actingMaster = context.dynamicConfig().get(ConfigKeys.SUPPORT_ACTING_MASTER);
-        return state.routes()
-                .versionedRoute(topic, actingMaster)
-                .routeIn(context.dynamicConfig().get(ConfigKeys.ROUTE_ORDER));
+        NamesrvConfig settings = context.dynamicConfig().current();
+        return routes().pickupTopicRouteData(
+                        topic, settings.get(ConfigKeys.SUPPORT_ACTING_MASTER), settings.get(ConfigKeys.ROUTE_ORDER))
+                .route();
     }
 
     public KVConfigManager kvConfig() {

@@ -133,7 +133,13 @@ final class NamesrvProcessors {
     private void addTopicRequests() {
         RequestExecutor bulk = context.executors().bulk();
         var topic = new TopicProcessor(
-                state.routes(), context.dynamicConfig(), rules, bodies, routeModule.changePublisher(), access);
+                state.routes(),
+                context.dynamicConfig(),
+                rules,
+                bodies,
+                routeModule.changePublisher(),
+                access,
+                routeModule.responseCache());
         table.ordered(RequestCode.REGISTER_TOPIC_IN_NAMESRV, topic::registerTopic)
                 .register(RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER, topic::getAllTopicList, bulk)
                 .register(RequestCode.DELETE_TOPIC_IN_NAMESRV, changes.audited(topic::deleteTopic), bulk)

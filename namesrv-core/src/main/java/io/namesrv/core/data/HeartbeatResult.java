@@ -18,6 +18,6 @@ public record HeartbeatResult(
      * broker must register first if it is unregistered or provisional.
      */
     public Optional<DataVersion> dataVersion() {
-        return broker.filter(row -> !row.isProvisional()).map(BrokerLiveInfo::dataVersion);
+        return broker.filter(live -> !live.isProvisional()).map(BrokerLiveInfo::dataVersion);
     }
 }

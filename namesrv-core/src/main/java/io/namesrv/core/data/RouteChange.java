@@ -28,7 +28,7 @@ public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer
         PERM_ADDED,
         TOPIC_REGISTERED,
         TOPIC_DELETED,
-        /** The list of brokers with withheld write permission was changed in the key/value configuration. */
+        /** The list of sticky drains was changed in the key/value configuration. */
         KV_CHANGED,
         /** The configuration of order topics was changed. */
         ORDER_CONFIG
@@ -131,10 +131,7 @@ public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer
      */
     public record OrderEdit(String topic) implements Edit {}
 
-    /**
-     * The write permission of a broker has been withheld or restored. This changes the routes of all topics of the
-     * broker.
-     */
+    /** A sticky drain has begun ({@code withheld}) or ended. This changes the routes of all topics of the broker. */
     public record WritePermEdit(String brokerName, boolean withheld) implements Edit {}
 
     public RouteChange {
@@ -177,7 +174,7 @@ public record RouteChange(long version, Cause cause, Optional<ConnectionId> peer
             } else if (edit instanceof WritePermEdit perm) {
                 brokerNames.accept(perm.brokerName());
             } else if (edit instanceof MemberEdit member && member.affectsGroup()) {
-                member.after().or(member::before).ifPresent(row -> brokerNames.accept(row.brokerName()));
+                member.after().or(member::before).ifPresent(live -> brokerNames.accept(live.brokerName()));
             }
         }
     }

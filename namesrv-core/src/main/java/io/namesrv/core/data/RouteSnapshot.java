@@ -34,8 +34,8 @@ public record RouteSnapshot(
             return new Member(broker, dataVersion, filterServers, millis);
         }
 
-        public static Member of(BrokerLiveInfo row, List<String> filterServers) {
-            return new Member(row.broker(), row.dataVersion(), filterServers);
+        public static Member of(BrokerLiveInfo live, List<String> filterServers) {
+            return new Member(live.broker(), live.dataVersion(), filterServers);
         }
     }
 

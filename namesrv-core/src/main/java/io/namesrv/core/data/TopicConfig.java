@@ -14,12 +14,12 @@ public record TopicConfig(String topicName, int readQueueNums, int writeQueueNum
         return new TopicConfig(newName, readQueueNums, writeQueueNums, perm, topicSysFlag);
     }
 
-    /** Returns whether {@code row} has the same numbers of queues, permission and system flag as this topic. */
-    public boolean matches(QueueData row) {
-        return row.readQueueNums() == readQueueNums
-                && row.writeQueueNums() == writeQueueNums
-                && row.perm() == perm
-                && row.topicSysFlag() == topicSysFlag;
+    /** Returns whether {@code queues} has the same numbers of queues, permission and system flag as this topic. */
+    public boolean matches(QueueData queues) {
+        return queues.readQueueNums() == readQueueNums
+                && queues.writeQueueNums() == writeQueueNums
+                && queues.perm() == perm
+                && queues.topicSysFlag() == topicSysFlag;
     }
 
     public QueueData queuesOn(String brokerName) {

@@ -22,9 +22,7 @@ public final class KVConfigManager {
     /** The namespace of order topics: topic → {@code broker:queues;broker:queues}. */
     public static final String NAMESPACE_ORDER_TOPIC_CONFIG = "ORDER_TOPIC_CONFIG";
 
-    /**
-     * The namespace of brokers whose write permission an operator has withheld: broker name → who withheld it and when.
-     */
+    /** The namespace of sticky drains: broker name → who drained the broker and when. */
     public static final String NAMESPACE_WRITE_PERM_WIPED = "WRITE_PERM_WIPED";
 
     /** Persists the key/value configuration. */

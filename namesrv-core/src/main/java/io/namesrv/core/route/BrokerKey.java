@@ -17,8 +17,8 @@ record BrokerKey(String brokerName, String brokerAddr) implements Comparable<Bro
         return new BrokerKey(broker.brokerName(), broker.brokerAddr());
     }
 
-    static BrokerKey of(BrokerLiveInfo row) {
-        return of(row.broker());
+    static BrokerKey of(BrokerLiveInfo live) {
+        return of(live.broker());
     }
 
     @Override

@@ -3,91 +3,84 @@ package io.namesrv.core.route;
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerRemovalResult;
+import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.data.ExpiredBrokerCount;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.ScanResult;
 import io.namesrv.core.data.TopicQueueEntry;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * Removes brokers from all tables, after an unregistration, a closed connection or a timeout. The time for a removal
- * depends on the number of entries of these brokers, not on the size of the tables.
+ * Decides which brokers have expired, and removes brokers after a timeout, an unregistration or a closed connection.
+ * The time for a removal depends on the number of entries of these brokers, not on the size of the tables.
  */
 final class BrokerRemoval {
     private BrokerRemoval() {}
 
-    /** Removes brokers in one transaction. */
-    static BrokerRemovalResult apply(
-            RouteTables tables, List<BrokerLiveInfo> rows, Cause cause, Optional<ConnectionId> peer) {
-        RouteTransaction transaction = new RouteTransaction(tables);
-        transaction.removeAndRegroup(rows);
-        return commit(tables, transaction, rows, cause, peer);
-    }
+    // ---- eviction
 
-    /** Commits a transaction that has removed these brokers, and returns its result. */
-    private static BrokerRemovalResult commit(
-            RouteTables tables,
-            RouteTransaction transaction,
-            List<BrokerLiveInfo> rows,
-            Cause cause,
-            Optional<ConnectionId> peer) {
-        Set<ConnectionId> orphans = new LinkedHashSet<>();
-        for (BrokerLiveInfo row : rows) {
-            if (!row.isRestored() && !tables.brokersOfConnection.containsKey(row.connection())) {
-                orphans.add(row.connection());
-            }
+    /**
+     * Returns whether the broker has sent no heartbeat within its timeout. No broker expires in the grace period after
+     * a pause of this process. If a timeout started before the pause, it is extended by the length of the grace period.
+     * A broker that became provisional after a pause has a different timeout: {@link PauseAwareClock#GRACE_MILLIS}.
+     */
+    static boolean isExpired(BrokerLiveInfo live, PauseAwareClock.Reading now) {
+        if (now.inGrace()) {
+            return false;
         }
-        return new BrokerRemovalResult(
-                transaction.commit(cause, peer),
-                List.copyOf(rows),
-                transaction.minBrokerIdChanges(),
-                List.copyOf(orphans));
+        long silentMillis = live.silentMillis(now.millis());
+        boolean provisionalAfterPause = live.isProvisional() && !live.isRestored();
+        return provisionalAfterPause
+                ? silentMillis > PauseAwareClock.GRACE_MILLIS
+                : silentMillis - now.timeoutExtension(live.lastSeen()) > live.timeoutMillis();
     }
 
-    /** Makes brokers provisional instead of removing them, in one transaction. */
-    static BrokerRemovalResult markProvisional(
-            RouteTables tables, List<BrokerLiveInfo> rows, Cause cause, Optional<ConnectionId> peer, long since) {
-        RouteTransaction transaction = new RouteTransaction(tables);
-        rows.forEach(row -> transaction.putBroker(row.provisionalSince(since)));
-        return new BrokerRemovalResult(transaction.commit(cause, peer), List.of(), List.of(), List.of());
-    }
-
-    /** Returns whether a scan would change anything. */
-    static boolean isScanDue(RouteTables tables, PauseAwareClock.Reading now) {
-        for (BrokerLiveInfo row : tables.brokerLiveTable.values()) {
-            if (EvictionPolicy.expired(row, now) || row.misses() > 0) {
-                return true;
-            }
-        }
-        return isConfirmationOverdue(tables, now);
-    }
-
-    /** Checks all brokers, and updates or removes the expired brokers in one transaction. */
+    /**
+     * Checks all brokers in one transaction. A broker is evicted when {@code evictionMisses} consecutive scans have
+     * found it expired, and a provisional broker by the first such scan. The last scan before the eviction sets the
+     * state to {@link BrokerState#NOT_AVAILABLE}. Earlier scans set it to {@link BrokerState#SUSPECT}.
+     */
     static ScanResult scan(RouteTables tables, PauseAwareClock.Reading now, int evictionMisses) {
         RouteTransaction transaction = new RouteTransaction(tables);
-
+        List<BrokerLiveInfo> expired = new ArrayList<>();
         List<BrokerLiveInfo> evicted = new ArrayList<>();
-        List<BrokerLiveInfo> updated = new ArrayList<>();
-        for (BrokerLiveInfo row : tables.brokerLiveTable.values()) {
-            Optional<BrokerLiveInfo> after = EvictionPolicy.evaluate(row, now, evictionMisses);
-            if (after.isEmpty()) {
-                evicted.add(row);
-            } else if (!after.get().equals(row)) {
-                updated.add(after.get());
+        for (BrokerLiveInfo live : List.copyOf(tables.brokerLiveTable.values())) {
+            int misses = live.misses() + 1;
+            if (!isExpired(live, now)) {
+                if (live.misses() > 0 && !now.inGrace()) {
+                    transaction.putBroker(live.withState(BrokerState.ALIVE, 0));
+                }
+            } else if (live.isProvisional() || misses >= evictionMisses) {
+                evicted.add(live);
+            } else {
+                boolean evictedNext = misses == evictionMisses - 1;
+                BrokerLiveInfo marked =
+                        live.withState(evictedNext ? BrokerState.NOT_AVAILABLE : BrokerState.SUSPECT, misses);
+                transaction.putBroker(marked);
+                expired.add(marked);
             }
         }
-        updated.forEach(transaction::putBroker);
         transaction.removeAndRegroup(evicted);
         if (isConfirmationOverdue(tables, now)) {
             removeUnconfirmedQueues(tables, transaction);
         }
         return new ScanResult(
-                commit(tables, transaction, evicted, Cause.EXPIRED, Optional.empty()),
-                updated.stream().filter(row -> row.misses() > 0).toList());
+                commit(tables, transaction, evicted, Cause.EXPIRED, Optional.empty()), List.copyOf(expired));
+    }
+
+    static ExpiredBrokerCount countExpired(Collection<BrokerLiveInfo> brokers, PauseAwareClock.Reading now) {
+        return new ExpiredBrokerCount(
+                (int) brokers.stream().filter(live -> isExpired(live, now)).count(), brokers.size());
+    }
+
+    /** Returns whether a scan can change anything. Most scans cannot, and need no write lock. */
+    static boolean isScanDue(RouteTables tables, PauseAwareClock.Reading now) {
+        return isConfirmationOverdue(tables, now)
+                || tables.brokerLiveTable.values().stream().anyMatch(live -> isExpired(live, now) || live.misses() > 0);
     }
 
     /**
@@ -106,12 +99,46 @@ final class BrokerRemoval {
      * topics, but runs only once after each start.
      */
     private static void removeUnconfirmedQueues(RouteTables tables, RouteTransaction transaction) {
-        for (TopicEntry row : List.copyOf(tables.topicQueueTable.rows())) {
-            for (TopicQueueEntry queue : row.queues()) {
+        for (TopicEntry entry : List.copyOf(tables.topicQueueTable.entries())) {
+            for (TopicQueueEntry queue : entry.queues()) {
                 if (queue.restored()) {
-                    transaction.removeTopic(row.topic(), queue.brokerName());
+                    transaction.removeTopic(entry.topic(), queue.brokerName());
                 }
             }
         }
+    }
+
+    // ---- unregistrations and closed connections
+
+    /** Removes brokers in one transaction. */
+    static BrokerRemovalResult remove(
+            RouteTables tables, List<BrokerLiveInfo> brokers, Cause cause, Optional<ConnectionId> peer) {
+        RouteTransaction transaction = new RouteTransaction(tables);
+        transaction.removeAndRegroup(brokers);
+        return commit(tables, transaction, brokers, cause, peer);
+    }
+
+    /** Makes the brokers of closed connections provisional instead of removing them, in one transaction. */
+    static BrokerRemovalResult markProvisional(
+            RouteTables tables, List<BrokerLiveInfo> brokers, Optional<ConnectionId> peer, long since) {
+        RouteTransaction transaction = new RouteTransaction(tables);
+        brokers.forEach(live -> transaction.putBroker(live.provisionalSince(since)));
+        return new BrokerRemovalResult(
+                transaction.commit(Cause.CONNECTION_CLOSED, peer), List.of(), List.of(), List.of());
+    }
+
+    private static BrokerRemovalResult commit(
+            RouteTables tables,
+            RouteTransaction transaction,
+            List<BrokerLiveInfo> removed,
+            Cause cause,
+            Optional<ConnectionId> peer) {
+        List<ConnectionId> orphans = removed.stream()
+                .filter(live -> !live.isRestored() && !tables.brokersOfConnection.containsKey(live.connection()))
+                .map(BrokerLiveInfo::connection)
+                .distinct()
+                .toList();
+        return new BrokerRemovalResult(
+                transaction.commit(cause, peer), List.copyOf(removed), transaction.minBrokerIdChanges(), orphans);
     }
 }

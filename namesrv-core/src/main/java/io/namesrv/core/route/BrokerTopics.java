@@ -21,7 +21,7 @@ final class BrokerTopics {
         }
     }
 
-    private final TopicHashSet rows = new TopicHashSet();
+    private final TopicHashSet entries = new TopicHashSet();
     private final Map<TopicQueueEntry, Shared> queues = new HashMap<>();
 
     private long changes;
@@ -30,8 +30,8 @@ final class BrokerTopics {
     private @Nullable Shared lastUsed;
 
     /** Returns the topics of the broker. */
-    TopicHashSet rows() {
-        return rows;
+    TopicHashSet entries() {
+        return entries;
     }
 
     /** Returns a counter that increases whenever the queues of a topic change. */
@@ -102,10 +102,10 @@ final class BrokerTopics {
 
         @SuppressWarnings("ReferenceEquality") // lists are shared, and immutable
         @Nullable
-        TopicQueueEntry in(TopicEntry row) {
-            if (row.queues() != list) {
-                list = row.queues();
-                inList = row.find(brokerName);
+        TopicQueueEntry in(TopicEntry entry) {
+            if (entry.queues() != list) {
+                list = entry.queues();
+                inList = entry.find(brokerName);
             }
             return inList;
         }

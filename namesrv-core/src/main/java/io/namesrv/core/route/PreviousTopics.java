@@ -31,8 +31,8 @@ final class PreviousTopics {
     void remember(String brokerName, TopicHashSet topics) {
         int[] hashes = new int[topics.size()];
         int count = 0;
-        for (TopicEntry row : topics) {
-            hashes[count++] = row.hash();
+        for (TopicEntry entry : topics) {
+            hashes[count++] = entry.hash();
         }
         if (bytesOf(hashes) > maxBytes) {
             return;

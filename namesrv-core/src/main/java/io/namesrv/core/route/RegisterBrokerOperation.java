@@ -92,17 +92,23 @@ final class RegisterBrokerOperation {
      * Registers the broker in one transaction.
      *
      * @param topics writes the topics of the registration
-     * @param deleteMissing whether to remove the topics of this broker that the registration does not contain
+     * @see RouteInfoManager#registerBroker
      */
     RegisterBrokerResult apply(
-            RouteTableQuota quota,
             BrokerIdentityPolicy identity,
             RegistrationTopicWriter topics,
-            boolean deleteMissing) {
+            boolean deleteMissing,
+            @Nullable Object fingerprint) {
         resolveConflicts();
-        return findRejection(identity)
-                .or(() -> findExceededLimit(quota))
-                .orElseGet(() -> accept(quota, topics, deleteMissing));
+        Optional<RegisterBrokerResult> rejection = findRejection(identity).or(this::findExceededLimit);
+        if (rejection.isPresent()) {
+            return rejection.get();
+        }
+        Registered result = accept(topics, deleteMissing);
+        // Conflicts and skipped topics must be handled each time, so such a registration cannot be renewed.
+        boolean renewable = conflicts.isEmpty() && result.skipped().isEmpty();
+        tables.registrationCache.put(registration, renewable ? fingerprint : null, deleteMissing);
+        return result;
     }
 
     // ---- checks
@@ -122,14 +128,14 @@ final class RegisterBrokerOperation {
         return identity == BrokerIdentityPolicy.STICKY ? findIdentityConflict() : Optional.empty();
     }
 
-    private Optional<RegisterBrokerResult> findExceededLimit(RouteTableQuota quota) {
+    private Optional<RegisterBrokerResult> findExceededLimit() {
         List<BrokerLiveInfo> removed = new ArrayList<>(displacedBrokers);
         for (BrokerLiveInfo member : members) {
             if (hasSameAddr(member) || replacedMembers.contains(member)) {
                 removed.add(member);
             }
         }
-        return quota.checkBroker(registration, connection, removed).map(LimitReached::new);
+        return tables.quota.checkBroker(registration, connection, removed).map(LimitReached::new);
     }
 
     /**
@@ -143,14 +149,14 @@ final class RegisterBrokerOperation {
                         ? !hasSameAddr(member) && broker.hasRole()
                         : !member.clusterName().equals(broker.clusterName()));
         return Stream.concat(rivals, displacedBrokers.stream())
-                .filter(row -> row.state() == BrokerState.ALIVE)
-                .filter(row -> !registration.table().dataVersion().isNewerThan(row.dataVersion()))
+                .filter(live -> live.state() == BrokerState.ALIVE)
+                .filter(live -> !registration.table().dataVersion().isNewerThan(live.dataVersion()))
                 .findFirst()
                 .map(IdentityConflict::new);
     }
 
-    private boolean hasSameAddr(BrokerLiveInfo row) {
-        return row.brokerAddr().equals(broker.brokerAddr());
+    private boolean hasSameAddr(BrokerLiveInfo live) {
+        return live.brokerAddr().equals(broker.brokerAddr());
     }
 
     /** Determines which other brokers this registration removes or moves. */
@@ -197,8 +203,7 @@ final class RegisterBrokerOperation {
 
     /** Returns the entry of the registering broker in its cluster. */
     private Optional<BrokerLiveInfo> previousEntry() {
-        return tables.live(broker.brokerName(), broker.brokerAddr())
-                .filter(row -> row.clusterName().equals(broker.clusterName()));
+        return tables.live(broker.clusterName(), broker.brokerName(), broker.brokerAddr());
     }
 
     private static String nameAndId(Broker broker) {
@@ -207,11 +212,11 @@ final class RegisterBrokerOperation {
 
     // ---- changes
 
-    private RegisterBrokerResult accept(RouteTableQuota quota, RegistrationTopicWriter topics, boolean deleteMissing) {
+    private Registered accept(RegistrationTopicWriter topics, boolean deleteMissing) {
         boolean first = holder == null;
         replacedMembers.forEach(transaction::removeBroker);
         transaction.removeAndRegroup(displacedBrokers);
-        movingMembers.forEach(row -> transaction.moveMember(row, broker.clusterName()));
+        movingMembers.forEach(live -> transaction.moveMember(live, broker.clusterName()));
 
         Optional<BrokerLiveInfo> previousEntry = previousEntry();
         transaction.putBroker(
@@ -224,7 +229,7 @@ final class RegisterBrokerOperation {
                         .map(BrokerLiveInfo::dataVersion)
                         .filter(registration.table().dataVersion()::equals)
                         .isPresent();
-        writeTopics(quota, topics, sameVersion, deleteMissing);
+        writeTopics(topics, sameVersion, deleteMissing);
         if (registration.filterServers().specified()) {
             transaction.putFilterServers(broker, registration.filterServers().addresses());
         }
@@ -242,8 +247,7 @@ final class RegisterBrokerOperation {
      * never return. Until they have returned or expired, existing entries stay as they are. A broker without a
      * role never changes them either.
      */
-    private void writeTopics(
-            RouteTableQuota quota, RegistrationTopicWriter topics, boolean sameVersion, boolean deleteMissing) {
+    private void writeTopics(RegistrationTopicWriter topics, boolean sameVersion, boolean deleteMissing) {
         RegistrationCache cache = tables.registrationCache;
         List<BrokerLiveInfo> preceding = precedingMembers();
         if (!preceding.stream().allMatch(BrokerLiveInfo::isRestored)) {
@@ -252,14 +256,14 @@ final class RegisterBrokerOperation {
             // A 4.x slave adds no topics, but consumers can still read the restored topics that it has.
             cache.remove(broker);
             if (tables.topicQueueTable.restored() > 0) {
-                topics.write(tables, transaction, quota, Existing.CONFIRM);
+                topics.write(transaction, Existing.CONFIRM);
             }
         } else if (!preceding.isEmpty() || !broker.hasRole()) {
-            conflicts.addAll(topics.write(tables, transaction, quota, Existing.KEEP));
+            conflicts.addAll(topics.write(transaction, Existing.KEEP));
             cache.markIncomplete(broker);
         } else {
             if (deleteMissing && registration.table().mappings().isEmpty()) {
-                topics.missingTopics(tables).forEach(row -> transaction.removeTopic(row.topic(), broker.brokerName()));
+                topics.missingTopics().forEach(entry -> transaction.removeTopic(entry.topic(), broker.brokerName()));
             }
             if (tables.restoredPermOverrides.remove(broker.brokerName())) {
                 // The broker may have restarted while this server was down. A restart ends a drain at the other
@@ -268,7 +272,7 @@ final class RegisterBrokerOperation {
             }
             boolean repeated = cache.recordPart(registration, sameVersion);
             Existing existing = repeated ? Existing.KEEP_TOPICS : sameVersion ? Existing.UPDATE : Existing.REPLACE;
-            conflicts.addAll(topics.write(tables, transaction, quota, existing));
+            conflicts.addAll(topics.write(transaction, existing));
             if (topics.skipped().isPresent()) {
                 cache.markIncomplete(broker);
             }

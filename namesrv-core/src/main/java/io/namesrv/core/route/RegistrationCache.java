@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegistrationCache {
     /** The last accepted registration of a broker, see {@link RouteInfoManager#registerBroker}. */
-    record CachedRegistration(Object fingerprint, boolean deleteMissing, TopicSummary topics) {}
+    private record CachedRegistration(Object fingerprint, boolean deleteMissing, TopicSummary topics) {}
 
     /**
      * The registrations with its current data version that a broker has written to the tables.
@@ -49,10 +49,18 @@ final class RegistrationCache {
                 .map(CachedRegistration::topics);
     }
 
-    /** Replaces the last registration of a registered broker, or removes it if {@code registration} is null. */
-    void put(Broker broker, @Nullable CachedRegistration registration) {
-        byGroup.computeIfAbsent(broker.brokerName(), name -> new HashMap<>(2))
-                .compute(broker.brokerAddr(), (key, previous) -> registration);
+    /** Replaces the last registration of a registered broker, or removes it if {@code fingerprint} is null. */
+    void put(Registration registration, @Nullable Object fingerprint, boolean deleteMissing) {
+        Broker broker = registration.broker();
+        Map<String, CachedRegistration> group = byGroup.computeIfAbsent(broker.brokerName(), name -> new HashMap<>(2));
+        if (fingerprint == null) {
+            group.remove(broker.brokerAddr());
+        } else {
+            group.put(
+                    broker.brokerAddr(),
+                    new CachedRegistration(
+                            fingerprint, deleteMissing, registration.table().summary()));
+        }
     }
 
     void invalidate(String brokerName) {

@@ -9,7 +9,6 @@ import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.data.RouteSnapshot.Topic;
-import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.ArrayList;
@@ -27,8 +26,6 @@ import java.util.TreeMap;
  */
 final class RouteRestore {
     private final RouteTables tables;
-    private final RouteTableLimits limits;
-    private final RouteTableQuota quota;
     private final RouteTransaction transaction;
     private final long now;
     private final long timeoutMillis;
@@ -36,24 +33,21 @@ final class RouteRestore {
     private final Map<String, SortedMap<Long, String>> groups = new TreeMap<>();
     private int skipped;
 
-    private RouteRestore(RouteTables tables, RouteTableLimits limits, long now, long timeoutMillis) {
+    private RouteRestore(RouteTables tables, long now, long timeoutMillis) {
         this.tables = tables;
-        this.limits = limits;
-        this.quota = new RouteTableQuota(tables, limits);
         this.transaction = new RouteTransaction(tables);
         this.now = now;
         this.timeoutMillis = timeoutMillis;
     }
 
     /** Restores the snapshot in one transaction. */
-    static RestoreResult apply(
-            RouteTables tables, RouteTableLimits limits, RouteSnapshot snapshot, long now, long timeoutMillis) {
+    static RestoreResult apply(RouteTables tables, RouteSnapshot snapshot, long now, long timeoutMillis) {
         if (!tables.brokerLiveTable.isEmpty()) {
             throw new IllegalStateException("cannot restore a snapshot: the route tables are not empty");
         }
         tables.restoredAt = now;
         tables.restoredTimeoutMillis = timeoutMillis;
-        RouteRestore restore = new RouteRestore(tables, limits, now, timeoutMillis);
+        RouteRestore restore = new RouteRestore(tables, now, timeoutMillis);
         snapshot.members().forEach(restore::restoreMember);
         restore.groups.forEach(
                 (name, addrs) -> restore.transaction.regroup(restore.clusters.getOrDefault(name, ""), name, addrs));
@@ -74,7 +68,7 @@ final class RouteRestore {
                         .equals(broker.clusterName())
                 && !addrs.containsKey(broker.brokerId())
                 && tables.live(broker.brokerName(), broker.brokerAddr()).isEmpty()
-                && tables.brokerLiveTable.size() < limits.brokers();
+                && tables.quota.isBelowBrokersMax();
         if (!isValid) {
             skipped++;
             return;
@@ -82,9 +76,9 @@ final class RouteRestore {
         clusters.put(broker.brokerName(), broker.clusterName());
         groups.computeIfAbsent(broker.brokerName(), name -> new TreeMap<>())
                 .put(broker.brokerId(), broker.brokerAddr());
-        BrokerLiveInfo row = newEntry(member);
-        transaction.putBroker(row);
-        transaction.putFilterServers(row.broker(), member.filterServers());
+        BrokerLiveInfo live = newEntry(member);
+        transaction.putBroker(live);
+        transaction.putFilterServers(live.broker(), member.filterServers());
     }
 
     private BrokerLiveInfo newEntry(Member member) {
@@ -121,7 +115,7 @@ final class RouteRestore {
 
     /** Restored topics are known topics, so only the memory limit with its reserve applies to them. */
     private boolean hasMemory() {
-        return quota.checkReserve(1).isEmpty();
+        return tables.quota.checkReserve(1).isEmpty();
     }
 
     private static boolean containsBroker(List<TopicQueueEntry> queues, String brokerName) {

@@ -37,9 +37,8 @@ final class RouteTableQuota {
         this.limits = limits;
     }
 
-    /** Returns the bytes that {@link PreviousTopics} may use. */
-    static long previousTopicsBytes(RouteTableLimits limits) {
-        return Math.max(1 << 20, Math.min(32 << 20, limits.bytes() / 16));
+    boolean isBelowBrokersMax() {
+        return tables.brokerLiveTable.size() < limits.brokers();
     }
 
     /**
@@ -55,11 +54,11 @@ final class RouteTableQuota {
 
     /** Returns the limit that a topic would exceed on the broker groups that do not have it yet, if any. */
     Optional<LimitExceeded> checkNewQueues(String topic, List<QueueData> queues) {
-        TopicEntry row = tables.topicQueueTable.get(topic);
-        Optional<LimitExceeded> exceeded = checkTopics(row == null ? 1 : 0);
-        long bytes = row == null ? RouteTableSizeEstimator.ofTopic(topic) : 0;
+        TopicEntry entry = tables.topicQueueTable.get(topic);
+        Optional<LimitExceeded> exceeded = checkTopics(entry == null ? 1 : 0);
+        long bytes = entry == null ? RouteTableSizeEstimator.ofTopic(topic) : 0;
         for (QueueData queue : queues) {
-            if (row == null || row.find(queue.brokerName()) == null) {
+            if (entry == null || entry.find(queue.brokerName()) == null) {
                 exceeded = exceeded.or(() -> checkGroupTopics(queue.brokerName(), 1));
                 bytes += RouteTableSizeEstimator.QUEUE + bytesOf(new TopicQueueEntry(queue, PermOverride.NONE));
             }
@@ -86,8 +85,8 @@ final class RouteTableQuota {
                 - tables.mapping(mapping.topic(), mapping.bname())
                         .map(RouteTableSizeEstimator::of)
                         .orElse(0L);
-        TopicEntry row = tables.topicQueueTable.get(mapping.topic());
-        if (row != null && row.find(mapping.bname()) != null) {
+        TopicEntry entry = tables.topicQueueTable.get(mapping.topic());
+        if (entry != null && entry.find(mapping.bname()) != null) {
             return checkReserve(bytes);
         }
         return checkStaticTopics(tables.mappings(mapping.topic()).isEmpty() ? 1 : 0)
@@ -108,10 +107,10 @@ final class RouteTableQuota {
                 .isPresent();
         int addedClusters = aloneInCluster || tables.clusterAddrTable.containsKey(broker.clusterName()) ? 0 : 1;
         int inGroup = group.map(data -> data.brokerAddrs().size()).orElse(0);
-        int addedToGroup = 1 - count(removed, row -> row.brokerName().equals(broker.brokerName()));
+        int addedToGroup = 1 - count(removed, live -> live.brokerName().equals(broker.brokerName()));
         int onConnection =
                 tables.brokersOfConnection.getOrDefault(connection, Set.of()).size();
-        int addedToConnection = 1 - count(removed, row -> row.connection().equals(connection));
+        int addedToConnection = 1 - count(removed, live -> live.connection().equals(connection));
         return check("clustersMax", tables.clusterAddrTable.size(), addedClusters, limits.clusters())
                 .or(() -> check("brokersMax", tables.brokerLiveTable.size(), 1 - removed.size(), limits.brokers()))
                 .or(() -> check("brokersPerGroupMax", inGroup, addedToGroup, limits.brokersPerGroup()))
@@ -119,8 +118,8 @@ final class RouteTableQuota {
                         check("brokersPerChannelMax", onConnection, addedToConnection, limits.brokersPerConnection()));
     }
 
-    private static int count(List<BrokerLiveInfo> rows, Predicate<BrokerLiveInfo> filter) {
-        return (int) rows.stream().filter(filter).count();
+    private static int count(List<BrokerLiveInfo> brokers, Predicate<BrokerLiveInfo> filter) {
+        return (int) brokers.stream().filter(filter).count();
     }
 
     /**
@@ -131,10 +130,10 @@ final class RouteTableQuota {
         FilterServers filterServers = registration.filterServers();
         long brokerBytes = RouteTableSizeEstimator.of(registration.broker());
         long filterBytes = RouteTableSizeEstimator.ofFilterServers(filterServers.addresses());
-        for (BrokerLiveInfo row : removed) {
-            brokerBytes -= RouteTableSizeEstimator.of(row.broker());
+        for (BrokerLiveInfo live : removed) {
+            brokerBytes -= RouteTableSizeEstimator.of(live.broker());
             if (filterServers.specified()) {
-                filterBytes -= RouteTableSizeEstimator.ofFilterServers(tables.filterServersOf(row));
+                filterBytes -= RouteTableSizeEstimator.ofFilterServers(tables.filterServersOf(live));
             }
         }
         return (removed.isEmpty() ? brokerBytes : Math.min(0, brokerBytes)) + filterBytes;

@@ -2,13 +2,14 @@ package io.namesrv.core.route;
 
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
-import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.MasterAddress;
+import io.namesrv.core.data.RouteLayout;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
+import io.namesrv.core.data.TopicRouteData;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,31 +24,20 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The route tables, protected by the lock of {@link RouteInfoManager}. Operations read the tables directly. Only {@link
- * RouteTransaction} changes them, and it maintains the invariants that are listed in {@link RouteInfoManager}.
- * Heartbeats and renewed registrations need no transaction.
+ * The tables of {@link RouteInfoManager} with their indexes, guarded by its lock. Operations read them directly. Only
+ * {@link RouteTransaction} and {@link BrokerHeartbeats} change them. All entries except {@link TopicEntry} are
+ * immutable. Because of the indexes, only listings iterate over all topics.
  */
 final class RouteTables {
-    /** topic → queues by broker name. */
-    final TopicQueueTable topicQueueTable = new TopicQueueTable();
-
-    /** broker name → group. */
-    final Map<String, BrokerGroupEntry> brokerAddrTable = new HashMap<>();
-
-    /** cluster → broker names. */
-    final Map<String, SortedSet<String>> clusterAddrTable = new HashMap<>();
-
-    /**
-     * (broker name, address) → registered broker. The heartbeat time and the registration counters affect neither
-     * routes nor indexes. Only these values may be updated under the read lock, with {@code computeIfPresent}.
-     */
-    final ConcurrentNavigableMap<BrokerKey, BrokerLiveInfo> brokerLiveTable = new ConcurrentSkipListMap<>();
+    final TopicQueueTable topicQueueTable;
+    final Map<String, BrokerGroupEntry> brokerAddrTable;
+    final Map<String, SortedSet<String>> clusterAddrTable;
+    final ConcurrentNavigableMap<BrokerKey, BrokerLiveInfo> brokerLiveTable;
 
     /** (broker name, address) → filter servers, never an empty list. */
     final Map<BrokerKey, List<String>> filterServerTable = new HashMap<>();
@@ -55,8 +45,8 @@ final class RouteTables {
     /** static topic → broker name → queue mapping; the inner maps are immutable. */
     final Map<String, SortedMap<String, TopicQueueMappingInfo>> topicQueueMappingInfoTable = new ConcurrentHashMap<>();
 
-    /** The names of the brokers whose topics are shown to clients without the write bit. Immutable. */
-    Set<String> writeWithheld = Set.of();
+    /** The names of the brokers with a sticky drain. Clients see their topics without the write bit. Immutable. */
+    Set<String> stickyDrains = Set.of();
 
     /** Index: connection → keys of the brokers whose last registration arrived over this connection. */
     final Map<ConnectionId, Set<BrokerKey>> brokersOfConnection = new HashMap<>();
@@ -97,8 +87,25 @@ final class RouteTables {
     /** The topics of the removed broker groups. */
     final PreviousTopics previousTopics;
 
-    RouteTables(RouteTableLimits limits) {
-        previousTopics = new PreviousTopics(RouteTableQuota.previousTopicsBytes(limits));
+    final RouteTableQuota quota;
+
+    RouteTables(
+            TopicQueueTable topicQueueTable,
+            Map<String, BrokerGroupEntry> brokerAddrTable,
+            Map<String, SortedSet<String>> clusterAddrTable,
+            ConcurrentNavigableMap<BrokerKey, BrokerLiveInfo> brokerLiveTable,
+            RouteTableLimits limits) {
+        this.topicQueueTable = topicQueueTable;
+        this.brokerAddrTable = brokerAddrTable;
+        this.clusterAddrTable = clusterAddrTable;
+        this.brokerLiveTable = brokerLiveTable;
+        this.previousTopics = new PreviousTopics(Math.max(1 << 20, Math.min(32 << 20, limits.bytes() / 16)));
+        this.quota = new RouteTableQuota(this, limits);
+    }
+
+    /** Returns the broker names of a cluster; empty for an unknown cluster. */
+    Set<String> groupsOf(String cluster) {
+        return clusterAddrTable.getOrDefault(cluster, Collections.emptySortedSet());
     }
 
     Optional<BrokerData> group(String brokerName) {
@@ -109,24 +116,19 @@ final class RouteTables {
         return Optional.ofNullable(brokerLiveTable.get(new BrokerKey(brokerName, addr)));
     }
 
+    Optional<BrokerLiveInfo> live(String cluster, String brokerName, String addr) {
+        return live(brokerName, addr).filter(live -> live.clusterName().equals(cluster));
+    }
+
     /** Returns the brokers of a cluster that have this address; usually at most one. */
     Stream<BrokerLiveInfo> brokersAt(String cluster, String addr) {
         return brokerLiveTable.tailMap(new BrokerKey("", addr)).values().stream()
-                .takeWhile(row -> row.brokerAddr().equals(addr))
-                .filter(row -> row.clusterName().equals(cluster));
+                .takeWhile(live -> live.brokerAddr().equals(addr))
+                .filter(live -> live.clusterName().equals(cluster));
     }
 
-    List<String> filterServersOf(BrokerLiveInfo row) {
-        return filterServerTable.getOrDefault(BrokerKey.of(row), List.of());
-    }
-
-    /**
-     * Returns a group with its {@linkplain BrokerState#isAvailable available} members only, as the brokers of the group
-     * see it.
-     */
-    Optional<BrokerData> availableGroup(String brokerName) {
-        return group(brokerName)
-                .flatMap(group -> filterMembers(group, row -> row.state().isAvailable()));
+    List<String> filterServersOf(BrokerLiveInfo live) {
+        return filterServerTable.getOrDefault(BrokerKey.of(live), List.of());
     }
 
     /**
@@ -139,9 +141,9 @@ final class RouteTables {
         return group(brokerName)
                 .flatMap(group -> filterMembers(
                         group,
-                        row -> row.state().isVisible()
-                                && !row.isRestored()
-                                && row.broker().hasRole()));
+                        live -> live.state().isVisible()
+                                && !live.isRestored()
+                                && live.broker().hasRole()));
     }
 
     /**
@@ -214,7 +216,7 @@ final class RouteTables {
         return Optional.ofNullable(mappings(topic).get(brokerName));
     }
 
-    /** Returns the mappings of a topic by broker name; empty unless the topic is static. Safe for optimistic reads. */
+    /** Returns the mappings of a topic by broker name; empty unless the topic is static. */
     SortedMap<String, TopicQueueMappingInfo> mappings(String topic) {
         // Most servers have no static topics and need not hash the name.
         return topicQueueMappingInfoTable.isEmpty()
@@ -233,18 +235,25 @@ final class RouteTables {
         return brokers;
     }
 
-    /**
-     * Returns the version of the last change that could affect the route of a topic: a change of its queues, mappings,
-     * order configuration or broker groups. If no broker has the topic, the version is negative. All such topics have
-     * the same version, and it decreases whenever a topic is added.
-     */
+    RouteLayout layout(String topic) {
+        TopicEntry entry = topicQueueTable.get(topic);
+        return layout(topic, entry == null ? List.of() : entry.queues(), groupsVersion);
+    }
+
+    /** Adds the current mappings to the queues of a topic. {@link RouteInfoManager#tryLayout} calls it without the lock. */
+    RouteLayout layout(String topic, List<TopicQueueEntry> queues, long atGroupsVersion) {
+        boolean forReplication = topic.startsWith(TopicRouteData.SYNC_BROKER_MEMBER_PREFIX);
+        return new RouteLayout(queues, mappings(topic), forReplication, atGroupsVersion);
+    }
+
+    /** See {@link RouteInfoManager#topicVersion}. */
     long topicVersion(String topic) {
-        TopicEntry row = topicQueueTable.get(topic);
-        if (row == null) {
+        TopicEntry entry = topicQueueTable.get(topic);
+        if (entry == null) {
             return -1 - topicQueueTable.additions();
         }
-        long maxVersion = row.version();
-        for (TopicQueueEntry queue : row.queues()) {
+        long maxVersion = entry.version();
+        for (TopicQueueEntry queue : entry.queues()) {
             BrokerGroupEntry group = brokerAddrTable.get(queue.brokerName());
             if (group != null) {
                 maxVersion = Math.max(maxVersion, group.version());

@@ -21,6 +21,7 @@ import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * An atomic change of the route tables under the write lock. Only this class makes changes that affect routes. It keeps
  * the tables and indexes consistent, records every changed row, and assigns the new version.
+ *
+ * <p><b>Invariants</b>, which hold after each transaction:
+ *
+ * <ol>
+ *   <li>The entry of a cluster contains exactly the groups that are registered in this cluster. A cluster is removed
+ *       together with its last group.
+ *   <li>Each group has at least one address, and each topic has queues on at least one group. Each queue entry and each
+ *       mapping belongs to a registered broker group.
+ *   <li>Each member of a group has an entry in brokerLiveTable, and each entry belongs to a member. Within a group,
+ *       only one member has an address.
+ *   <li>Each entry in filterServerTable belongs to a registered broker.
+ *   <li>The acting-master flag and the zone of a group are those of its member with the smallest id.
+ * </ol>
  *
  * <p>A group member is changed in two steps: first its entry in {@code brokerLiveTable} ({@link #putBroker}, {@link
  * #removeBroker}), then the address list of its group ({@link #regroup}). The address list changes only once, so a
@@ -106,24 +120,24 @@ final class RouteTransaction {
     // ---- members
 
     /** Adds or replaces a broker. */
-    void putBroker(BrokerLiveInfo row) {
-        BrokerLiveInfo before = tables.brokerLiveTable.get(BrokerKey.of(row));
-        if (before == null || before.brokerId() != row.brokerId() || before.state() != row.state()) {
-            previousGroups.computeIfAbsent(row.brokerName(), tables::announcedGroup);
+    void putBroker(BrokerLiveInfo live) {
+        BrokerLiveInfo before = tables.brokerLiveTable.get(BrokerKey.of(live));
+        if (before == null || before.brokerId() != live.brokerId() || before.state() != live.state()) {
+            previousGroups.computeIfAbsent(live.brokerName(), tables::announcedGroup);
         }
-        tables.brokerLiveTable.put(BrokerKey.of(row), row);
-        tables.otherBytes += RouteTableSizeEstimator.of(row.broker());
+        tables.brokerLiveTable.put(BrokerKey.of(live), live);
+        tables.otherBytes += RouteTableSizeEstimator.of(live.broker());
         if (before != null) {
             release(before);
         }
         tables.brokersOfConnection
-                .computeIfAbsent(row.connection(), connection -> new TreeSet<>())
-                .add(BrokerKey.of(row));
-        if (before == null || !isInvisibleChange(before, row)) {
-            record(row.brokerName(), new MemberEdit(Optional.ofNullable(before), Optional.of(row)));
+                .computeIfAbsent(live.connection(), connection -> new TreeSet<>())
+                .add(BrokerKey.of(live));
+        if (before == null || !isInvisibleChange(before, live)) {
+            record(live.brokerName(), new MemberEdit(Optional.ofNullable(before), Optional.of(live)));
         }
-        if (before != null && !before.hasSameGroupView(row)) {
-            bumpGroupVersion(row.brokerName());
+        if (before != null && !before.hasSameGroupView(live)) {
+            bumpGroupVersion(live.brokerName());
         }
     }
 
@@ -131,25 +145,25 @@ final class RouteTransaction {
      * Removes a broker and its filter servers. The address of the broker stays in its group until {@link #regroup} is
      * called.
      */
-    void removeBroker(BrokerLiveInfo row) {
-        previousGroups.computeIfAbsent(row.brokerName(), tables::announcedGroup);
-        putFilterServers(row.broker(), List.of());
-        tables.brokerLiveTable.remove(BrokerKey.of(row));
-        tables.hostOfBroker.remove(BrokerKey.of(row));
-        tables.registrationCache.remove(row.broker());
-        release(row);
-        record(row.brokerName(), new MemberEdit(Optional.of(row), Optional.empty()));
+    void removeBroker(BrokerLiveInfo live) {
+        previousGroups.computeIfAbsent(live.brokerName(), tables::announcedGroup);
+        putFilterServers(live.broker(), List.of());
+        tables.brokerLiveTable.remove(BrokerKey.of(live));
+        tables.hostOfBroker.remove(BrokerKey.of(live));
+        tables.registrationCache.remove(live.broker());
+        release(live);
+        record(live.brokerName(), new MemberEdit(Optional.of(live), Optional.empty()));
     }
 
     /**
      * Removes registered brokers and updates their groups. A group without members is removed with its queues and
      * mappings, and a cluster is removed with its last group.
      */
-    void removeAndRegroup(List<BrokerLiveInfo> rows) {
+    void removeAndRegroup(List<BrokerLiveInfo> brokers) {
         Map<String, BrokerData> groups = new LinkedHashMap<>();
-        for (BrokerLiveInfo row : rows) {
-            removeBroker(row);
-            tables.group(row.brokerName()).ifPresent(group -> groups.put(group.brokerName(), group));
+        for (BrokerLiveInfo live : brokers) {
+            removeBroker(live);
+            tables.group(live.brokerName()).ifPresent(group -> groups.put(group.brokerName(), group));
         }
         Map<String, BrokerData> emptyGroups = new LinkedHashMap<>();
         for (BrokerData group : groups.values()) {
@@ -163,21 +177,19 @@ final class RouteTransaction {
         for (String brokerName : emptyGroups.keySet()) {
             BrokerTopics topics = tables.topicQueueTable.topicsOf(brokerName);
             if (topics != null) {
-                tables.previousTopics.remember(brokerName, topics.rows());
+                tables.previousTopics.remember(brokerName, topics.entries());
             }
         }
         tables.topicQueueTable.removeAll(emptyGroups.keySet(), version).ifPresent(edits::add);
         emptyGroups.values().forEach(this::removeGroup);
     }
 
-    /**
-     * Moves a broker and its filter servers to another cluster. Call {@link #regroup} afterwards.
-     */
-    void moveMember(BrokerLiveInfo row, String cluster) {
-        List<String> filterServers = tables.filterServersOf(row);
-        BrokerLiveInfo moved = row.inCluster(cluster);
-        String host = tables.hostOfBroker.get(BrokerKey.of(row));
-        removeBroker(row);
+    /** Moves a broker and its filter servers to another cluster. Call {@link #regroup} afterwards. */
+    void moveMember(BrokerLiveInfo live, String cluster) {
+        List<String> filterServers = tables.filterServersOf(live);
+        BrokerLiveInfo moved = live.inCluster(cluster);
+        String host = tables.hostOfBroker.get(BrokerKey.of(live));
+        removeBroker(live);
         putBroker(moved);
         if (host != null) {
             tables.hostOfBroker.put(BrokerKey.of(moved), host);
@@ -185,9 +197,9 @@ final class RouteTransaction {
         putFilterServers(moved.broker(), filterServers);
     }
 
-    private void release(BrokerLiveInfo row) {
-        tables.otherBytes -= RouteTableSizeEstimator.of(row.broker());
-        removeFromIndex(tables.brokersOfConnection, row.connection(), BrokerKey.of(row));
+    private void release(BrokerLiveInfo live) {
+        tables.otherBytes -= RouteTableSizeEstimator.of(live.broker());
+        removeFromIndex(tables.brokersOfConnection, live.connection(), BrokerKey.of(live));
     }
 
     private static boolean isInvisibleChange(BrokerLiveInfo first, BrokerLiveInfo second) {
@@ -222,9 +234,20 @@ final class RouteTransaction {
     }
 
     private void putGroup(BrokerData group) {
-        Optional<BrokerData> visible =
-                tables.filterMembers(group, row -> row.state().isVisible());
-        tables.brokerAddrTable.put(group.brokerName(), new BrokerGroupEntry(group, visible, version));
+        String brokerName = group.brokerName();
+        Map<String, List<String>> filterServers = new HashMap<>();
+        for (String addr : group.brokerAddrs().values()) {
+            filterServers.compute(addr, (key, absent) -> tables.filterServerTable.get(new BrokerKey(brokerName, addr)));
+        }
+        tables.brokerAddrTable.put(
+                brokerName,
+                new BrokerGroupEntry(
+                        group,
+                        tables.filterMembers(group, live -> live.state().isVisible()),
+                        tables.filterMembers(group, live -> live.state().isAvailable()),
+                        Map.copyOf(filterServers),
+                        tables.stickyDrains.contains(brokerName),
+                        version));
         tables.groupsVersion = version;
     }
 
@@ -259,19 +282,19 @@ final class RouteTransaction {
         tables.group(brokerName).ifPresent(this::putGroup);
     }
 
-    /** Replaces the set of brokers whose write permission is withheld. The brokers need not be registered. */
-    void withholdWrite(Set<String> brokerNames) {
-        Set<String> previous = tables.writeWithheld;
-        tables.writeWithheld = brokerNames;
+    /** Replaces the set of brokers with a sticky drain. The brokers need not be registered. */
+    void setStickyDrains(Set<String> brokerNames) {
+        Set<String> previous = tables.stickyDrains;
+        tables.stickyDrains = brokerNames;
         writePermChanged(previous, brokerNames, false);
         writePermChanged(brokerNames, previous, true);
     }
 
-    private void writePermChanged(Set<String> brokerNames, Set<String> excluded, boolean withheld) {
+    private void writePermChanged(Set<String> brokerNames, Set<String> excluded, boolean drained) {
         for (String brokerName : new TreeSet<>(brokerNames)) {
             if (!excluded.contains(brokerName)) {
                 bumpGroupVersion(brokerName);
-                record(brokerName, new WritePermEdit(brokerName, withheld));
+                record(brokerName, new WritePermEdit(brokerName, drained));
             }
         }
     }
@@ -280,8 +303,8 @@ final class RouteTransaction {
 
     /** Sets the queues of a topic on a registered broker. Adds the topic if necessary. */
     void putQueue(String topic, TopicQueueEntry after) {
-        TopicEntry row = tables.topicQueueTable.getOrAdd(topic);
-        putQueue(row, row.find(after.brokerName()), after);
+        TopicEntry entry = tables.topicQueueTable.getOrAdd(topic);
+        putQueue(entry, entry.find(after.brokerName()), after);
     }
 
     /**
@@ -299,9 +322,9 @@ final class RouteTransaction {
                     new QueuesAddition(
                             Collections.unmodifiableList(addedTopics), Collections.unmodifiableList(addedQueues)));
         }
-        TopicEntry row = tables.topicQueueTable.getOrAdd(topic, hash);
-        addedQueues.add(tables.topicQueueTable.put(row, null, queue, version));
-        addedTopics.add(row.topic());
+        TopicEntry entry = tables.topicQueueTable.getOrAdd(topic, hash);
+        addedQueues.add(tables.topicQueueTable.put(entry, null, queue, version));
+        addedTopics.add(entry.topic());
     }
 
     /**
@@ -309,16 +332,16 @@ final class RouteTransaction {
      *
      * @param before the current queues on that broker; null if the broker does not have the topic
      */
-    void putQueue(TopicEntry row, @Nullable TopicQueueEntry before, TopicQueueEntry after) {
+    void putQueue(TopicEntry entry, @Nullable TopicQueueEntry before, TopicQueueEntry after) {
         if (before != null && before.isVisiblyEqual(after)) {
             if (before.restored() && !after.restored()) {
                 // The registration confirms a restored entry. This is not a visible change, so it is not recorded.
-                tables.topicQueueTable.put(row, before, after, row.version());
+                tables.topicQueueTable.put(entry, before, after, entry.version());
             }
             return;
         }
-        TopicQueueEntry written = tables.topicQueueTable.put(row, before, after, version);
-        record(after.brokerName(), new QueueEdit(row.topic(), Optional.ofNullable(before), Optional.of(written)));
+        TopicQueueEntry written = tables.topicQueueTable.put(entry, before, after, version);
+        record(after.brokerName(), new QueueEdit(entry.topic(), Optional.ofNullable(before), Optional.of(written)));
     }
 
     /**
@@ -334,11 +357,11 @@ final class RouteTransaction {
 
     /** Removes the queues and the mapping of a topic on a broker. Removes the topic too if no queues remain. */
     void removeTopic(String topic, String brokerName) {
-        TopicEntry row = tables.topicQueueTable.get(topic);
-        TopicQueueEntry removed = row == null ? null : row.find(brokerName);
-        if (row != null && removed != null) {
-            tables.topicQueueTable.remove(row, removed, version);
-            record(brokerName, new QueueEdit(row.topic(), Optional.of(removed), Optional.empty()));
+        TopicEntry entry = tables.topicQueueTable.get(topic);
+        TopicQueueEntry removed = entry == null ? null : entry.find(brokerName);
+        if (entry != null && removed != null) {
+            tables.topicQueueTable.remove(entry, removed, version);
+            record(brokerName, new QueueEdit(entry.topic(), Optional.of(removed), Optional.empty()));
         }
         setMapping(topic, brokerName, null);
     }
@@ -353,7 +376,7 @@ final class RouteTransaction {
         if (before.equals(Optional.ofNullable(after))) {
             return;
         }
-        bumpVersion(topic); // first, see TopicEntry
+        bumpVersion(topic); // first, see RouteInfoManager.tryLayout
         SortedMap<String, TopicQueueMappingInfo> mappings = new TreeMap<>(tables.mappings(topic));
         tables.otherBytes -= before.map(RouteTableSizeEstimator::of).orElse(0L);
         if (after == null) {
@@ -383,10 +406,10 @@ final class RouteTransaction {
 
     /** Sets the version of a topic to the version of this transaction. Returns false if the topic is unknown. */
     private boolean bumpVersion(String topic) {
-        TopicEntry row = tables.topicQueueTable.get(topic);
-        if (row != null) {
-            row.bumpVersion(version);
+        TopicEntry entry = tables.topicQueueTable.get(topic);
+        if (entry != null) {
+            entry.bumpVersion(version);
         }
-        return row != null;
+        return entry != null;
     }
 }

@@ -4,13 +4,16 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.data.RouteListing;
 import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableStats;
 import io.namesrv.core.data.SystemTopics;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
+import io.namesrv.core.data.TopicState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -28,23 +31,16 @@ import java.util.function.IntPredicate;
 
 /** Queries that iterate over whole tables. Lists of topics are unordered unless stated otherwise. */
 final class TableQueries {
-    /** The bit of a topic's system flag that marks a unit topic. */
-    private static final int UNIT = 1;
-
-    /** The bit of a topic's system flag that marks a topic with unit subscriptions. */
-    private static final int UNIT_SUB = 1 << 1;
-
     private TableQueries() {}
 
-    static List<String> all(RouteTables tables) {
-        return tables.topicQueueTable.rows().stream().map(TopicEntry::topic).toList();
+    static List<String> names(Collection<TopicEntry> entries) {
+        return entries.stream().map(TopicEntry::topic).toList();
     }
 
-    /** Returns the topics of all brokers of a cluster without duplicates. Empty for an unknown cluster. */
     static List<String> ofCluster(RouteTables tables, String cluster) {
         Set<String> topics = new LinkedHashSet<>();
-        for (String brokerName : tables.clusterAddrTable.getOrDefault(cluster, new TreeSet<>())) {
-            tables.topicQueueTable.rowsOf(brokerName).forEach(row -> topics.add(row.topic()));
+        for (String brokerName : tables.groupsOf(cluster)) {
+            tables.topicQueueTable.entriesOf(brokerName).forEach(entry -> topics.add(entry.topic()));
         }
         return List.copyOf(topics);
     }
@@ -58,27 +54,11 @@ final class TableQueries {
         return new SystemTopics(List.copyOf(names), brokerAddr);
     }
 
-    static List<String> unit(RouteTables tables, RouteOrder order) {
-        return withSysFlag(tables, order, flag -> (flag & UNIT) != 0);
-    }
-
-    static List<String> unitSub(RouteTables tables, RouteOrder order) {
-        return withSysFlag(tables, order, flag -> (flag & UNIT_SUB) != 0);
-    }
-
-    static List<String> unitSubUnUnit(RouteTables tables, RouteOrder order) {
-        return withSysFlag(tables, order, flag -> (flag & (UNIT | UNIT_SUB)) == UNIT_SUB);
-    }
-
-    /**
-     * Returns the topics whose system flag passes the test. If brokers registered different flags for a topic, the flag
-     * of the first broker in its route is tested.
-     */
-    private static List<String> withSysFlag(RouteTables tables, RouteOrder order, IntPredicate flag) {
+    static List<String> withSysFlag(RouteTables tables, IntPredicate flag, RouteOrder order) {
         List<String> topics = new ArrayList<>();
-        for (TopicEntry row : tables.topicQueueTable.rows()) {
-            if (flag.test(first(row.queues(), order).declared().topicSysFlag())) {
-                topics.add(row.topic());
+        for (TopicEntry entry : tables.topicQueueTable.entries()) {
+            if (flag.test(first(entry.queues(), order).declared().topicSysFlag())) {
+                topics.add(entry.topic());
             }
         }
         return List.copyOf(topics);
@@ -95,10 +75,10 @@ final class TableQueries {
             states.put(state, 0);
         }
         long oldest = Long.MAX_VALUE;
-        for (BrokerLiveInfo row : tables.brokerLiveTable.values()) {
-            states.merge(row.state(), 1, Integer::sum);
-            if (!row.isRestored()) {
-                oldest = Math.min(oldest, row.lastSeen());
+        for (BrokerLiveInfo live : tables.brokerLiveTable.values()) {
+            states.merge(live.state(), 1, Integer::sum);
+            if (!live.isRestored()) {
+                oldest = Math.min(oldest, live.lastSeen());
             }
         }
         return new RouteTableStats(
@@ -111,20 +91,41 @@ final class TableQueries {
 
     static RouteSnapshot snapshot(RouteTables tables) {
         List<RouteSnapshot.Member> members = new ArrayList<>(tables.brokerLiveTable.size());
-        tables.brokerLiveTable.forEach((key, row) ->
-                members.add(RouteSnapshot.Member.of(row, tables.filterServerTable.getOrDefault(key, List.of()))));
+        tables.brokerLiveTable.forEach((key, live) ->
+                members.add(RouteSnapshot.Member.of(live, tables.filterServerTable.getOrDefault(key, List.of()))));
         List<RouteSnapshot.Topic> topics = new ArrayList<>(tables.topicQueueTable.size());
-        tables.topicQueueTable.rows().forEach(row -> topics.add(new RouteSnapshot.Topic(row.topic(), row.queues())));
+        tables.topicQueueTable
+                .entries()
+                .forEach(entry -> topics.add(new RouteSnapshot.Topic(entry.topic(), entry.queues())));
         List<TopicQueueMappingInfo> mappings = new ArrayList<>();
         tables.topicQueueMappingInfoTable.values().forEach(byName -> mappings.addAll(byName.values()));
         return new RouteSnapshot(tables.version, members, topics, mappings);
     }
 
-    static ClusterInfo clusterInfo(RouteTables tables) {
+    static RouteListing listing(RouteTables tables, long since) {
+        List<TopicState> topics = new ArrayList<>();
+        if (tables.version != since) {
+            for (TopicEntry entry : tables.topicQueueTable.entries()) {
+                if (entry.version() > since) {
+                    topics.add(entry.state());
+                }
+            }
+        }
+        return new RouteListing(
+                tables.version,
+                List.copyOf(tables.brokerLiveTable.values()),
+                clusterInfo(tables.brokerAddrTable, tables.clusterAddrTable),
+                tables.stickyDrains,
+                topics,
+                tables.topicQueueTable.size());
+    }
+
+    static ClusterInfo clusterInfo(
+            Map<String, BrokerGroupEntry> brokerAddrTable, Map<String, SortedSet<String>> clusterAddrTable) {
         SortedMap<String, BrokerData> groups = new TreeMap<>();
-        tables.brokerAddrTable.forEach((name, group) -> groups.put(name, group.data()));
+        brokerAddrTable.forEach((name, group) -> groups.put(name, group.data()));
         SortedMap<String, SortedSet<String>> clusters = new TreeMap<>();
-        tables.clusterAddrTable.forEach(
+        clusterAddrTable.forEach(
                 (cluster, names) -> clusters.put(cluster, Collections.unmodifiableSortedSet(new TreeSet<>(names))));
         return new ClusterInfo(Collections.unmodifiableSortedMap(groups), Collections.unmodifiableSortedMap(clusters));
     }

@@ -1,21 +1,19 @@
 package io.namesrv.core.route;
 
 import io.namesrv.core.data.TopicQueueEntry;
-import java.lang.invoke.VarHandle;
+import io.namesrv.core.data.TopicState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A topic in {@code topicQueueTable} with its queues. The entry is mutable, but its queue list is immutable.
- *
- * <p>Safe for optimistic reads: a transaction sets the version before it changes the queues or mappings of the topic,
- * and the reader checks the version last. Fences order these accesses.
+ * The fields are volatile for {@link RouteInfoManager#tryLayout}.
  */
 final class TopicEntry {
     private final String topic;
     private final int hash;
-    private List<TopicQueueEntry> queues = List.of();
-    private long version;
+    private volatile List<TopicQueueEntry> queues = List.of();
+    private volatile long version;
 
     /**
      * Creates an entry without queues.
@@ -54,20 +52,16 @@ final class TopicEntry {
     }
 
     void set(List<TopicQueueEntry> newQueues, long atVersion) {
-        bumpVersion(atVersion);
+        version = atVersion; // first, see RouteInfoManager.tryLayout
         queues = newQueues;
     }
 
     void bumpVersion(long atVersion) {
         version = atVersion;
-        VarHandle.releaseFence();
     }
 
-    /** Returns whether the data of this topic that the caller has just read is not newer than this version. */
-    boolean isUnchangedSince(long tablesVersion) {
-        VarHandle.acquireFence();
-        long current = version; // 0 while the entry is being created
-        return current > 0 && current <= tablesVersion;
+    TopicState state() {
+        return new TopicState(topic, queues, version);
     }
 
     /** Returns the queues of the topic on a broker group, or null if the group does not have the topic. */

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * all topics and one set for each of its brokers. For example, with 100,000 topics that each exist on 16 brokers, the
  * sets of the brokers have 1.6 million entries in total.
  *
- * <p>Not thread-safe, but {@code get} is safe for optimistic reads: during a change, it can miss an entry or return a
- * removed entry. The iterator does not support removal.
+ * <p>Not thread-safe, but {@link RouteInfoManager#tryLayout} may call {@code get} during a change. The iterator does not
+ * support removal.
  */
 final class TopicHashSet extends AbstractCollection<TopicEntry> {
     private static final int MIN_CAPACITY = 8;
@@ -67,24 +67,20 @@ final class TopicHashSet extends AbstractCollection<TopicEntry> {
      */
     @Nullable
     TopicEntry get(String topic, int hash) {
-        @Nullable TopicEntry[] current = slots; // read once, because of optimistic reads
+        @Nullable TopicEntry[] current = slots; // read once, because a writer can replace it
         int index = hash & (current.length - 1);
-        TopicEntry row = current[index];
-        while (row != null && !row.matches(topic, hash)) {
+        TopicEntry entry = current[index];
+        while (entry != null && !entry.matches(topic, hash)) {
             index = (index + 1) & (current.length - 1);
-            row = current[index];
+            entry = current[index];
         }
-        return row;
-    }
-
-    boolean containsTopic(String topic) {
-        return get(topic) != null;
+        return entry;
     }
 
     /** Adds an entry. The set must not contain the topic yet. */
     @Override
-    public boolean add(TopicEntry row) {
-        slots[freeSlot(row)] = row;
+    public boolean add(TopicEntry entry) {
+        slots[freeSlot(entry)] = entry;
         size++;
         if (size * 3L > slots.length * 2L) {
             rehash(slots.length * 2);
@@ -93,9 +89,9 @@ final class TopicHashSet extends AbstractCollection<TopicEntry> {
     }
 
     /** Removes an entry. Returns false if the set does not contain it. */
-    boolean remove(TopicEntry row) {
-        int index = row.hash() & (slots.length - 1);
-        while (slots[index] != row) {
+    boolean remove(TopicEntry entry) {
+        int index = entry.hash() & (slots.length - 1);
+        while (slots[index] != entry) {
             if (slots[index] == null) {
                 return false;
             }
@@ -115,24 +111,24 @@ final class TopicHashSet extends AbstractCollection<TopicEntry> {
         slots[hole] = null;
         while (true) {
             index = (index + 1) & (slots.length - 1);
-            TopicEntry row = slots[index];
-            if (row == null) {
+            TopicEntry entry = slots[index];
+            if (entry == null) {
                 return;
             }
-            int preferredSlot = row.hash() & (slots.length - 1);
+            int preferredSlot = entry.hash() & (slots.length - 1);
             boolean reachable = hole <= index
                     ? hole < preferredSlot && preferredSlot <= index
                     : hole < preferredSlot || preferredSlot <= index;
             if (!reachable) {
-                slots[hole] = row;
+                slots[hole] = entry;
                 slots[index] = null;
                 hole = index;
             }
         }
     }
 
-    private int freeSlot(TopicEntry row) {
-        int index = row.hash() & (slots.length - 1);
+    private int freeSlot(TopicEntry entry) {
+        int index = entry.hash() & (slots.length - 1);
         while (slots[index] != null) {
             index = (index + 1) & (slots.length - 1);
         }
@@ -142,9 +138,9 @@ final class TopicHashSet extends AbstractCollection<TopicEntry> {
     private void rehash(int length) {
         @Nullable TopicEntry[] oldSlots = slots;
         slots = new @Nullable TopicEntry[length];
-        for (TopicEntry row : oldSlots) {
-            if (row != null) {
-                slots[freeSlot(row)] = row;
+        for (TopicEntry entry : oldSlots) {
+            if (entry != null) {
+                slots[freeSlot(entry)] = entry;
             }
         }
     }
@@ -183,12 +179,12 @@ final class TopicHashSet extends AbstractCollection<TopicEntry> {
                 if (!hasNext()) {
                     throw new NoSuchElementException();
                 }
-                TopicEntry row = slots[next];
+                TopicEntry entry = slots[next];
                 next = nextOccupied(next + 1);
-                if (row == null) {
+                if (entry == null) {
                     throw new IllegalStateException("set was modified during iteration");
                 }
-                return row;
+                return entry;
             }
         };
     }

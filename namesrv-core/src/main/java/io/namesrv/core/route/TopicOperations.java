@@ -8,7 +8,6 @@ import io.namesrv.core.data.RegisterTopicResult.Done;
 import io.namesrv.core.data.RegisterTopicResult.LimitReached;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Cause;
-import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.data.WritePermResult;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Changes single topics and write permissions on behalf of operators and brokers. */
@@ -28,11 +28,11 @@ final class TopicOperations {
     static WritePermResult changePerm(
             RouteTables tables,
             String brokerName,
-            UnaryOperator<TopicQueueEntry> mark,
+            UnaryOperator<TopicQueueEntry> change,
             Cause cause,
             ConnectionId connection) {
         RouteTransaction transaction = new RouteTransaction(tables);
-        int topics = changePerm(tables, transaction, brokerName, mark);
+        int topics = changePerm(tables, transaction, brokerName, change);
         tables.restoredPermOverrides.remove(brokerName);
         return new WritePermResult(topics, transaction.commit(cause, Optional.of(connection)));
     }
@@ -43,42 +43,36 @@ final class TopicOperations {
     }
 
     private static int changePerm(
-            RouteTables tables, RouteTransaction transaction, String brokerName, UnaryOperator<TopicQueueEntry> mark) {
-        List<TopicEntry> rows = tables.topicQueueTable.rowsOf(brokerName);
+            RouteTables tables,
+            RouteTransaction transaction,
+            String brokerName,
+            UnaryOperator<TopicQueueEntry> change) {
+        List<TopicEntry> entries = tables.topicQueueTable.entriesOf(brokerName);
         BrokerTopics.Finder finder = new BrokerTopics.Finder(brokerName);
-        for (TopicEntry row : rows) {
-            TopicQueueEntry current = finder.in(row);
+        for (TopicEntry entry : entries) {
+            TopicQueueEntry current = finder.in(entry);
             if (current != null) {
-                transaction.putQueue(row, current, mark.apply(current));
+                transaction.putQueue(entry, current, change.apply(current));
             }
         }
-        return rows.size();
+        return entries.size();
     }
 
-    /**
-     * Replaces the set of brokers whose write permission is withheld. The brokers need not be registered. When a broker
-     * is no longer in the set, its topics get back the permission that the broker registered.
-     *
-     * @param brokerNames an immutable set
-     */
-    static RouteChange withholdWrite(RouteTables tables, Set<String> brokerNames) {
+    /** See {@link RouteInfoManager#setStickyDrainsPerm}. The set must be immutable. */
+    static RouteChange setStickyDrains(RouteTables tables, Set<String> brokerNames) {
         RouteTransaction transaction = new RouteTransaction(tables);
-        SortedSet<String> restoredBrokers = new TreeSet<>(tables.writeWithheld);
-        restoredBrokers.removeIf(brokerNames::contains);
-        transaction.withholdWrite(brokerNames);
-        restoredBrokers.forEach(brokerName -> resetPerm(tables, transaction, brokerName));
+        SortedSet<String> ended = new TreeSet<>(tables.stickyDrains);
+        ended.removeIf(brokerNames::contains);
+        transaction.setStickyDrains(brokerNames);
+        ended.forEach(brokerName -> resetPerm(tables, transaction, brokerName));
         return transaction.commit(Cause.KV_CHANGED, Optional.empty());
     }
 
-    /** Removes a topic with its mappings from all brokers, or only from the brokers of one cluster (code 216). */
-    static RouteChange delete(RouteTables tables, String topic, Optional<String> cluster, ConnectionId connection) {
+    /** Removes a topic with its mappings from the broker groups whose names match a filter (code 216). */
+    static RouteChange delete(RouteTables tables, String topic, Predicate<String> groups, ConnectionId connection) {
         RouteTransaction transaction = new RouteTransaction(tables);
         for (String brokerName : brokersOf(tables, topic)) {
-            boolean inCluster = cluster.isEmpty()
-                    || tables.group(brokerName)
-                            .filter(group -> group.cluster().equals(cluster.get()))
-                            .isPresent();
-            if (inCluster) {
+            if (groups.test(brokerName)) {
                 transaction.removeTopic(topic, brokerName);
             }
         }
@@ -87,18 +81,14 @@ final class TopicOperations {
 
     private static SortedSet<String> brokersOf(RouteTables tables, String topic) {
         SortedSet<String> names = new TreeSet<>();
-        TopicEntry row = tables.topicQueueTable.get(topic);
-        if (row != null) {
-            row.queues().forEach(queue -> names.add(queue.brokerName()));
+        TopicEntry entry = tables.topicQueueTable.get(topic);
+        if (entry != null) {
+            entry.queues().forEach(queue -> names.add(queue.brokerName()));
         }
         names.addAll(tables.mappings(topic).keySet());
         return names;
     }
 
-    /**
-     * Increases the version of topics whose order configuration has changed. The order configuration is part of the
-     * route response, although it is stored in the key/value configuration.
-     */
     static RouteChange orderConfigChanged(RouteTables tables, Collection<String> topics) {
         RouteTransaction transaction = new RouteTransaction(tables);
         topics.forEach(transaction::orderConfigChanged);
@@ -107,16 +97,12 @@ final class TopicOperations {
 
     /** Registers the queues of a topic (code 217). Changes nothing if one of the brokers is unknown. */
     static RegisterTopicResult register(
-            RouteTables tables,
-            RouteTableLimits limits,
-            String topic,
-            List<QueueData> queues,
-            ConnectionId connection) {
+            RouteTables tables, String topic, List<QueueData> queues, ConnectionId connection) {
         RouteTransaction transaction = new RouteTransaction(tables);
         boolean allRegistered =
                 queues.stream().allMatch(queue -> tables.brokerAddrTable.containsKey(queue.brokerName()));
         if (allRegistered && !queues.isEmpty()) {
-            Optional<LimitExceeded> exceeded = new RouteTableQuota(tables, limits).checkNewQueues(topic, queues);
+            Optional<LimitExceeded> exceeded = tables.quota.checkNewQueues(topic, queues);
             if (exceeded.isPresent()) {
                 return new LimitReached(exceeded.get());
             }

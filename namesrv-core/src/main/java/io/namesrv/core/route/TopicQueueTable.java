@@ -18,30 +18,30 @@ import org.jspecify.annotations.Nullable;
  * Only {@link RouteTransaction} changes this table.
  */
 final class TopicQueueTable {
-    private final TopicHashSet rows = new TopicHashSet();
+    private final TopicHashSet entries = new TopicHashSet();
     final Map<String, BrokerTopics> byBroker = new HashMap<>();
     private final QueueListCache queueLists = new QueueListCache();
     private long additions;
     private int restored;
     private long bytes;
 
-    /** Returns the entry of a topic, or null if no broker has it. For optimistic reads, see {@link TopicHashSet}. */
+    /** Returns the entry of a topic, or null if no broker has it. */
     @Nullable
     TopicEntry get(String topic) {
-        return rows.get(topic);
+        return entries.get(topic);
     }
 
     boolean contains(String topic) {
-        return rows.containsTopic(topic);
+        return get(topic) != null;
     }
 
     int size() {
-        return rows.size();
+        return entries.size();
     }
 
     /** Returns a view of all topics. The table must not change during an iteration. */
-    Collection<TopicEntry> rows() {
-        return Collections.unmodifiableCollection(rows);
+    Collection<TopicEntry> entries() {
+        return Collections.unmodifiableCollection(entries);
     }
 
     /** Returns the topics of a broker group, or null if it has none. */
@@ -53,13 +53,13 @@ final class TopicQueueTable {
     /** Returns the number of topics of a broker group. */
     int topicCount(String brokerName) {
         BrokerTopics topics = byBroker.get(brokerName);
-        return topics == null ? 0 : topics.rows().size();
+        return topics == null ? 0 : topics.entries().size();
     }
 
     /** Returns a copy of the topics of a broker group, so that the table may change during an iteration. */
-    List<TopicEntry> rowsOf(String brokerName) {
+    List<TopicEntry> entriesOf(String brokerName) {
         BrokerTopics topics = byBroker.get(brokerName);
-        return topics == null ? List.of() : new ArrayList<>(topics.rows());
+        return topics == null ? List.of() : new ArrayList<>(topics.entries());
     }
 
     /** Returns how many times a new topic has been added. */
@@ -89,14 +89,14 @@ final class TopicQueueTable {
 
     /** Does the same as {@link #getOrAdd(String)}, but uses the hash that the caller has already calculated. */
     TopicEntry getOrAdd(String topic, int hash) {
-        TopicEntry row = rows.get(topic, hash);
-        if (row == null) {
-            row = new TopicEntry(topic, hash);
-            rows.add(row);
+        TopicEntry entry = entries.get(topic, hash);
+        if (entry == null) {
+            entry = new TopicEntry(topic, hash);
+            entries.add(entry);
             additions++;
             bytes += RouteTableSizeEstimator.ofTopic(topic);
         }
-        return row;
+        return entry;
     }
 
     /**
@@ -105,38 +105,38 @@ final class TopicQueueTable {
      * @param before the current queues on that group; null if there are none
      * @return the entry in the table; equal to {@code after}, but possibly shared with other topics
      */
-    TopicQueueEntry put(TopicEntry row, @Nullable TopicQueueEntry before, TopicQueueEntry after, long version) {
+    TopicQueueEntry put(TopicEntry entry, @Nullable TopicQueueEntry before, TopicQueueEntry after, long version) {
         BrokerTopics topics = byBroker.computeIfAbsent(after.brokerName(), name -> new BrokerTopics());
         int previousDifferent = topics.differentQueues();
         TopicQueueEntry shared = topics.intern(after);
         restored += shared.restored() ? 1 : 0;
         if (before == null) {
-            topics.rows().add(row);
+            topics.entries().add(entry);
             bytes += RouteTableSizeEstimator.QUEUE;
         } else {
             topics.release(before);
             restored -= before.restored() ? 1 : 0;
         }
         bytes += RouteTableSizeEstimator.DIFFERENT_QUEUE * (topics.differentQueues() - previousDifferent);
-        row.set(queueLists.transition(row.queues(), before, shared), version);
+        entry.set(queueLists.transition(entry.queues(), before, shared), version);
         return shared;
     }
 
     /** Removes the queues of a topic on a broker group, and the topic if these are its last queues. */
-    void remove(TopicEntry row, TopicQueueEntry removed, long version) {
+    void remove(TopicEntry entry, TopicQueueEntry removed, long version) {
         BrokerTopics topics = byBroker.get(removed.brokerName());
-        if (topics == null || !topics.rows().remove(row)) {
+        if (topics == null || !topics.entries().remove(entry)) {
             throw new IllegalStateException("topic index of the broker lacks the topic of these queues: " + removed);
         }
         int previousDifferent = topics.differentQueues();
         topics.release(removed);
         bytes += RouteTableSizeEstimator.DIFFERENT_QUEUE * (topics.differentQueues() - previousDifferent);
-        if (topics.rows().isEmpty()) {
+        if (topics.entries().isEmpty()) {
             byBroker.remove(removed.brokerName());
         }
         restored -= removed.restored() ? 1 : 0;
         bytes -= RouteTableSizeEstimator.QUEUE;
-        setRemaining(row, queueLists.transition(row.queues(), removed, null), version);
+        setRemaining(entry, queueLists.transition(entry.queues(), removed, null), version);
     }
 
     /**
@@ -149,8 +149,8 @@ final class TopicQueueTable {
         for (String brokerName : brokerNames) {
             BrokerTopics topics = byBroker.remove(brokerName);
             if (topics != null) {
-                indexes.add(topics.rows());
-                rowCount += topics.rows().size();
+                indexes.add(topics.entries());
+                rowCount += topics.entries().size();
                 bytes -= RouteTableSizeEstimator.DIFFERENT_QUEUE * topics.differentQueues();
             }
         }
@@ -160,10 +160,10 @@ final class TopicQueueTable {
         bytes -= RouteTableSizeEstimator.QUEUE * rowCount;
         Removal removal = new Removal(brokerNames, version);
         // If the groups share topics, their indexes together can be much larger than the table.
-        for (TopicHashSet candidates : rowCount > rows.size() ? List.of(rows) : indexes) {
-            for (TopicEntry row : candidates.copySlots()) {
-                if (row != null) {
-                    removal.apply(row);
+        for (TopicHashSet candidates : rowCount > entries.size() ? List.of(entries) : indexes) {
+            for (TopicEntry entry : candidates.copySlots()) {
+                if (entry != null) {
+                    removal.apply(entry);
                 }
             }
         }
@@ -171,11 +171,11 @@ final class TopicQueueTable {
                 Collections.unmodifiableList(removal.topics), Collections.unmodifiableList(removal.queues), rowCount));
     }
 
-    private void setRemaining(TopicEntry row, List<TopicQueueEntry> remaining, long version) {
-        row.set(remaining, version);
+    private void setRemaining(TopicEntry entry, List<TopicQueueEntry> remaining, long version) {
+        entry.set(remaining, version);
         if (remaining.isEmpty()) {
-            rows.remove(row);
-            bytes -= RouteTableSizeEstimator.ofTopic(row.topic());
+            entries.remove(entry);
+            bytes -= RouteTableSizeEstimator.ofTopic(entry.topic());
         }
     }
 
@@ -191,13 +191,13 @@ final class TopicQueueTable {
             this.version = version;
         }
 
-        void apply(TopicEntry row) {
-            QueueListSplitter.Split split = splitter.split(row.queues());
+        void apply(TopicEntry entry) {
+            QueueListSplitter.Split split = splitter.split(entry.queues());
             if (!split.removed().isEmpty()) {
-                topics.add(row.topic());
+                topics.add(entry.topic());
                 queues.add(split.removed());
                 restored -= split.restored();
-                setRemaining(row, split.remaining(), version);
+                setRemaining(entry, split.remaining(), version);
             }
         }
     }

@@ -5,10 +5,12 @@ import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteLayout;
+import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.VersionedRoute;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,78 +25,54 @@ import java.util.Optional;
 final class TopicRouteQuery {
     private TopicRouteQuery() {}
 
-    static RouteLayout layout(RouteTables tables, String topic) {
-        TopicEntry row = tables.topicQueueTable.get(topic);
-        return layout(tables, topic, row == null ? List.of() : row.queues(), tables.groupsVersion);
-    }
-
-    private static RouteLayout layout(
-            RouteTables tables, String topic, List<TopicQueueEntry> queues, long groupsVersion) {
-        boolean forReplication = topic.startsWith(TopicRouteData.SYNC_BROKER_MEMBER_PREFIX);
-        return new RouteLayout(queues, tables.mappings(topic), forReplication, groupsVersion);
-    }
-
     /**
-     * Returns the layout that a topic had after a completed transaction. Returns an empty result if the topic was not
-     * found, or if a later transaction has begun to change it. Safe for optimistic reads.
+     * Returns the route for a layout, or an empty result if one of its groups has changed since the layout was read.
+     * Reads only immutable entries, and therefore needs no lock.
      */
-    static Optional<RouteLayout> layoutAt(RouteTables tables, String topic, long version, long groupsVersion) {
-        TopicEntry row = tables.topicQueueTable.get(topic);
-        if (row == null) {
-            return Optional.empty();
-        }
-        RouteLayout layout = layout(tables, topic, row.queues(), groupsVersion);
-        return row.isUnchangedSince(version) ? Optional.of(layout) : Optional.empty();
-    }
-
-    static VersionedRoute build(RouteTables tables, RouteLayout layout, long version, boolean supportActingMaster) {
-        boolean forReplication = layout.forReplication();
-        boolean substitute = supportActingMaster && !forReplication;
-        List<QueueData> queueDatas = new ArrayList<>(layout.queues().size());
-        List<BrokerData> brokerDatas = new ArrayList<>(layout.queues().size());
+    static Optional<VersionedRoute> build(
+            Map<String, BrokerGroupEntry> brokerAddrTable,
+            RouteLayout layout,
+            long version,
+            boolean supportActingMaster,
+            RouteOrder order) {
+        List<TopicQueueEntry> queues = new ArrayList<>(layout.queues());
+        queues.sort(Comparator.comparing(TopicQueueEntry::brokerName, order.inRoute(queues.size())));
+        List<QueueData> queueDatas = new ArrayList<>(queues.size());
+        List<BrokerData> brokerDatas = new ArrayList<>(queues.size());
         Map<String, List<String>> filterServers = new HashMap<>();
         Map<String, Long> actingMasterIds = new HashMap<>();
-        for (TopicQueueEntry queue : layout.queues()) {
-            BrokerGroupEntry group = tables.brokerAddrTable.get(queue.brokerName());
-            if (group == null) {
+        for (TopicQueueEntry queue : queues) {
+            BrokerGroupEntry group = brokerAddrTable.get(queue.brokerName());
+            if (group == null || group.version() > layout.groupsVersion()) {
+                return Optional.empty();
+            }
+            BrokerData data = (layout.forReplication() ? group.available() : group.visible()).orElse(null);
+            if (data == null) {
                 continue;
             }
-            Optional<BrokerData> visible = forReplication ? tables.availableGroup(queue.brokerName()) : group.visible();
-            if (visible.isEmpty()) {
-                continue;
-            }
-            BrokerData data = visible.get();
             boolean masterAway = data.enableActingMaster() && !data.hasMaster();
-            queueDatas.add(toQueueData(queue, masterAway || tables.writeWithheld.contains(queue.brokerName())));
-            if (substitute && masterAway && data.minBrokerId() > MasterAddress.ID) {
+            boolean readOnly = masterAway || group.stickyDrain();
+            queueDatas.add(queue.declared().withPerm(readOnly ? PermName.withoutWrite(queue.perm()) : queue.perm()));
+            if (masterAway
+                    && supportActingMaster
+                    && !layout.forReplication()
+                    && data.minBrokerId() > MasterAddress.ID) {
                 actingMasterIds.put(data.brokerName(), data.minBrokerId());
                 data = data.withMinimumAsMaster();
             }
             brokerDatas.add(data);
-            addFilterServers(tables, data, filterServers);
-        }
-        if (queueDatas.isEmpty()) {
-            return new VersionedRoute(version, layout, Optional.empty(), Map.of());
+            for (Map.Entry<String, List<String>> member : group.filterServers().entrySet()) {
+                if (data.brokerAddrs().containsValue(member.getKey())) {
+                    filterServers.put(member.getKey(), member.getValue());
+                }
+            }
         }
         TopicRouteData route = new TopicRouteData(
                 List.copyOf(queueDatas), List.copyOf(brokerDatas), Map.copyOf(filterServers), layout.mappings());
-        return new VersionedRoute(version, layout, Optional.of(route), Map.copyOf(actingMasterIds));
-    }
-
-    private static QueueData toQueueData(TopicQueueEntry queue, boolean withheld) {
-        int perm = withheld ? PermName.withoutWrite(queue.perm()) : queue.perm();
-        return queue.declared().withPerm(perm);
-    }
-
-    private static void addFilterServers(RouteTables tables, BrokerData group, Map<String, List<String>> result) {
-        if (tables.filterServerTable.isEmpty()) {
-            return;
-        }
-        for (String addr : group.brokerAddrs().values()) {
-            List<String> filterServers = tables.filterServerTable.get(new BrokerKey(group.brokerName(), addr));
-            if (filterServers != null) {
-                result.put(addr, filterServers);
-            }
-        }
+        return Optional.of(new VersionedRoute(
+                version,
+                layout,
+                queueDatas.isEmpty() ? Optional.empty() : Optional.of(route),
+                Map.copyOf(actingMasterIds)));
     }
 }

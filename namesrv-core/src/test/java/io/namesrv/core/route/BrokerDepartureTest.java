@@ -26,7 +26,6 @@ import io.namesrv.core.data.BrokerRemovalResult;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Cause;
-import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.route.SampleBrokers.QueryResults;
 import io.namesrv.core.route.SampleBrokers.TestTables;
@@ -288,13 +287,13 @@ class BrokerDepartureTest {
         BrokerLiveInfo neverExpires =
                 liveRow(master().timeoutMillis(Long.MAX_VALUE).build(), 1_000);
 
-        assertThat(EvictionPolicy.expired(seenBeforeTheWrap, at(Long.MIN_VALUE + 6_999)))
+        assertThat(BrokerRemoval.isExpired(seenBeforeTheWrap, at(Long.MIN_VALUE + 6_999)))
                 .isFalse();
-        assertThat(EvictionPolicy.expired(seenBeforeTheWrap, at(Long.MIN_VALUE + 7_000)))
+        assertThat(BrokerRemoval.isExpired(seenBeforeTheWrap, at(Long.MIN_VALUE + 7_000)))
                 .isTrue();
-        assertThat(EvictionPolicy.expired(neverExpires, at(1_000_000))).isFalse();
+        assertThat(BrokerRemoval.isExpired(neverExpires, at(1_000_000))).isFalse();
         PauseAwareClock.Reading longAfterPause = new PauseAwareClock.Reading(1_000_000, 1, 1_000, 6_000);
-        assertThat(EvictionPolicy.expired(neverExpires, longAfterPause)).isFalse();
+        assertThat(BrokerRemoval.isExpired(neverExpires, longAfterPause)).isFalse();
     }
 
     private static PauseAwareClock.Reading at(long now) {
@@ -329,12 +328,12 @@ class BrokerDepartureTest {
 
     @Test
     void removed_brokers_leave_no_connection_in_the_index() {
-        RouteTables tables = new RouteTables(RouteTableLimits.NONE);
+        RouteTables tables = new RouteInfoManager(() -> 0).tables;
         for (long number = 1; number <= 3; number++) {
             SampleBrokers.register(tables, master().build(), new ConnectionId(number));
         }
 
-        BrokerRemoval.apply(
+        BrokerRemoval.remove(
                 tables, tables.brokersOn(Set.of(new ConnectionId(3))), Cause.CONNECTION_CLOSED, Optional.empty());
 
         assertThat(tables.brokersOfConnection).isEmpty();

@@ -67,7 +67,7 @@ class EvictionStatesTest {
         tables.register(master());
         tables.ticker.advance(TIMEOUT);
 
-        Optional<ScanResult> result = tables.routes.scanUnless(1, count -> {
+        Optional<ScanResult> result = tables.routes.scanNotActiveBroker(1, count -> {
             tables.ticker.advance(1);
             return count.expired() > 0;
         });

@@ -33,7 +33,6 @@ import io.namesrv.core.data.RegisterBrokerResult.StaleStateVersion;
 import io.namesrv.core.data.Registration.TopicTable;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
-import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.route.SampleBrokers.QueryResults;
 import io.namesrv.core.route.SampleBrokers.TestTables;
@@ -424,7 +423,7 @@ class RegisterBrokerOperationTest {
     }
 
     private static RouteTables withProvisionalMaster() {
-        RouteTables tables = new RouteTables(RouteTableLimits.NONE);
+        RouteTables tables = new RouteInfoManager(() -> 0).tables;
         SampleBrokers.register(tables, master().version(stateVersion(2)).build(), CONNECTION);
         tables.brokerLiveTable.replaceAll((key, row) -> provisional(row));
         return tables;

@@ -27,7 +27,6 @@ import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
-import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.route.SampleBrokers.TestTables;
@@ -564,10 +563,10 @@ class RegistrationTopicWriterTest {
 
     @Test
     void topics_that_change_after_the_comparison_are_overwritten() {
-        RouteTables tables = new RouteTables(RouteTableLimits.NONE);
+        RouteTables tables = new RouteInfoManager(() -> 0).tables;
         SampleBrokers.register(tables, master().build(), CONNECTION);
         Registration registration = master().version(NEXT_VERSION).build();
-        RegistrationTopicWriter compared = new RegistrationTopicWriter(registration).compare(tables);
+        RegistrationTopicWriter compared = new RegistrationTopicWriter(tables, registration).compare();
         SampleBrokers.register(
                 tables,
                 master().version(new DataVersion(0, 9, 9))
@@ -577,7 +576,7 @@ class RegistrationTopicWriterTest {
 
         SampleBrokers.register(tables, registration, CONNECTION, compared);
 
-        assertThat(tables.topicQueueTable.rows())
+        assertThat(tables.topicQueueTable.entries())
                 .allSatisfy(row -> assertThat(row.queues())
                         .extracting(queue -> queue.declared().readQueueNums())
                         .containsExactly(row.topic().equals("orders") ? 4 : 8));

@@ -106,25 +106,25 @@ class RouteConcurrencyTest {
     }
 
     @Test
-    void fault_08_last_of_register_and_unregister_on_a_connection_wins() throws Exception {
+    void members_that_join_and_leave_one_group_concurrently_do_not_overwrite_each_other() throws Exception {
         TestTables tables = new TestTables();
-        List<Callable<?>> connections = new ArrayList<>();
+        List<Callable<?>> members = new ArrayList<>();
         for (int number = 0; number < BROKERS; number++) {
-            int n = number;
-            ConnectionId connection = new ConnectionId(100 + n);
-            connections.add(() -> {
-                for (int round = 0; round < 200; round++) {
-                    tables.routes.unregisterBroker(CLUSTER, "broker-" + n, addr(n), connection);
-                    tables.register(broker(n), connection);
-                    assertThat(tables.members("broker-" + n)).isEqualTo(addrs(0, addr(n)));
-                    tables.routes.unregisterBroker(CLUSTER, "broker-" + n, addr(n), connection);
-                    assertThat(tables.members("broker-" + n)).isEmpty();
+            long id = number;
+            String addr = addr(number);
+            ConnectionId connection = new ConnectionId(100 + id);
+            members.add(() -> {
+                for (int round = 0; round < 500; round++) {
+                    tables.register(master().id(id).addr(addr), connection);
+                    assertThat(tables.members(BROKER)).containsEntry(id, addr);
+                    tables.routes.unregisterBroker(CLUSTER, BROKER, addr, connection);
+                    assertThat(tables.members(BROKER)).doesNotContainKey(id);
                 }
                 return true;
             });
         }
 
-        runConcurrently(connections);
+        runConcurrently(members);
 
         assertThat(tables.routes.sizes().brokers()).isZero();
         assertThat(tables.topics()).isEmpty();
@@ -169,7 +169,7 @@ class RouteConcurrencyTest {
 
         tables.routes.registerBroker(registration, OPERATOR, false, registration);
 
-        boolean accepted = tables.routes.tables.read(t -> CompletableFuture.supplyAsync(
+        boolean accepted = tables.routes.read(() -> CompletableFuture.supplyAsync(
                         () -> tables.routes
                                         .heartbeat(CLUSTER, MASTER_ADDR)
                                         .broker()

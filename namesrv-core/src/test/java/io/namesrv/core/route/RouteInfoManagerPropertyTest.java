@@ -182,7 +182,7 @@ class RouteInfoManagerPropertyTest {
             }
             if (operation instanceof Scan s) {
                 run(s.millisLater());
-                Optional<ScanResult> postponed = routes.scanUnless(1, count -> {
+                Optional<ScanResult> postponed = routes.scanNotActiveBroker(1, count -> {
                     assertThat(count.expired()).isEqualTo(model.countExpired(clock.millis()));
                     return true;
                 });

@@ -24,7 +24,7 @@ public final class RouteInvariants {
 
     /** Returns a description of each violation. */
     public static List<String> violations(RouteInfoManager routes) {
-        return routes.tables.read(RouteInvariants::violations);
+        return routes.read(() -> violations(routes.tables));
     }
 
     static List<String> violations(RouteTables tables) {
@@ -64,7 +64,7 @@ public final class RouteInvariants {
     }
 
     private void topicsMatchGroups() {
-        tables.topicQueueTable.rows().forEach(row -> {
+        tables.topicQueueTable.entries().forEach(row -> {
             String topic = row.topic();
             require(!topic.isEmpty(), "topic without a name", row.queues());
             require(!row.queues().isEmpty(), "topic without queues", topic);
@@ -138,7 +138,7 @@ public final class RouteInvariants {
         }
         Set<TopicQueueEntry> distinctQueues = new HashSet<>();
         int restored = 0;
-        for (TopicEntry row : tables.topicQueueTable.rows()) {
+        for (TopicEntry row : tables.topicQueueTable.entries()) {
             bytes += RouteTableSizeEstimator.ofTopic(row.topic())
                     + RouteTableSizeEstimator.QUEUE * row.queues().size();
             distinctQueues.addAll(row.queues());
@@ -169,7 +169,7 @@ public final class RouteInvariants {
 
         Map<String, Set<String>> topics = new HashMap<>();
         tables.topicQueueTable
-                .rows()
+                .entries()
                 .forEach(row -> row.queues()
                         .forEach(queue -> topics.computeIfAbsent(queue.brokerName(), name -> new HashSet<>())
                                 .add(row.topic())));
@@ -189,7 +189,7 @@ public final class RouteInvariants {
 
     private Set<String> topicsOf(String brokerName) {
         Set<String> topics = new HashSet<>();
-        tables.topicQueueTable.rowsOf(brokerName).forEach(row -> topics.add(row.topic()));
+        tables.topicQueueTable.entriesOf(brokerName).forEach(row -> topics.add(row.topic()));
         return topics;
     }
 }

@@ -16,7 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerState;
-import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import java.util.HashSet;
@@ -36,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests that {@link RouteInvariants} detects inconsistencies in each table, since other tests rely on it. */
 class RouteInvariantsTest {
     private static RouteTables consistentTables() {
-        RouteTables tables = new RouteTables(RouteTableLimits.NONE);
+        RouteTables tables = new RouteInfoManager(() -> 0).tables;
         SampleBrokers.register(
                 tables,
                 master().mappings(mapping("orders", BROKER, 1))
@@ -152,6 +151,6 @@ class RouteInvariantsTest {
     }
 
     private static BrokerGroupEntry groupEntry(BrokerData group) {
-        return new BrokerGroupEntry(group, Optional.of(group), 1);
+        return new BrokerGroupEntry(group, Optional.of(group), Optional.of(group), Map.of(), false, 1);
     }
 }

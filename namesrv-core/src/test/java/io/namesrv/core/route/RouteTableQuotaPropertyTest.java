@@ -38,7 +38,7 @@ class RouteTableQuotaPropertyTest {
             RouteInfoManager unlimited = new TestTables().routes;
             for (Register operation : operations) {
                 register(unlimited, operation);
-                int[] sizes = unlimited.tables.read(RouteTableQuotaPropertyTest::sizes);
+                int[] sizes = sizes(unlimited.tables);
                 Arrays.setAll(peaks, i -> Math.max(peaks[i], sizes[i]));
             }
 

@@ -122,13 +122,13 @@ final class SampleBrokers {
 
     /** Applies a registration to tables that have no lock. */
     static RegisterBrokerResult register(RouteTables tables, Registration registration, ConnectionId connection) {
-        return register(tables, registration, connection, new RegistrationTopicWriter(registration));
+        return register(tables, registration, connection, new RegistrationTopicWriter(tables, registration));
     }
 
     static RegisterBrokerResult register(
             RouteTables tables, Registration registration, ConnectionId connection, RegistrationTopicWriter topics) {
         return new RegisterBrokerOperation(tables, registration, connection, "", 0)
-                .apply(new RouteTableQuota(tables, RouteTableLimits.NONE), BrokerIdentityPolicy.LATEST, topics, false);
+                .apply(BrokerIdentityPolicy.LATEST, topics, false, null);
     }
 
     /** Builds a broker registration. */

@@ -74,8 +74,8 @@ class TopicHashSetTest {
             rows.add(row(name.toString()));
         }
         assertThat(hashCodes).hasSize(1);
-        assertThat(rows.containsTopic("Aa".repeat(17))).isTrue();
-        assertThat(rows.containsTopic("Aa".repeat(16))).isFalse();
+        assertThat(rows.get("Aa".repeat(17))).isNotNull();
+        assertThat(rows.get("Aa".repeat(16))).isNull();
 
         for (TopicEntry row : new ArrayList<>(rows)) {
             rows.remove(row);
@@ -114,8 +114,8 @@ class TopicHashSetTest {
         }
 
         assertThat(rows).hasSize(100);
-        assertThat(rows.containsTopic("topic-9900")).isTrue();
-        assertThat(rows.containsTopic("topic-9901")).isFalse();
+        assertThat(rows.get("topic-9900")).isNotNull();
+        assertThat(rows.get("topic-9901")).isNull();
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.namesrv.core.data.BrokerMemberGroup;
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.SystemTopics;
+import io.namesrv.core.data.TopicSysFlag;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Optional;
@@ -98,8 +99,10 @@ class TopicListQueriesTest {
 
         assertThat(tables.routes.unitTopics()).containsExactly("orders");
         assertThat(tables.routes.hasUnitSubTopicList()).isEmpty();
-        assertThat(tables.routes.unitTopics(RouteOrder.NAME)).isEmpty();
-        assertThat(tables.routes.hasUnitSubTopicList(RouteOrder.NAME)).containsExactly("orders");
+        assertThat(tables.routes.topicsWithSysFlag(TopicSysFlag::isUnit, RouteOrder.NAME))
+                .isEmpty();
+        assertThat(tables.routes.topicsWithSysFlag(TopicSysFlag::hasUnitSub, RouteOrder.NAME))
+                .containsExactly("orders");
     }
 
     @Test

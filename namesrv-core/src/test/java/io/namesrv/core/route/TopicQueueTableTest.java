@@ -34,7 +34,7 @@ class TopicQueueTableTest {
 
     private Set<Object> objects(boolean lists) {
         Set<Object> objects = Collections.newSetFromMap(new IdentityHashMap<>());
-        table.rows().forEach(row -> {
+        table.entries().forEach(row -> {
             if (lists) {
                 objects.add(row.queues());
             } else {
@@ -134,7 +134,7 @@ class TopicQueueTableTest {
                         .containsExactlyElementsOf(
                                 expected.subMap(topic + " ", topic + "!").values());
             }
-            List<TopicEntry> rows = new ArrayList<>(table.rows());
+            List<TopicEntry> rows = new ArrayList<>(table.entries());
             rows.forEach(row -> List.copyOf(row.queues()).forEach(queue -> table.remove(row, queue, 1)));
             assertThat(table.bytes()).isZero();
         }

@@ -128,7 +128,7 @@ public final class ResponseBodyEncoder {
         return JSON.toJSONBytes(TopicJson.toJson(version));
     }
 
-    static void appendGroup(StringBuilder json, BrokerData group, Dialect dialect) {
+    private static void appendGroup(StringBuilder json, BrokerData group, Dialect dialect) {
         String quote = dialect == Dialect.STANDARD ? "\"" : "";
         json.append("{\"brokerAddrs\":{");
         group.brokerAddrs().forEach((id, address) -> {
@@ -159,7 +159,7 @@ public final class ResponseBodyEncoder {
     }
 
     /** Appends a string in quotes. Leaves all escaping to the library. */
-    static void appendString(StringBuilder json, String text, Dialect dialect) {
+    private static void appendString(StringBuilder json, String text, Dialect dialect) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c < ' ' || c > '~' || c == '"' || c == '\\') {

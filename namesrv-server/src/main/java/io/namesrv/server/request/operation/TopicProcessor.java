@@ -5,6 +5,7 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RegisterTopicResult;
 import io.namesrv.core.data.RegisterTopicResult.Done;
 import io.namesrv.core.data.RegisterTopicResult.LimitReached;
+import io.namesrv.core.data.TopicSysFlag;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.LogRateLimiter;
@@ -18,13 +19,14 @@ import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.RequestHeaders.DeleteTopic;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
-import io.namesrv.server.protocol.VersionedBodyCache;
 import io.namesrv.server.request.access.NamesrvAccessControl;
+import io.namesrv.server.request.query.RouteResponseCache;
 import io.namesrv.server.request.registration.RegistrationBodyParser;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +42,7 @@ public final class TopicProcessor {
     private final RegistrationBodyParser bodyParser;
     private final RouteChangePublisher publisher;
     private final NamesrvAccessControl access;
-    private final VersionedBodyCache allTopics;
+    private final RouteResponseCache cache;
 
     public TopicProcessor(
             RouteInfoManager routes,
@@ -48,20 +50,21 @@ public final class TopicProcessor {
             NameValidator validator,
             RegistrationBodyParser bodyParser,
             RouteChangePublisher publisher,
-            NamesrvAccessControl access) {
+            NamesrvAccessControl access,
+            RouteResponseCache cache) {
         this.routes = routes;
         this.config = config;
         this.validator = validator;
         this.bodyParser = bodyParser;
         this.publisher = publisher;
         this.access = access;
-        this.allTopics = new VersionedBodyCache(routes, () -> ResponseBodyEncoder.topicList(routes.allTopicList()));
+        this.cache = cache;
     }
 
     public RemotingCommand getAllTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         requireEnabled(config.get(ConfigKeys.ENABLE_ALL_TOPIC_LIST));
-        return RemotingCommand.success(allTopics.get());
+        return RemotingCommand.success(cache.allTopicList());
     }
 
     public RemotingCommand getTopicsByCluster(Connection connection, RemotingCommand request)
@@ -72,17 +75,21 @@ public final class TopicProcessor {
 
     public RemotingCommand getUnitTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        return listTopics(() -> routes.unitTopics(config.get(ConfigKeys.ROUTE_ORDER)));
+        return listTopicsWithFlag(TopicSysFlag::isUnit);
     }
 
     public RemotingCommand getHasUnitSubTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        return listTopics(() -> routes.hasUnitSubTopicList(config.get(ConfigKeys.ROUTE_ORDER)));
+        return listTopicsWithFlag(TopicSysFlag::hasUnitSub);
     }
 
     public RemotingCommand getHasUnitSubUnUnitTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        return listTopics(() -> routes.hasUnitSubUnUnitTopicList(config.get(ConfigKeys.ROUTE_ORDER)));
+        return listTopicsWithFlag(TopicSysFlag::hasUnitSubUnUnit);
+    }
+
+    private RemotingCommand listTopicsWithFlag(IntPredicate test) throws RemotingCommandException {
+        return listTopics(() -> routes.topicsWithSysFlag(test, config.get(ConfigKeys.ROUTE_ORDER)));
     }
 
     private RemotingCommand listTopics(Supplier<List<String>> topics) throws RemotingCommandException {

@@ -1,6 +1,5 @@
 package io.namesrv.server.request.query;
 
-import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.remoting.protocol.RemotingCommand;
@@ -17,7 +16,6 @@ import java.util.function.Function;
  * A topic's route for the clients of one address view, with the data that is needed to build their responses.
  *
  * @param diffEnabled whether the server sends route versions to clients that support them
- * @param order the order of the broker groups in responses
  * @param epoch the {@linkplain RouteEpoch epoch} before the route was read
  * @param stored the route with the registered addresses of all zones
  * @param orderTopicConf the order configuration of the topic; empty if it has none. It is the same in all views and
@@ -27,7 +25,6 @@ record ClientRoute(
         String topic,
         AddressView view,
         boolean diffEnabled,
-        RouteOrder order,
         String epoch,
         VersionedRoute stored,
         String orderTopicConf) {
@@ -94,7 +91,7 @@ record ClientRoute(
 
     /** Returns the route as clients get it. The route must {@linkplain #exists exist}. */
     TopicRouteData data(Optional<String> zoneName) {
-        TopicRouteData route = stored.routeIn(order).orElseThrow();
+        TopicRouteData route = stored.route().orElseThrow();
         // The zone comes first: a group whose master the view omits would belong to every zone.
         return view.apply(zoneName.map(zone -> ZoneFilter.filter(route, zone)).orElse(route), stored.actingMasterIds());
     }

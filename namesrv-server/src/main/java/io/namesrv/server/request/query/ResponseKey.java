@@ -4,8 +4,6 @@ import io.namesrv.core.data.RouteLayout;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
-import io.namesrv.server.route.view.AddressView;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,15 +13,8 @@ import org.jspecify.annotations.Nullable;
  * the tables share equal queue entries. This is fast, and peers cannot choose inputs with colliding hashes.
  */
 record ResponseKey(RouteLayout layout, String orderTopicConf, int viewId, Dialect dialect) {
-    private static final RouteLayout NO_QUEUES = new RouteLayout(List.of(), Collections.emptySortedMap(), false, 0);
-
     /** The estimated memory of a queue entry or of a mapped queue, in bytes. */
     private static final int QUEUE_BYTES = 80;
-
-    /** Returns the key of the cluster information. It cannot match a route, because every route has queues. */
-    static ResponseKey ofClusters(AddressView view, Dialect dialect) {
-        return new ResponseKey(NO_QUEUES, "", view.id(), dialect);
-    }
 
     /** Estimates the memory that this key retains after its topic has been removed from the tables. */
     long retainedBytes() {

@@ -91,20 +91,21 @@ public final class RouteQueryService {
                 response.bodyBytes().length,
                 route.version().textFor(route.view()),
                 route.exists() ? Optional.of(route.data(Optional.empty())) : Optional.empty(),
-                route.stored().routeIn(route.order()),
+                route.stored().route(),
                 route.view(),
                 route.version().number());
     }
 
+    /** Reads the route of a topic under the read lock. */
     ClientRoute current(String topic, AddressView view) {
         String currentEpoch = epoch.current();
         NamesrvConfig settings = config.current();
-        VersionedRoute route = routes.versionedRoute(topic, settings.get(ConfigKeys.SUPPORT_ACTING_MASTER));
+        VersionedRoute route = routes.pickupTopicRouteData(
+                topic, settings.get(ConfigKeys.SUPPORT_ACTING_MASTER), settings.get(ConfigKeys.ROUTE_ORDER));
         return new ClientRoute(
                 topic,
                 viewFor(route.layout(), view),
                 settings.get(ConfigKeys.ROUTE_DIFF_ENABLE),
-                settings.get(ConfigKeys.ROUTE_ORDER),
                 currentEpoch,
                 route,
                 orderTopicConf(topic));
@@ -115,9 +116,9 @@ public final class RouteQueryService {
         return layout.forReplication() ? AddressView.NONE : clientView;
     }
 
-    /** See {@link RouteInfoManager#tryRoute}. */
-    Optional<VersionedRoute> tryRoute(RouteLayout layout) {
-        return routes.tryRoute(layout, config.get(ConfigKeys.SUPPORT_ACTING_MASTER));
+    /** See {@link RouteInfoManager#tryPickupTopicRouteData}. */
+    Optional<VersionedRoute> tryPickup(RouteLayout layout) {
+        return routes.tryPickupTopicRouteData(layout, config.get(ConfigKeys.SUPPORT_ACTING_MASTER), order());
     }
 
     RouteOrder order() {

@@ -1,6 +1,8 @@
 package io.namesrv.server.request.query;
 
 import io.namesrv.core.data.RouteLayout;
+import io.namesrv.core.data.TopicRouteData;
+import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.FastPathHandler;
@@ -14,16 +16,16 @@ import io.namesrv.server.request.query.RouteQuery.BodyVariant;
 import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.route.view.AddressViews;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded cache of the encoded routes and cluster information of all address views. The I/O thread can serve most
- * route queries from this cache, without the route lock, JSON encoding or a thread hand-over.
+ * A bounded cache of encoded responses: routes, cluster information and the topic list. The I/O thread serves most route
+ * queries from this cache, without the route lock, JSON encoding or a thread hand-over.
  *
- * <p>Routes are stored by {@linkplain RouteLayout layout}, not by topic, so most topics share a few entries. A missing
- * route is {@linkplain RouteAssembler assembled} from one fragment per broker group. Routes that cannot be assembled are
- * encoded by the processor. Responses for a single zone are not cached.
+ * <p>Routes are stored by {@linkplain RouteLayout layout}, not by topic, so most topics share a few entries. The I/O
+ * thread encodes a missing route itself if the route is small. Otherwise {@link
+ * RouteProcessor} encodes it. Responses for a single zone are not cached.
  *
  * <p><b>Consistency.</b> Each query reads the current layout and order configuration of its topic, which form the key.
  * The other inputs of a route are the broker groups and the settings, so an entry is valid for one version of the groups
@@ -39,19 +41,18 @@ public final class RouteResponseCache implements FastPathHandler {
         ascii(QueryFields.ROUTE_VERSION), ascii(RouteWatchRequest.FIELD), ascii("__ZONE_MODE")
     };
 
-    /**
-     * If there are more layouts than the cache can hold, only one in this many assembled routes is stored, on average.
-     * Storing costs more than assembling, and frequently queried layouts still get an entry.
-     */
-    private static final int MISSES_PER_ADMISSION = 32;
+    /** A route with more broker groups would occupy the I/O thread for too long. */
+    private static final int FAST_PATH_GROUPS_MAX = 256;
+
+    private static final Object TOPIC_LIST_KEY = new Object();
+
+    private record ClusterInfoKey(int viewId, Dialect dialect) {}
 
     private final RouteInfoManager routes;
     private final RouteEpoch epoch;
     private final RouteQueryService queryService;
     private final AddressViews views;
-    private final VersionedCache<ResponseKey, PreparedResponse> assembled;
-    private final VersionedCache<ResponseKey, PreparedResponse> encoded;
-    private final RouteAssembler assembler;
+    private final VersionedCache<Object, PreparedResponse> responses;
 
     /**
      * Creates an empty cache.
@@ -64,17 +65,14 @@ public final class RouteResponseCache implements FastPathHandler {
         this.epoch = epoch;
         this.queryService = queryService;
         this.views = queryService.addressViews();
-        // Assembled routes are cheap to replace. They get a small share and cannot evict the other entries.
-        this.assembled = new VersionedCache<>(bytesMax / 8);
-        this.assembler = new RouteAssembler(queryService, bytesMax / 8);
-        this.encoded = new VersionedCache<>(bytesMax * 3 / 4);
+        this.responses = new VersionedCache<>(bytesMax);
     }
 
     private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    // ---- lookup
+    // ---- on the I/O thread
 
     /**
      * Returns the route, or an error response if the topic does not exist. Returns null if {@link
@@ -135,33 +133,39 @@ public final class RouteResponseCache implements FastPathHandler {
         }
         AddressView view = RouteQueryService.viewFor(layout, clientView);
         ResponseKey key = new ResponseKey(layout, queryService.orderTopicConf(topic), view.id(), dialect);
-        return getOrAssemble(key, view, currentEpoch);
+        PreparedResponse cached = responses.get(key, currentEpoch, layout.groupsVersion());
+        return cached == null ? tryEncode(key, view, currentEpoch) : cached;
     }
 
-    private @Nullable PreparedResponse getOrAssemble(ResponseKey key, AddressView view, String routeEpoch) {
-        long version = key.layout().groupsVersion();
-        PreparedResponse response = assembled.get(key, routeEpoch, version);
-        if (response == null) {
-            response = encoded.get(key, routeEpoch, version);
-        }
-        return response == null && key.orderTopicConf().isEmpty() ? assemble(key, view, routeEpoch) : response;
-    }
-
-    // ---- update
-
-    private @Nullable PreparedResponse assemble(ResponseKey key, AddressView view, String routeEpoch) {
-        byte[] body = assembler.assemble(key.layout(), view, key.dialect(), routeEpoch);
-        if (body == null) {
+    /** Returns null if the route can be large or shows no broker, or if one of its groups has just changed. */
+    private @Nullable PreparedResponse tryEncode(ResponseKey key, AddressView view, String routeEpoch) {
+        RouteLayout layout = key.layout();
+        if (layout.queues().size() > FAST_PATH_GROUPS_MAX
+                || !layout.mappings().isEmpty()
+                || !key.orderTopicConf().isEmpty()) {
             return null;
         }
-        if (!assembled.hasOverflowed() || ThreadLocalRandom.current().nextInt(MISSES_PER_ADMISSION) == 0) {
-            long version = key.layout().groupsVersion();
-            assembled.put(key, routeEpoch, version, PreparedResponse.success(body), key.retainedBytes() + body.length);
+        VersionedRoute stored = queryService.tryPickup(layout).orElse(null);
+        TopicRouteData route = stored == null ? null : stored.route().orElse(null);
+        if (stored == null
+                || route == null
+                || !route.filterServerTable().isEmpty()
+                || !view.showsAnyBroker(route, stored.actingMasterIds())) {
+            return null;
         }
+        byte[] body = ResponseBodyEncoder.topicRoute(view.apply(route, stored.actingMasterIds()), "", key.dialect());
+        responses.put(
+                key,
+                routeEpoch,
+                layout.groupsVersion(),
+                PreparedResponse.success(body),
+                key.retainedBytes() + body.length);
         return PreparedResponse.uncached(body);
     }
 
-    /** Returns the body of an existing route, from the cache if possible. */
+    // ---- on an executor
+
+    /** Returns the body of an existing route. */
     byte[] body(ClientRoute route, BodyVariant variant) {
         if (variant.zoneName().isPresent()) {
             return route.body(variant);
@@ -169,32 +173,37 @@ public final class RouteResponseCache implements FastPathHandler {
         RouteLayout layout = route.stored().layout();
         ResponseKey key =
                 new ResponseKey(layout, route.orderTopicConf(), route.view().id(), variant.dialect());
-        PreparedResponse response = getOrAssemble(key, route.view(), route.epoch());
-        return response == null
-                ? store(key, route.epoch(), layout.groupsVersion(), route.body(variant))
-                : response.body();
+        return getOrEncode(key, key.retainedBytes(), route.epoch(), layout.groupsVersion(), () -> route.body(variant));
     }
 
-    /** Returns the encoded cluster information, from the cache if the route tables have not changed. */
+    /** Returns the body of the cluster information (106). */
     byte[] clusterInfo(AddressView view, Dialect dialect) {
-        String currentEpoch = epoch.current();
-        long version = routes.publishedVersion();
-        ResponseKey key = ResponseKey.ofClusters(view, dialect);
-        PreparedResponse response = encoded.get(key, currentEpoch, version);
-        if (response != null) {
-            return response.body();
-        }
-        return store(
-                key, currentEpoch, version, ResponseBodyEncoder.clusterInfo(view.apply(routes.clusterInfo()), dialect));
+        return getOrEncode(
+                new ClusterInfoKey(view.id(), dialect),
+                () -> ResponseBodyEncoder.clusterInfo(view.apply(routes.clusterInfo()), dialect));
     }
 
-    private byte[] store(ResponseKey key, String bodyEpoch, long version, byte[] body) {
-        encoded.put(key, bodyEpoch, version, PreparedResponse.success(body), key.retainedBytes() + body.length);
-        return body;
+    /** Returns the body of the list of all topics (206). The caller must not modify it. */
+    public byte[] allTopicList() {
+        return getOrEncode(TOPIC_LIST_KEY, () -> ResponseBodyEncoder.topicList(routes.allTopicList()));
+    }
+
+    /** Caches a body until the next change of the tables. The version is read first, so the body is never older. */
+    private byte[] getOrEncode(Object key, Supplier<byte[]> encoder) {
+        return getOrEncode(key, 0, epoch.current(), routes.publishedVersion(), encoder);
+    }
+
+    private byte[] getOrEncode(Object key, long keyBytes, String bodyEpoch, long version, Supplier<byte[]> encoder) {
+        PreparedResponse response = responses.get(key, bodyEpoch, version);
+        if (response == null) {
+            response = PreparedResponse.success(encoder.get());
+            responses.put(key, bodyEpoch, version, response, keyBytes + response.body().length);
+        }
+        return response.body();
     }
 
     /** Returns the size of all entries in bytes. */
     long bytes() {
-        return assembled.bytes() + encoded.bytes() + assembler.bytes();
+        return responses.bytes();
     }
 }

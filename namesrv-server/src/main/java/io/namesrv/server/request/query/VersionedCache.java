@@ -75,11 +75,6 @@ final class VersionedCache<K, V> {
         }
     }
 
-    /** Returns whether the young generation has been full at least once. */
-    boolean hasOverflowed() {
-        return old.bytes.get() > 0;
-    }
-
     /** Returns the size of all entries in bytes. */
     long bytes() {
         return young.bytes.get() + old.bytes.get();

@@ -51,7 +51,8 @@ public final class ExpiredBrokerScanner implements Runnable {
     @Override
     public synchronized void run() {
         int misses = config.get(ConfigKeys.EVICTION_MISSES);
-        routes.scanUnless(misses, count -> config.get(ConfigKeys.EVICTION_BRAKE) && checkSelfPreservation(count))
+        routes.scanNotActiveBroker(
+                        misses, count -> config.get(ConfigKeys.EVICTION_BRAKE) && checkSelfPreservation(count))
                 .ifPresent(result -> completeScan(result, misses));
     }
 
