@@ -26,9 +26,10 @@ if not exist "%NAMESRV_LOG_DIR%" mkdir "%NAMESRV_LOG_DIR%"
 rem Each start creates a GC log. The newest 10 files stay; those of running processes cannot be deleted.
 for /f "skip=10 delims=" %%f in ('dir /b /a-d /o-d "%NAMESRV_LOG_DIR%\gc-*.log*" 2^>nul ^| findstr /r /c:"^gc-[0-9][0-9]*\.log"') do del "%NAMESRV_LOG_DIR%\%%f" 2>nul
 
-rem Commands write no log files.
+rem Commands write no log files. A first argument that is not an option is a command.
 set "logging=logback.xml"
-for %%c in (bench brokers check-config class-archive clients clusters compare completion config doctor drain events explain health impact route snapshot status topics) do if "%~1"=="%%c" set "logging=logback-none.xml"
+set "first=%~1-"
+if not "%first:~0,1%"=="-" set "logging=logback-none.xml"
 
 rem "set JAVA_OPT" prints JAVA_OPT and JAVA_OPT_EXT. If one of them sets the heap size, there is no default.
 set JAVA_OPT 2>nul | findstr /r /c:"-Xm[sx]" /c:"HeapSize=" /c:"RAMPercentage=" >nul

@@ -6,9 +6,10 @@ import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
-import io.namesrv.server.CommandLineArguments.UsageException;
+import io.namesrv.server.cli.CommandLineArguments;
+import io.namesrv.server.cli.CommandLineArguments.UsageException;
 import io.namesrv.server.cli.NamesrvCli;
-import io.namesrv.server.cli.SubCommands;
+import io.namesrv.server.cli.SubCommand;
 import io.namesrv.server.config.ConfigException;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigLoader;
@@ -53,18 +54,18 @@ public final class NamesrvStartup {
 
     /** Starts the server. If the first argument is a command such as {@code status}, runs this command instead. */
     public static void main(String[] args) {
-        if (args.length > 0 && SubCommands.contains(args[0])) {
+        if (args.length > 0 && isCommand(args[0])) {
             NamesrvCli.main(args);
             return;
         }
-        if (args.length == 2 && args[0].equals("help") && SubCommands.contains(args[1])) {
+        if (args.length == 2 && args[0].equals("help") && isCommand(args[1])) {
             NamesrvCli.main(new String[] {args[1], "--help"});
             return;
         }
         try {
             CommandLineArguments arguments = CommandLineArguments.parse(args);
             switch (arguments.action()) {
-                case HELP -> System.out.print(CommandLineArguments.USAGE);
+                case HELP -> System.out.print(CommandLineArguments.usage());
                 case VERSION -> System.out.println(BuildInfo.describe());
                 case PRINT_CONFIG -> printConfig(arguments.configFile());
                 case RUN -> {
@@ -75,9 +76,15 @@ public final class NamesrvStartup {
             }
         } catch (UsageException e) {
             System.err.println(e.getMessage());
-            System.err.print(CommandLineArguments.USAGE);
+            System.err.print(CommandLineArguments.usage());
             System.exit(BAD_ARGUMENTS);
         }
+    }
+
+    private static boolean isCommand(String argument) {
+        return !argument.isBlank()
+                && !argument.startsWith("-")
+                && SubCommand.of(argument).isPresent();
     }
 
     /** Loads the Logback file and returns its error, if any. */
@@ -93,7 +100,7 @@ public final class NamesrvStartup {
      * Prints the settings without changing a file. Unlike a server start, this method does not rename a damaged file.
      */
     private static void printConfig(Optional<Path> file) {
-        ConfigValidator.Result checked = ConfigValidator.check(ConfigLoader.systemProperties(), System.getenv(), file);
+        ConfigValidator.Result checked = validate(file);
         List<String> errors = PreflightCheck.errors(checked.findings());
         if (errors.isEmpty()) {
             checked.loaded()
@@ -101,11 +108,17 @@ public final class NamesrvStartup {
             return;
         }
         errors.forEach(System.err::println);
-        System.exit(exitCode(errors));
+        System.exit(exitCode(checked));
     }
 
-    private static int exitCode(List<String> configErrors) {
-        return configErrors.contains(ConfigLoader.HOME_MISSING) ? NO_HOME : START_FAILED;
+    private static ConfigValidator.Result validate(Optional<Path> file) {
+        return ConfigValidator.check(ConfigLoader.systemProperties(), System.getenv(), file);
+    }
+
+    /** Returns the exit code for invalid settings. */
+    private static int exitCode(ConfigValidator.Result invalid) {
+        Optional<Path> home = invalid.loaded().map(loaded -> loaded.config().get(ConfigKeys.ROCKETMQ_HOME));
+        return home.isPresent() && home.get().toString().isBlank() ? NO_HOME : START_FAILED;
     }
 
     private void run(Optional<Path> file, Optional<String> logError) {
@@ -122,7 +135,7 @@ public final class NamesrvStartup {
         } catch (InitializationException e) {
             fail(e, NOT_INITIALIZED, PreflightCheck.errors(file));
         } catch (ConfigException e) {
-            fail(e, exitCode(e.getMessage().lines().toList()), PreflightCheck.errors(file));
+            fail(e, exitCode(validate(file)), PreflightCheck.errors(file));
         } catch (IOException | RuntimeException e) {
             fail(e, START_FAILED, List.of());
         }

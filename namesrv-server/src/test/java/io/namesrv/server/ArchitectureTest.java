@@ -138,9 +138,7 @@ final class ArchitectureTest {
             .that()
             .resideOutsideOfPackage("io.namesrv.server.cli..")
             .and()
-            .doNotHaveFullyQualifiedName("io.namesrv.server.NamesrvStartup")
-            .and()
-            .doNotHaveFullyQualifiedName("io.namesrv.server.CommandLineArguments")
+            .doNotBelongToAnyOf(NamesrvStartup.class)
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.namesrv.server.cli..");

@@ -2,12 +2,14 @@ package io.namesrv.server.cli;
 
 import io.namesrv.server.cli.command.CliContext;
 import io.namesrv.server.cli.command.ExitCode;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The command {@code completion}: prints the completion script for Bash. */
-@Command(name = "completion", description = "print the completion script for Bash: source <(mqnamesrv completion)")
+@Command(description = "print the completion script for Bash: source <(mqnamesrv completion)")
 final class CompletionCommand implements Callable<Integer> {
     private final CliContext cliContext;
 
@@ -17,7 +19,8 @@ final class CompletionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        cliContext.terminal().printRaw(AutoComplete.bash(NamesrvCli.NAME, NamesrvCli.withAllCommands(cliContext)));
+        CommandLine commands = NamesrvCli.commandLine(cliContext, List.of(SubCommand.values()));
+        cliContext.terminal().printRaw(AutoComplete.bash(NamesrvCli.NAME, commands));
         // docs/install.md recommends a link with the name namesrv.
         cliContext.terminal().line("complete -F _complete_" + NamesrvCli.NAME + " -o default namesrv");
         return ExitCode.SUCCESS;

@@ -1,34 +1,15 @@
 package io.namesrv.server.cli;
 
-import io.namesrv.server.cli.command.BenchCommand;
-import io.namesrv.server.cli.command.BrokersCommand;
-import io.namesrv.server.cli.command.CheckConfigCommand;
-import io.namesrv.server.cli.command.ClassArchiveCommand;
 import io.namesrv.server.cli.command.CliContext;
 import io.namesrv.server.cli.command.CliException;
-import io.namesrv.server.cli.command.ClientsCommand;
-import io.namesrv.server.cli.command.ClustersCommand;
-import io.namesrv.server.cli.command.CompareCommand;
-import io.namesrv.server.cli.command.ConfigCommand;
-import io.namesrv.server.cli.command.DoctorCommand;
-import io.namesrv.server.cli.command.DrainCommand;
-import io.namesrv.server.cli.command.EventsCommand;
 import io.namesrv.server.cli.command.ExitCode;
-import io.namesrv.server.cli.command.ExplainCommand;
-import io.namesrv.server.cli.command.HealthCommand;
-import io.namesrv.server.cli.command.ImpactCommand;
-import io.namesrv.server.cli.command.RouteCommand;
-import io.namesrv.server.cli.command.SnapshotCommand;
-import io.namesrv.server.cli.command.StatusCommand;
-import io.namesrv.server.cli.command.TopicsCommand;
 import io.namesrv.server.cli.output.Terminal;
 import io.namesrv.server.config.SpellingSuggestion;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
@@ -42,34 +23,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class NamesrvCli {
     static final String NAME = "mqnamesrv";
 
-    /**
-     * The factories of the subcommands, by name. A process creates only the subcommand that it runs, which keeps the
-     * start fast.
-     */
-    private static final Map<String, Function<CliContext, Object>> COMMANDS = new LinkedHashMap<>();
-
-    static {
-        COMMANDS.put("status", StatusCommand::new);
-        COMMANDS.put("clusters", ClustersCommand::new);
-        COMMANDS.put("brokers", BrokersCommand::new);
-        COMMANDS.put("topics", TopicsCommand::new);
-        COMMANDS.put("route", RouteCommand::new);
-        COMMANDS.put("explain", ExplainCommand::new);
-        COMMANDS.put("impact", ImpactCommand::new);
-        COMMANDS.put("doctor", DoctorCommand::new);
-        COMMANDS.put("clients", ClientsCommand::new);
-        COMMANDS.put("events", EventsCommand::new);
-        COMMANDS.put("config", ConfigCommand::new);
-        COMMANDS.put("check-config", CheckConfigCommand::new);
-        COMMANDS.put("health", HealthCommand::new);
-        COMMANDS.put("snapshot", SnapshotCommand::new);
-        COMMANDS.put("compare", CompareCommand::new);
-        COMMANDS.put("drain", DrainCommand::new);
-        COMMANDS.put("bench", BenchCommand::new);
-        COMMANDS.put("class-archive", ClassArchiveCommand::new);
-        COMMANDS.put("completion", CompletionCommand::new);
-    }
-
     private NamesrvCli() {}
 
     /** Runs a subcommand and exits the process with its exit code. */
@@ -79,20 +32,23 @@ public final class NamesrvCli {
 
     /** Runs a subcommand and returns its exit code, see {@link ExitCode}. */
     static int run(CliContext cliContext, String... args) {
-        String name = args.length == 0 ? "" : args[0];
-        Function<CliContext, Object> factory = COMMANDS.get(name);
-        CommandLine commands = factory == null
-                ? withAllCommands(cliContext)
-                : new CommandLine(root()).addSubcommand(name, factory.apply(cliContext));
+        String word = args.length == 0 ? "" : args[0];
+        Optional<SubCommand> command = SubCommand.of(word);
+        if (command.isEmpty() && !word.startsWith("-")) {
+            cliContext.terminal().error(CommandLineArguments.describeUnknown(word));
+            CommandLineArguments.usage().lines().forEach(cliContext.terminal()::error);
+            return ExitCode.FAILURE;
+        }
+        // Creating only the command that runs keeps the start fast.
+        CommandLine commands = commandLine(cliContext, command.map(List::of).orElse(List.of(SubCommand.values())));
         int exitCode = configure(commands, cliContext.terminal()).execute(args);
         boolean written = cliContext.terminal().flush();
         return exitCode == ExitCode.SUCCESS && !written ? ExitCode.FAILURE : exitCode;
     }
 
-    /** Creates a command line with all subcommands, for help and completion. */
-    static CommandLine withAllCommands(CliContext cliContext) {
+    static CommandLine commandLine(CliContext cliContext, List<SubCommand> subCommands) {
         CommandLine commands = new CommandLine(root());
-        COMMANDS.forEach((name, command) -> commands.addSubcommand(name, command.apply(cliContext)));
+        subCommands.forEach(command -> commands.addSubcommand(command.word(), command.create(cliContext)));
         return commands;
     }
 
@@ -128,7 +84,10 @@ public final class NamesrvCli {
                     terminal.error("see " + e.getCommandLine().getCommandSpec().qualifiedName() + " --help");
                     return ExitCode.FAILURE;
                 })
-                .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(terminal, e));
+                .setExecutionExceptionHandler((e, command, parsed) -> {
+                    terminal.error(e instanceof CliException ? String.valueOf(e.getMessage()) : e.toString());
+                    return e instanceof CliException known ? known.exitCode() : ExitCode.FAILURE;
+                });
     }
 
     /** Returns a hint for an unknown option, or an empty string. */
@@ -143,14 +102,5 @@ public final class NamesrvCli {
         }
         // Any two short options differ in only one letter.
         return option.length() > 2 ? SpellingSuggestion.hint(known, option) : "";
-    }
-
-    private static int reportFailure(Terminal terminal, Exception e) {
-        if (e instanceof CliException cliException) {
-            terminal.error(String.valueOf(cliException.getMessage()));
-            return cliException.exitCode();
-        }
-        terminal.error(e.toString());
-        return ExitCode.FAILURE;
     }
 }

@@ -14,13 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,26 +32,15 @@ final class NamesrvCliTest {
         return new CliInvocation(home).run(args);
     }
 
-    static Set<String> commands() {
-        CliContext cliContext =
-                new CliContext(Terminal.ofProcess(Map.of()), Map.of(), Map.of(), Clock.systemUTC(), length -> false);
-        return new TreeSet<>(
-                NamesrvCli.withAllCommands(cliContext).getSubcommands().keySet());
+    static List<String> commands() {
+        return Stream.of(SubCommand.values()).map(SubCommand::word).toList();
     }
 
-    /** The script decides by its first argument whether to start the name server or a command. */
     @Test
-    void start_script_lists_all_commands() throws Exception {
-        Path script = Path.of("..", "bin", "mqnamesrv");
-        Matcher cases =
-                Pattern.compile("(?m)^ {4}((?:[a-z-]+ \\| )+[a-z-]+)\\)$").matcher(Files.readString(script));
-        List<String> words = new ArrayList<>();
-        while (cases.find()) {
-            words.addAll(List.of(cases.group(1).split(" \\| ", -1)));
-        }
-
-        assertThat(words).containsExactlyInAnyOrderElementsOf(SubCommands.NAMES);
-        assertThat(SubCommands.NAMES).containsAll(commands());
+    void unknown_command_gets_a_suggestion_and_the_usage() {
+        assertThat(run("stats"))
+                .isEqualTo(new Result(
+                        1, "", "unknown command stats (did you mean status?)\n" + CommandLineArguments.usage()));
     }
 
     @ParameterizedTest
@@ -100,8 +85,7 @@ final class NamesrvCliTest {
         "snapshot,Missing required subcommand",
         "snapshot inspect,Missing required parameter: 'FILE'",
         "topics a b,Unmatched argument at index 2: 'b'",
-        "status x,Unmatched argument at index 1: 'x'",
-        "no-such-word,Unmatched argument at index 0: 'no-such-word'"
+        "status x,Unmatched argument at index 1: 'x'"
     })
     void missing_and_surplus_arguments_are_rejected(String line, String message) {
         Result end = run(line.split(" ", -1));
@@ -117,11 +101,6 @@ final class NamesrvCliTest {
 
         assertThat(end.exitCode()).isEqualTo(1);
         assertThat(end.err()).contains(option.equals("--admin") ? value : "--watch");
-    }
-
-    @Test
-    void every_listed_command_exists() {
-        assertThat(commands()).containsExactlyInAnyOrderElementsOf(SubCommands.NAMES);
     }
 
     @Test

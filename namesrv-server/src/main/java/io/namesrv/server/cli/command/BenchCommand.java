@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
 
 /** The command {@code bench}: measures name servers. */
 @Command(
-        name = "bench",
         description =
                 "measure name servers under full load, this project's and Apache's; not for servers in production",
         footer = "Exit codes: 0 success; 1 a response was wrong or missing; 69 a server accepts no connection.")

@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
  * brokers that went offline in the last 24 hours.
  */
 @Command(
-        name = "brokers",
         description = "list brokers with their state and the time since the last heartbeat, also the brokers that went"
                 + " offline in the last 24 hours")
 public final class BrokersCommand extends ListCommand<Broker> {

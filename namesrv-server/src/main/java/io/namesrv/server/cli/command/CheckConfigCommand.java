@@ -16,7 +16,6 @@ import picocli.CommandLine.Option;
 
 /** The command {@code check-config}: reports whether the name server could start with the current settings. */
 @Command(
-        name = "check-config",
         description = "check settings, files and ports as a start would, without changing anything; print one line per"
                 + " finding; exit code 65 if there are errors")
 public final class CheckConfigCommand implements Callable<Integer> {

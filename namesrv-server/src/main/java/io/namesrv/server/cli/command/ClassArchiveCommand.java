@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 
 /** The command {@code class-archive}: creates the class data archive, which shortens the start of the name server. */
 @Command(
-        name = "class-archive",
         description =
                 "create the class data archive, which shortens starts; repeat this after you update Java or move the"
                         + " folder")

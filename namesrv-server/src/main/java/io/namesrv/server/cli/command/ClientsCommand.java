@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code clients}: lists the open connections of brokers, clients and tools. */
-@Command(name = "clients", description = "list open connections of brokers, clients and tools")
+@Command(description = "list open connections of brokers, clients and tools")
 public final class ClientsCommand extends ListCommand<Client> {
     @Parameters(arity = "0..1", paramLabel = "TEXT", description = "part of an address, language or broker name")
     private Optional<String> text = Optional.empty();

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** The command {@code clusters}: lists clusters with the number of their groups, brokers and topics. */
-@Command(name = "clusters", description = "list clusters with the number of their groups, brokers and topics")
+@Command(description = "list clusters with the number of their groups, brokers and topics")
 public final class ClustersCommand extends ListCommand<Cluster> {
     public ClustersCommand(CliContext cliContext) {
         super(cliContext, "/api/v1/clusters", Cluster.class, "CLUSTER", ">GROUPS", ">BROKERS", ">TOPICS", "STATES");

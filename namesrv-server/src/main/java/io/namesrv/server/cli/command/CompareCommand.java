@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
 
 /** The command {@code compare}: reports differences between name servers. */
 @Command(
-        name = "compare",
         description = "compare the clusters, brokers, topic routes, order configurations and settings of name servers,"
                 + " this project's and Apache's",
         footer = "Exit codes: 0 equal; 1 different, or a server rejected a request or did not respond; 69 no server"

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code config}: lists the current settings and where their values come from. */
-@Command(name = "config", description = "list the current settings and where their values come from")
+@Command(description = "list the current settings and where their values come from")
 public final class ConfigCommand extends ListCommand<SettingInfo> {
     @Parameters(arity = "0..1", paramLabel = "TEXT", description = "part of a key or description")
     private Optional<String> text = Optional.empty();

@@ -13,9 +13,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 /** The command {@code doctor}: shows the findings of the standing checks, and the commands that fix them. */
-@Command(
-        name = "doctor",
-        description = "find risks in the cluster and show how to fix them; exit code 1 if there are any")
+@Command(description = "find risks in the cluster and show how to fix them; exit code 1 if there are any")
 public final class DoctorCommand extends AdminCommand {
     private static final int NAMES_MAX = 10;
 

@@ -23,7 +23,6 @@ import picocli.CommandLine.Parameters;
  * producers have refreshed their routes.
  */
 @Command(
-        name = "drain",
         description = "remove the write permission of a broker at all name servers, or restore it with --undo",
         footer = "Exit codes: 0 successful at all servers; 1 a server rejected the request, did not respond or still"
                 + " returns the broker as writable, or no server knows the broker; 69 no server responds.")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code events}: lists events of brokers, topics and the name server. */
-@Command(name = "events", description = "list events of brokers, topics and the name server, the latest last")
+@Command(description = "list events of brokers, topics and the name server, the latest last")
 public final class EventsCommand extends AdminCommand {
     private static final String PATH = "/api/v1/events";
 

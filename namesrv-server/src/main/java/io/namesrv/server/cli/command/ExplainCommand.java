@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 
 /** The command {@code explain}: shows step by step why clients get a certain route for a topic, or no route. */
 @Command(
-        name = "explain",
         description =
                 "show step by step why clients get this route for a topic, or none; exit code 1 if there is no route")
 public final class ExplainCommand extends AdminCommand {

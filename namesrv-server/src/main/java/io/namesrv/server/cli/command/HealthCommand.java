@@ -5,9 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The command {@code health}, for health checks in containers that do not have curl. */
-@Command(
-        name = "health",
-        description = "exit code 0 if the name server is healthy, 1 if it must be restarted, 69 if it is not running")
+@Command(description = "exit code 0 if the name server is healthy, 1 if it must be restarted, 69 if it is not running")
 public final class HealthCommand extends AdminCommand {
     @Option(names = "--ready", description = "exit code 0 only if the name server is also ready for requests")
     private boolean ready;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code impact}: shows what clients lose if brokers stop. */
-@Command(name = "impact", description = "show what clients lose if brokers stop; exit code 1 if they lose anything")
+@Command(description = "show what clients lose if brokers stop; exit code 1 if they lose anything")
 public final class ImpactCommand extends AdminCommand {
     @Parameters(
             paramLabel = "BROKER",

@@ -16,7 +16,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 /** The command {@code status}: shows the state of the name server. */
-@Command(name = "status", description = "show the state of the name server; exit code 1 if a health check has failed")
+@Command(description = "show the state of the name server; exit code 1 if a health check has failed")
 public final class StatusCommand extends AdminCommand {
     public StatusCommand(CliContext cliContext) {
         super(cliContext);

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code topics}: lists topics with their queues and permissions. */
-@Command(name = "topics", description = "list topics with their queues and permissions")
+@Command(description = "list topics with their queues and permissions")
 public final class TopicsCommand extends ListCommand<Summary> {
     @Parameters(arity = "0..1", paramLabel = "TEXT", description = "part of a name")
     private Optional<String> text = Optional.empty();

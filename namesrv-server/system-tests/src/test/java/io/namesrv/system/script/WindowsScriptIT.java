@@ -2,7 +2,6 @@ package io.namesrv.system.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.server.cli.SubCommands;
 import io.namesrv.server.support.DaemonProcess.ExitResult;
 import io.namesrv.system.support.Distribution;
 import io.namesrv.system.support.Scripts;
@@ -92,7 +91,8 @@ final class WindowsScriptIT {
     }
 
     @Test
-    void commands_are_the_same() {
-        assertThat(script).contains(" in (" + String.join(" ", SubCommands.NAMES) + ") do ");
+    void commands_write_no_log_files() {
+        assertThat(script)
+                .contains("set \"first=%~1-\"", "if not \"%first:~0,1%\"==\"-\" set \"logging=logback-none.xml\"");
     }
 }

@@ -1,13 +1,11 @@
-package io.namesrv.server;
+package io.namesrv.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.namesrv.server.CommandLineArguments.Action;
-import io.namesrv.server.CommandLineArguments.UsageException;
-import io.namesrv.server.cli.SubCommands;
+import io.namesrv.server.cli.CommandLineArguments.Action;
+import io.namesrv.server.cli.CommandLineArguments.UsageException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,7 +71,10 @@ class CommandLineArgumentsTest {
 
     @Test
     void help_lists_every_command() {
-        assertThat(List.of(CommandLineArguments.USAGE.split("\\s+", -1))).containsAll(SubCommands.NAMES);
+        assertThat(CommandLineArguments.usage().split("\\s+", -1)).containsAll(NamesrvCliTest.commands());
+        assertThat(CommandLineArguments.usage())
+                .contains("config  health\n" + " ".repeat(27) + "query the running name server\n")
+                .contains("\n  check-config             check settings, files and ports without starting\n");
     }
 
     @ParameterizedTest

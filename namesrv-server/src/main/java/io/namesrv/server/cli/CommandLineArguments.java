@@ -1,15 +1,17 @@
-package io.namesrv.server;
+package io.namesrv.server.cli;
 
-import io.namesrv.server.cli.SubCommands;
 import io.namesrv.server.config.SpellingSuggestion;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The command line of {@code mqnamesrv}. The options are the same as in Apache's {@code mqnamesrv}. Long option names
@@ -17,9 +19,9 @@ import java.util.regex.Pattern;
  *
  * @param configFile the value of {@code -c}
  */
-record CommandLineArguments(Action action, Optional<Path> configFile) {
+public record CommandLineArguments(Action action, Optional<Path> configFile) {
     /** The action that the process performs. */
-    enum Action {
+    public enum Action {
         RUN,
         PRINT_CONFIG,
         HELP,
@@ -27,13 +29,16 @@ record CommandLineArguments(Action action, Optional<Path> configFile) {
     }
 
     /** Thrown for an unknown option or command, an option without its value, or a command that is not first. */
-    static final class UsageException extends Exception {
+    public static final class UsageException extends Exception {
         UsageException(String message) {
             super(message);
         }
     }
 
-    static final String USAGE = """
+    /** The width of the options and commands in the usage text. */
+    private static final int COLUMN = 25;
+
+    private static final String USAGE = """
             usage: mqnamesrv [-c FILE] [-n ADDR] [-p] [-h] [-V]
               -c, --configFile FILE    properties file with settings
               -n, --namesrvAddr ADDR   no effect; accepted because all RocketMQ tools have it
@@ -41,18 +46,7 @@ record CommandLineArguments(Action action, Optional<Path> configFile) {
               -h, --help, help         print this help and exit
               -V, --version, version   print the version and exit
             or a command (COMMAND --help lists its options):
-              status  clusters  brokers  topics  route  explain  clients  events  config  health
-                                       query the running name server
-              impact                   show what clients lose if brokers stop
-              doctor                   find risks in the cluster and show how to fix them
-              check-config             check settings, files and ports without starting
-              snapshot                 inspect saved routes
-              compare                  show differences between name servers, also Apache's
-              drain                    remove the write permission of a broker at all name servers
-              bench                    measure name servers under load, also Apache's
-              class-archive            create a class data archive for shorter starts
-              completion               print the Bash completion script
-            Without a command, mqnamesrv starts the name server. To stop it, run: mqshutdown namesrv
+            %sWithout a command, mqnamesrv starts the name server. To stop it, run: mqshutdown namesrv
             """;
 
     /**
@@ -62,7 +56,21 @@ record CommandLineArguments(Action action, Optional<Path> configFile) {
     private static final Pattern TYPOGRAPHIC_DASH =
             Pattern.compile("-?[^\\x00-\\x7F]+-?(c|configFile|n|namesrvAddr|p|printConfigItem|h|help|V|version)(=.*)?");
 
-    static CommandLineArguments parse(String... args) throws UsageException {
+    /** Returns the text of {@code --help}. */
+    public static String usage() {
+        Map<String, String> wordsBySummary = new LinkedHashMap<>();
+        for (SubCommand command : SubCommand.values()) {
+            wordsBySummary.merge(command.summary(), command.word(), (first, next) -> first + "  " + next);
+        }
+        StringBuilder commands = new StringBuilder();
+        wordsBySummary.forEach((summary, words) -> {
+            String gap = words.length() < COLUMN ? " ".repeat(COLUMN - words.length()) : "\n  " + " ".repeat(COLUMN);
+            commands.append("  ").append(words).append(gap).append(summary).append('\n');
+        });
+        return USAGE.formatted(commands);
+    }
+
+    public static CommandLineArguments parse(String... args) throws UsageException {
         Deque<String> remaining = new ArrayDeque<>(List.of(args));
         Action action = Action.RUN;
         Optional<Path> configFile = Optional.empty();
@@ -89,7 +97,7 @@ record CommandLineArguments(Action action, Optional<Path> configFile) {
     }
 
     /** Describes an argument that is neither an option nor a command, and how to correct it. */
-    private static String describeUnknown(String argument) {
+    static String describeUnknown(String argument) {
         Matcher dash = TYPOGRAPHIC_DASH.matcher(argument);
         if (dash.matches()) {
             String option = dash.group(1);
@@ -98,7 +106,7 @@ record CommandLineArguments(Action action, Optional<Path> configFile) {
         if (argument.startsWith("-")) {
             return "unknown option " + argument;
         }
-        if (SubCommands.contains(argument)) {
+        if (SubCommand.of(argument).isPresent()) {
             return argument + " must be the first argument";
         }
         if (argument.contains("=")) {
@@ -107,7 +115,9 @@ record CommandLineArguments(Action action, Optional<Path> configFile) {
         if (argument.matches(".*[./\\\\].*")) {
             return "unexpected argument " + argument + " (to load a configuration file, type -c " + argument + ")";
         }
-        return "unknown command " + argument + SpellingSuggestion.hint(SubCommands.NAMES, argument);
+        List<String> words =
+                Stream.of(SubCommand.values()).map(SubCommand::word).sorted().toList();
+        return "unknown command " + argument + SpellingSuggestion.hint(words, argument);
     }
 
     private static Path path(String option, Deque<String> remaining) throws UsageException {

@@ -1,0 +1,85 @@
+package io.namesrv.server.cli;
+
+import io.namesrv.server.cli.command.BenchCommand;
+import io.namesrv.server.cli.command.BrokersCommand;
+import io.namesrv.server.cli.command.CheckConfigCommand;
+import io.namesrv.server.cli.command.ClassArchiveCommand;
+import io.namesrv.server.cli.command.CliContext;
+import io.namesrv.server.cli.command.ClientsCommand;
+import io.namesrv.server.cli.command.ClustersCommand;
+import io.namesrv.server.cli.command.CompareCommand;
+import io.namesrv.server.cli.command.ConfigCommand;
+import io.namesrv.server.cli.command.DoctorCommand;
+import io.namesrv.server.cli.command.DrainCommand;
+import io.namesrv.server.cli.command.EventsCommand;
+import io.namesrv.server.cli.command.ExplainCommand;
+import io.namesrv.server.cli.command.HealthCommand;
+import io.namesrv.server.cli.command.ImpactCommand;
+import io.namesrv.server.cli.command.RouteCommand;
+import io.namesrv.server.cli.command.SnapshotCommand;
+import io.namesrv.server.cli.command.StatusCommand;
+import io.namesrv.server.cli.command.TopicsCommand;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The commands of {@code mqnamesrv}, in the order of its usage text. Loading this class loads all commands, so a start
+ * of the name server must not use it.
+ */
+public enum SubCommand {
+    STATUS(StatusCommand::new),
+    CLUSTERS(ClustersCommand::new),
+    BROKERS(BrokersCommand::new),
+    TOPICS(TopicsCommand::new),
+    ROUTE(RouteCommand::new),
+    EXPLAIN(ExplainCommand::new),
+    CLIENTS(ClientsCommand::new),
+    EVENTS(EventsCommand::new),
+    CONFIG(ConfigCommand::new),
+    HEALTH(HealthCommand::new),
+    IMPACT(ImpactCommand::new, "show what clients lose if brokers stop"),
+    DOCTOR(DoctorCommand::new, "find risks in the cluster and show how to fix them"),
+    CHECK_CONFIG(CheckConfigCommand::new, "check settings, files and ports without starting"),
+    SNAPSHOT(SnapshotCommand::new, "inspect saved routes"),
+    COMPARE(CompareCommand::new, "show differences between name servers, also Apache's"),
+    DRAIN(DrainCommand::new, "remove the write permission of a broker at all name servers"),
+    BENCH(BenchCommand::new, "measure name servers under load, also Apache's"),
+    CLASS_ARCHIVE(ClassArchiveCommand::new, "create a class data archive for shorter starts"),
+    COMPLETION(CompletionCommand::new, "print the Bash completion script");
+
+    @SuppressWarnings("ImmutableEnumChecker") // a constructor has no state
+    private final Function<CliContext, Object> factory;
+
+    private final String summary;
+
+    SubCommand(Function<CliContext, Object> factory) {
+        this(factory, "query the running name server");
+    }
+
+    SubCommand(Function<CliContext, Object> factory, String summary) {
+        this.factory = factory;
+        this.summary = summary;
+    }
+
+    /** Returns the command that is typed as {@code word}. */
+    public static Optional<SubCommand> of(String word) {
+        return Stream.of(values())
+                .filter(command -> command.word().equals(word))
+                .findFirst();
+    }
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the description in the usage text. Commands with the same summary share a line. */
+    String summary() {
+        return summary;
+    }
+
+    Object create(CliContext cliContext) {
+        return factory.apply(cliContext);
+    }
+}
