@@ -28,7 +28,7 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
     private final OpenConnections openConnections;
     private final ConnectionLimiter connectionLimiter;
     private final BufferQuota outboundQuota;
-    private final ConcurrentMap<EventLoop, PreparedResponseEncoder> encoders = new ConcurrentHashMap<>();
+    private final PreparedResponseEncoder encoder;
     private final ConcurrentMap<EventLoop, FastHeaderParser> parsers = new ConcurrentHashMap<>();
     private final AtomicLong lastId = new AtomicLong();
     private final RecvByteBufAllocator recvAllocator;
@@ -42,6 +42,7 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
             BufferQuota outboundQuota) {
         this.options = options;
         this.dispatcher = dispatcher;
+        this.encoder = new PreparedResponseEncoder(dispatcher.protocolVersion());
         this.scheduler = new InboundScheduler(inboundQuota);
         this.recvAllocator = new CongestionAwareAllocator(scheduler).maxMessagesPerRead(MAX_READS);
         this.openConnections = openConnections;
@@ -71,8 +72,6 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
         }
         FastHeaderParser parser =
                 parsers.computeIfAbsent(channel.eventLoop(), loop -> new FastHeaderParser(options.headerLimits()));
-        PreparedResponseEncoder encoder = encoders.computeIfAbsent(
-                channel.eventLoop(), loop -> new PreparedResponseEncoder(dispatcher.protocolVersion()));
         ConnectionHandler handler =
                 new ConnectionHandler(connection, openConnections, dispatcher, parser, encoder, scheduler, options);
         channel.pipeline().addLast(handler.decoder, handler);

@@ -4,40 +4,22 @@ import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Encodes prepared responses as frames. The constant parts of the JSON header are encoded in advance. The complete
- * header is identical to the output of a {@link HeaderCodec}. Each I/O thread has one instance.
+ * Encodes prepared responses as frames, with the same bytes as {@link FrameEncoder}. The most frequent header, a success
+ * in JSON, is encoded in advance except for its opaque. Thread-safe.
  */
 public final class PreparedResponseEncoder {
-    private static final int DIGITS_MAX = 11;
-    private static final byte[] CODE = ascii("{\"code\":");
-    private static final byte[] OPAQUE = ascii(",\"flag\":1,\"language\":\"JAVA\",\"opaque\":");
-    private static final byte[] REMARK = ascii(",\"remark\":\"");
+    private static final byte[] START = ascii("{\"code\":0,\"flag\":1,\"language\":\"JAVA\",\"opaque\":");
 
-    /** Maximum length in characters of a remark that this class encodes. Escaped line breaks can double the length. */
-    private static final int REMARK_MAX = UntrustedText.WHOLE_REMARK_MAX;
+    /** The maximum length of the code and the opaque together. */
+    private static final int DIGITS_MAX = 22;
 
     private final int version;
+    private final byte[] end;
 
-    /** The end of the header, after the opaque and the remark. */
-    private final byte[] suffix;
-
-    private final int maxHeaderBytes;
-
-    /** The frame that is being encoded, up to its body. */
-    private final byte[] header;
-
-    private int position;
-
-    /**
-     * Creates an encoder.
-     *
-     * @param version RocketMQ version number that responses state
-     */
+    /** Creates an encoder for responses that state this RocketMQ version number. */
     public PreparedResponseEncoder(int version) {
         this.version = version;
-        this.suffix = ascii(",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":" + version + "}");
-        this.maxHeaderBytes = FrameEncoder.PREFIX_BYTES + CODE.length + OPAQUE.length + suffix.length + 2 * DIGITS_MAX;
-        this.header = new byte[maxHeaderBytes + REMARK.length + 2 * REMARK_MAX + 1];
+        this.end = ascii(",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":" + version + "}");
     }
 
     private static byte[] ascii(String text) {
@@ -46,87 +28,19 @@ public final class PreparedResponseEncoder {
 
     /** Returns the maximum size in bytes of a response frame without its body and remark. */
     public int maxHeaderBytes() {
-        return maxHeaderBytes;
+        return FrameEncoder.PREFIX_BYTES + START.length + DIGITS_MAX + end.length;
     }
 
     /** Appends the frame of a response to a request with this serialize type and opaque. */
     public void write(PreparedResponse response, SerializeType serializeType, int opaque, ByteBuf out) {
-        if (serializeType == SerializeType.JSON && putHeader(response, opaque)) {
-            putInt(position - 4 + response.body().length, 0);
-            putInt(SerializeType.JSON.code() << 24 | (position - FrameEncoder.PREFIX_BYTES), 4);
-            out.writeBytes(header, 0, position);
+        if (serializeType == SerializeType.JSON && response.remark() == null) {
+            byte[] digits = ascii(Integer.toString(opaque));
+            int headerLength = START.length + digits.length + end.length;
+            out.writeInt(4 + headerLength + response.body().length).writeInt(serializeType.code() << 24 | headerLength);
+            out.writeBytes(START).writeBytes(digits).writeBytes(end);
         } else {
             FrameEncoder.writeHeader(response.toCommand().asResponseTo(serializeType, opaque, version), out);
         }
         out.writeBytes(response.body());
-    }
-
-    /** Encodes the header. Returns false if the remark contains characters that this class does not encode. */
-    private boolean putHeader(PreparedResponse response, int opaque) {
-        position = FrameEncoder.PREFIX_BYTES;
-        put(CODE);
-        putDigits(response.code());
-        put(OPAQUE);
-        putDigits(opaque);
-        String remark = response.remark();
-        if (remark != null) {
-            put(REMARK);
-            if (!putText(remark)) {
-                return false;
-            }
-            header[position++] = '"';
-        }
-        put(suffix);
-        return true;
-    }
-
-    private void put(byte[] bytes) {
-        System.arraycopy(bytes, 0, header, position, bytes.length);
-        position += bytes.length;
-    }
-
-    /**
-     * Encodes a text and escapes its line breaks. Returns false if the text is too long or if other characters need
-     * escaping.
-     */
-    private boolean putText(String text) {
-        if (text.length() > REMARK_MAX) {
-            return false;
-        }
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '\n') {
-                header[position++] = '\\';
-                header[position++] = 'n';
-            } else if (c < ' ' || c >= 0x7F || c == '"' || c == '\\') {
-                return false;
-            } else {
-                header[position++] = (byte) c;
-            }
-        }
-        return true;
-    }
-
-    private void putInt(int value, int offset) {
-        for (int i = 0; i < 4; i++) {
-            header[offset + i] = (byte) (value >>> (24 - 8 * i));
-        }
-    }
-
-    private void putDigits(int number) {
-        long remaining = number;
-        if (remaining < 0) {
-            header[position++] = '-';
-            remaining = -remaining;
-        }
-        int digits = 1;
-        for (long power = 10; power <= remaining; power *= 10) {
-            digits++;
-        }
-        for (int i = position + digits - 1; i >= position; i--) {
-            header[i] = (byte) ('0' + remaining % 10);
-            remaining /= 10;
-        }
-        position += digits;
     }
 }
