@@ -26,10 +26,10 @@ import io.namesrv.server.request.query.StartupGate;
 import io.namesrv.server.request.registration.BrokerKeepAlive;
 import io.namesrv.server.request.registration.BrokerProcessor;
 import io.namesrv.server.request.registration.CompressedRegistrationDecoder;
-import io.namesrv.server.request.registration.QueuedRegistrationProcessor;
 import io.namesrv.server.request.registration.RegistrationBodyParser;
 import io.namesrv.server.request.registration.RegistrationDecoder;
 import io.namesrv.server.request.registration.RegistrationProcessor;
+import io.namesrv.server.request.registration.RegistrationResponder;
 import java.time.Clock;
 
 /** Creates the request processors and assigns them to the request codes. */
@@ -88,16 +88,15 @@ final class NamesrvProcessors {
                 new CompressedRegistrationDecoder(bodies, config.get(LimitKeys.BODY_MAX_DECOMPRESSED)),
                 config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis(),
                 rejectionListener);
-        var registrations = new RegistrationProcessor(
+        var registration = new RegistrationProcessor(
                 state.routes(),
-                state.kvConfig(),
                 context.dynamicConfig(),
                 reader,
                 routeModule.changePublisher(),
-                context.eventLog(),
-                rejectionListener);
-        var registration = new QueuedRegistrationProcessor(
-                registrations, inboundQuota, context.requestStats().measuredHandOver(executors.registrations()));
+                new RegistrationResponder(
+                        state.kvConfig(), context.dynamicConfig(), context.eventLog(), rejectionListener),
+                inboundQuota,
+                context.requestStats().measuredHandOver(executors.registrations()));
         var broker = new BrokerProcessor(state.routes(), bodies, routeModule.changePublisher(), keepAlive);
         table.orderedAsync(RequestCode.REGISTER_BROKER, registration)
                 .bodyPool(

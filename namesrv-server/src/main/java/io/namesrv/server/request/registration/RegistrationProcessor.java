@@ -1,151 +1,165 @@
 package io.namesrv.server.request.registration;
 
-import io.namesrv.core.Plurals;
 import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.RegisterBrokerResult;
-import io.namesrv.core.data.RegisterBrokerResult.IdentityConflict;
 import io.namesrv.core.data.RegisterBrokerResult.LimitReached;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
-import io.namesrv.core.data.RegisterBrokerResult.StaleStateVersion;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.TopicSummary;
-import io.namesrv.core.data.SkippedTopics;
-import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.core.data.RegistrationRenewal;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.AsyncRequestProcessor;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
-import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
-import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
-import io.namesrv.server.event.EventDetails;
-import io.namesrv.server.event.EventLog;
-import io.namesrv.server.event.EventType;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
-import io.namesrv.server.protocol.ResponseBodyEncoder;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /**
- * Handles broker registrations (103). Brokers repeat their registration every 30 seconds, usually without a change. The
- * processor recognizes an unchanged registration by a hash and does not parse its body.
+ * Handles broker registrations (103). Brokers repeat their registration every 30 seconds, usually without a change. An
+ * unchanged registration is recognized by a checksum and is not decoded. A small one is decoded on the calling thread.
+ * A large one waits for a separate executor, so that a burst of them does not delay the heartbeats of other brokers.
+ *
+ * <p>If a registration exceeds the memory quota for decoded bodies, it waits until other registrations have released
+ * enough quota, or until its connection closes. Then it is decoded again from the start. A waiting registration
+ * occupies no thread and no quota. Only a registration that needs more than the whole quota is rejected.
  */
-public final class RegistrationProcessor {
-    private static final Logger log = LoggerFactory.getLogger(RegistrationProcessor.class);
-
+public final class RegistrationProcessor implements AsyncRequestProcessor {
     /**
-     * Logs every accepted registration at DEBUG level. {@code conf/logback.xml} assigns a separate file to this logger.
+     * The safety margin, in bytes, for a retry. A retry starts when this number of bytes is free in addition to 125 %
+     * of the bytes that the failed attempt needed.
      */
-    private static final Logger traffic = LoggerFactory.getLogger("io.namesrv.traffic");
+    private static final long EXTRA_BYTES = 1 << 20;
 
-    private final LogRateLimiter warnings = new LogRateLimiter(20, Duration.ofSeconds(10));
+    /** The time after which a waiting registration is tried again, which also detects a closed connection. */
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
     private final RouteInfoManager routes;
-    private final KVConfigManager kvConfig;
     private final DynamicConfig config;
     private final RegistrationDecoder decoder;
     private final RouteChangePublisher publisher;
-    private final EventLog eventLog;
-    private final Consumer<RegistrationRejection> rejections;
+    private final RegistrationResponder responder;
+    private final GlobalInboundQuota inboundQuota;
+    private final Executor executor;
 
-    /** The order configurations of all topics, as a map and as JSON. */
-    private static final class EncodedTable {
-        final Map<String, String> table;
-        final byte[] json;
-
-        EncodedTable(Map<String, String> table, byte[] json) {
-            this.table = table;
-            this.json = json;
-        }
-    }
-
-    private volatile EncodedTable orderTopicConf = new EncodedTable(Map.of(), new byte[0]);
-
+    /** Creates a processor. The executor decodes large registrations, and those that have waited for quota. */
     public RegistrationProcessor(
             RouteInfoManager routes,
-            KVConfigManager kvConfig,
             DynamicConfig config,
             RegistrationDecoder decoder,
             RouteChangePublisher publisher,
-            EventLog eventLog,
-            Consumer<RegistrationRejection> rejections) {
+            RegistrationResponder responder,
+            GlobalInboundQuota inboundQuota,
+            Executor executor) {
         this.routes = routes;
-        this.kvConfig = kvConfig;
         this.config = config;
         this.decoder = decoder;
         this.publisher = publisher;
-        this.eventLog = eventLog;
-        this.rejections = rejections;
+        this.responder = responder;
+        this.inboundQuota = inboundQuota;
+        this.executor = executor;
     }
 
-    /** Parses the header of a registration. */
-    UndecodedRegistration parse(Connection connection, RemotingCommand command) throws RemotingCommandException {
-        try {
-            return UndecodedRegistration.from(command);
-        } catch (RemotingCommandException e) {
-            recordRejection(
-                    RegistrationRejection.INVALID,
-                    e.remark(),
-                    BrokerIdentity.fromRawFields(command.extFields()),
-                    connection);
-            throw e;
+    @Override
+    public CompletionStage<RemotingCommand> process(Connection connection, RemotingCommand command)
+            throws RemotingCommandException {
+        UndecodedRegistration request = parseHeader(connection, command);
+        requireOpen(connection);
+        BrokerIdentity broker = request.broker();
+        Optional<RegistrationRenewal> renewal = routes.renewRegistration(
+                new BrokerAddrInfo(broker.clusterName(), broker.brokerAddr()),
+                request.fingerprint(),
+                new ConnectionId(connection.id()),
+                deleteMissing());
+        if (renewal.isPresent()) {
+            return CompletableFuture.completedFuture(
+                    accept(renewal.get().result(), broker, renewal.get().topics(), connection));
         }
+        return request.isLarge()
+                ? CompletableFuture.completedFuture(request)
+                        .thenComposeAsync(large -> registerWithinQuota(connection, large), executor)
+                : registerWithinQuota(connection, request);
     }
 
-    private Registration decode(
+    private CompletableFuture<RemotingCommand> registerWithinQuota(
+            Connection connection, UndecodedRegistration request) {
+        long neededBytes;
+        try (GlobalInboundQuota.DecodeReservation reservation = inboundQuota.newReservation()) {
+            return CompletableFuture.completedFuture(registerBroker(connection, request, reservation));
+        } catch (RemotingCommandException e) {
+            return CompletableFuture.failedFuture(e);
+        } catch (QuotaExceededException e) {
+            neededBytes = e.neededBytes();
+        }
+        if (neededBytes > inboundQuota.limit()) {
+            keepAlive(request.broker(), connection);
+            String cause =
+                    "decoding needs more than " + inboundQuota.limit() + " bytes (" + inboundQuota.limitSetting() + ")";
+            return CompletableFuture.failedFuture(responder.rejectForLimit(cause, request.broker(), connection));
+        }
+        return inboundQuota
+                .awaitCapacity(neededBytes + neededBytes / 4 + EXTRA_BYTES, RETRY_INTERVAL)
+                .thenComposeAsync(ignored -> registerWithinQuota(connection, request), executor);
+    }
+
+    /** Decodes the body and writes the registration to the route tables. */
+    private RemotingCommand registerBroker(
             Connection connection, UndecodedRegistration request, GlobalInboundQuota.DecodeReservation reservation)
             throws RemotingCommandException {
+        requireOpen(connection);
+        Registration registration;
         try {
-            return decoder.decode(request, reservation);
+            registration = decoder.decode(request, reservation);
         } catch (RemotingCommandException e) {
-            reportRejection(e.remark(), request.broker(), connection);
+            responder.reportRejection(e.remark(), request.broker(), connection);
             keepAlive(request.broker(), connection);
             throw e;
         }
-    }
-
-    /**
-     * Renews an unchanged registration without decoding its body. Returns an empty result if the registration has changed
-     * and must be {@linkplain #register decoded}.
-     */
-    Optional<RemotingCommand> renew(Connection connection, UndecodedRegistration request)
-            throws RemotingCommandException {
-        requireOpen(connection);
-        BrokerAddrInfo key = new BrokerAddrInfo(
-                request.broker().clusterName(), request.broker().brokerAddr());
-        return routes.renewRegistration(key, request.fingerprint(), connectionId(connection), deleteMissing())
-                .map(renewal -> accept(renewal.result(), request.broker(), renewal.topics(), connection));
-    }
-
-    /** Decodes a registration and registers the broker. */
-    RemotingCommand register(
-            Connection connection, UndecodedRegistration request, GlobalInboundQuota.DecodeReservation reservation)
-            throws RemotingCommandException {
-        requireOpen(connection);
-        Registration registration = decode(connection, request, reservation);
-        requireOpen(connection);
+        requireOpen(connection); // it can close while a long body is decoded
         RegisterBrokerResult result = routes.registerBroker(
                 registration,
-                connectionId(connection),
+                new ConnectionId(connection.id()),
                 connection.remoteAddress().getHostString(),
                 deleteMissing(),
                 request.fingerprint());
         if (result instanceof Registered registered) {
             if (registered.first()) {
-                logClampedTimeout(registration, request, connection);
+                RegistrationResponder.logClampedTimeout(registration, request, connection);
             }
             return accept(registered, request.broker(), registration.table().summary(), connection);
         }
-        return reject(result, request.broker(), connection);
+        if (result instanceof LimitReached) {
+            keepAlive(request.broker(), connection);
+        }
+        return responder.reject(result, request.broker(), connection);
+    }
+
+    private RemotingCommand accept(
+            Registered result, BrokerIdentity broker, TopicSummary topics, Connection connection) {
+        responder.logAccepted(result, broker, topics, connection);
+        publisher.registered(result, connection.remote());
+        return responder.accept(result);
+    }
+
+    private UndecodedRegistration parseHeader(Connection connection, RemotingCommand command)
+            throws RemotingCommandException {
+        try {
+            return UndecodedRegistration.from(command);
+        } catch (RemotingCommandException e) {
+            BrokerIdentity broker = BrokerIdentity.fromRawFields(command.extFields());
+            responder.recordRejection(RegistrationRejection.INVALID, e.remark(), broker, connection);
+            throw e;
+        }
     }
 
     /**
@@ -154,8 +168,8 @@ public final class RegistrationProcessor {
      */
     private void keepAlive(BrokerIdentity broker, Connection connection) {
         boolean registered = routes.membersOfGroup(broker.brokerName()).stream()
-                .anyMatch(row ->
-                        row.brokerId() == broker.brokerId() && row.brokerAddr().equals(broker.brokerAddr()));
+                .anyMatch(live -> live.brokerId() == broker.brokerId()
+                        && live.brokerAddr().equals(broker.brokerAddr()));
         if (registered) {
             publisher.heartbeatReceived(
                     routes.heartbeat(broker.clusterName(), broker.brokerName(), broker.brokerAddr()),
@@ -163,182 +177,13 @@ public final class RegistrationProcessor {
         }
     }
 
-    private static ConnectionId connectionId(Connection connection) {
-        return new ConnectionId(connection.id());
-    }
-
     private boolean deleteMissing() {
         return config.get(ConfigKeys.DELETE_TOPIC_WITH_BROKER_REGISTRATION);
     }
 
-    /**
-     * Rejects a request whose connection has closed. Called before and after a body is decoded, because the connection
-     * can close while a long body is decoded.
-     */
     private static void requireOpen(Connection connection) throws RemotingCommandException {
         if (!connection.isOpen()) {
             throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "the connection is closed");
         }
-    }
-
-    private RemotingCommand accept(
-            Registered registered, BrokerIdentity broker, TopicSummary topics, Connection connection) {
-        logTraffic(broker, topics, registered, connection);
-        if (topics.skipped() > 0) {
-            warn(
-                    "invalid topics skipped count=" + topics.skipped() + " example="
-                            + UntrustedText.sanitizeForLog(topics.skippedExample()),
-                    broker,
-                    connection);
-        }
-        registered.skipped().ifPresent(skipped -> reportSkipped(skipped, broker, connection));
-        publisher.registered(registered, connection.remote());
-        return RemotingCommand.success(orderTopicConf()).withExtFields(masterFields(registered));
-    }
-
-    private void reportSkipped(SkippedTopics skipped, BrokerIdentity broker, Connection connection) {
-        String example = UntrustedText.sanitizeForLog(skipped.example());
-        String message =
-                "topics beyond a limit skipped setting=" + skipped.limit().key() + " limit="
-                        + skipped.limit().max() + " count=" + skipped.count() + " example=" + example;
-        if (warn(message, broker, connection)) {
-            eventLog.record(EventDetails.of(
-                            EventType.LIMIT_HIT,
-                            Plurals.count(skipped.count(), "topic") + " skipped, " + skipped.limit())
-                    .broker(broker.clusterName(), broker.brokerName(), broker.brokerId(), broker.brokerAddr())
-                    .topic(skipped.example())
-                    .by(connection.remote()));
-        }
-    }
-
-    private RemotingCommand reject(RegisterBrokerResult result, BrokerIdentity broker, Connection connection)
-            throws RemotingCommandException {
-        if (result instanceof StaleStateVersion stale) {
-            recordRejection(
-                    RegistrationRejection.STATE_VERSION,
-                    "broker ID belongs to a greater state version: holder="
-                            + UntrustedText.sanitizeForLog(stale.currentAddr()) + " stateVersion="
-                            + stale.currentStateVersion()
-                            + " offered=" + stale.newStateVersion(),
-                    broker,
-                    connection);
-            return RemotingCommand.success(orderTopicConf());
-        }
-        if (result instanceof IdentityConflict conflict) {
-            String holder = conflict.owner().brokerName() + "/"
-                    + conflict.owner().brokerId() + " at " + conflict.owner().brokerAddr();
-            recordRejection(
-                    RegistrationRejection.IDENTITY,
-                    "broker identity belongs to a live broker: holder=" + UntrustedText.sanitizeForLog(holder),
-                    broker,
-                    connection);
-            throw new RemotingCommandException(
-                    ResponseCode.NO_PERMISSION,
-                    "register broker failed, the identity belongs to the live broker "
-                            + UntrustedText.sanitizeForRemark(holder) + " (brokerIdentity)");
-        }
-        if (result instanceof LimitReached limitReached) {
-            throw rejectForLimit(limitReached.limit().toString(), broker, connection);
-        }
-        recordRejection(
-                RegistrationRejection.SINGLE_TOPIC, "single topic of an unregistered broker", broker, connection);
-        throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "register broker failed");
-    }
-
-    /** Reports a registration that exceeds a limit, counts it as a heartbeat, and returns the error for the broker. */
-    RemotingCommandException rejectForLimit(String cause, BrokerIdentity broker, Connection connection) {
-        recordRejection(RegistrationRejection.INVALID, cause, broker, connection);
-        keepAlive(broker, connection);
-        return new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "register broker failed, " + cause);
-    }
-
-    private void recordRejection(
-            RegistrationRejection reason, String cause, BrokerIdentity broker, Connection connection) {
-        rejections.accept(reason);
-        reportRejection(cause, broker, connection);
-    }
-
-    /**
-     * Logs a rejection and records an event for it. Log lines and events are rate-limited, because a rejected broker
-     * can retry immediately.
-     */
-    private void reportRejection(String cause, BrokerIdentity broker, Connection connection) {
-        if (warn(
-                "register broker rejected reason=\"" + UntrustedText.sanitizeForLog(cause) + '"', broker, connection)) {
-            eventLog.record(EventDetails.of(EventType.BROKER_REFUSED, cause)
-                    .broker(broker.clusterName(), broker.brokerName(), broker.brokerId(), broker.brokerAddr())
-                    .by(connection.remote()));
-        }
-    }
-
-    private boolean warn(String message, BrokerIdentity broker, Connection connection) {
-        return warnings.warn(log, "{} {} from={}", message, logFields(broker), connection);
-    }
-
-    private static void logClampedTimeout(
-            Registration registration, UndecodedRegistration request, Connection connection) {
-        long requested = request.header()
-                .heartbeatTimeoutMillis()
-                .orElse(registration.broker().timeoutMillis());
-        if (requested != registration.broker().timeoutMillis()) {
-            log.info(
-                    "heartbeatTimeoutMillis out of range, adjusted requested={} used={} {} from={}",
-                    requested,
-                    registration.broker().timeoutMillis(),
-                    logFields(request.broker()),
-                    connection);
-        }
-    }
-
-    private static void logTraffic(
-            BrokerIdentity broker, TopicSummary topics, Registered result, Connection connection) {
-        if (traffic.isDebugEnabled()) {
-            traffic.debug(
-                    "register broker {} topics={} skipped={} edits={} from={}",
-                    logFields(broker),
-                    topics.topics(),
-                    topics.skipped(),
-                    result.change().rowCount(),
-                    connection);
-        }
-    }
-
-    private static String logFields(BrokerIdentity broker) {
-        return "cluster=" + UntrustedText.sanitizeForLog(broker.clusterName()) + " broker="
-                + UntrustedText.sanitizeForLog(broker.brokerName()) + " id=" + broker.brokerId() + " address="
-                + UntrustedText.sanitizeForLog(broker.brokerAddr());
-    }
-
-    private byte[] orderTopicConf() {
-        if (!config.get(ConfigKeys.RETURN_ORDER_TOPIC_CONFIG_TO_BROKER)) {
-            return new byte[0];
-        }
-        return kvConfig.getKVListByNamespace(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG)
-                .map(this::encode)
-                .orElseGet(() -> new byte[0]);
-    }
-
-    /**
-     * Encodes the order configurations of all topics as JSON. The last result is cached, because the configurations
-     * rarely change and many responses contain them.
-     */
-    private byte[] encode(Map<String, String> table) {
-        EncodedTable cached = orderTopicConf;
-        if (cached.table != table) {
-            cached = new EncodedTable(table, ResponseBodyEncoder.kvTable(table));
-            orderTopicConf = cached;
-        }
-        return cached.json;
-    }
-
-    private static Map<String, String> masterFields(Registered registered) {
-        Map<String, String> fields = new HashMap<>();
-        registered.master().ifPresent(masterAddress -> {
-            fields.put("masterAddr", masterAddress.brokerAddr());
-            if (!masterAddress.haServerAddr().isEmpty()) {
-                fields.put("haServerAddr", masterAddress.haServerAddr());
-            }
-        });
-        return fields;
     }
 }

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,13 +70,17 @@ class RegistrationProcessorTest {
                         .load());
         processor = new RegistrationProcessor(
                 routes,
-                new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE),
                 config,
                 decoder,
                 new RouteChangePublisher(
                         Mockito.mock(MinBrokerIdNotifier.class), List.of((change, origin) -> changes.add(change))),
-                new EventLog(16, Clock.systemUTC()),
-                rejections::add);
+                new RegistrationResponder(
+                        new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE),
+                        config,
+                        new EventLog(16, Clock.systemUTC()),
+                        rejections::add),
+                quota,
+                Runnable::run);
     }
 
     private static Map<String, String> header() {
@@ -119,10 +124,11 @@ class RegistrationProcessorTest {
         Mockito.when(peer.isOpen()).thenReturn(true);
         Mockito.when(peer.remoteAddress()).thenReturn(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
         Mockito.when(peer.remote()).thenReturn("test");
-        return new QueuedRegistrationProcessor(processor, quota, Runnable::run)
-                .process(peer, request)
-                .toCompletableFuture()
-                .join();
+        try {
+            return processor.process(peer, request).toCompletableFuture().join();
+        } catch (CompletionException e) {
+            throw (RemotingCommandException) e.getCause();
+        }
     }
 
     /** Returns the number of bodies that were decoded since the last call. */

@@ -5,22 +5,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 
+import io.namesrv.core.data.ActingMasterSupport;
+import io.namesrv.core.data.Registration;
+import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
+import io.namesrv.server.config.ConfigLoader;
+import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.event.EventLog;
+import io.namesrv.server.route.change.RouteChangePublisher;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.mockito.Mockito;
 
-class QueuedRegistrationProcessorTest {
+/** Tests when and on which thread {@link RegistrationProcessor} decodes a registration. */
+class RegistrationQueueTest {
     private static final RemotingCommand REQUEST = RemotingCommand.request(
             REGISTER_BROKER,
             Map.of("clusterName", "c1", "brokerName", "b1", "brokerId", "0", "brokerAddr", "10.0.0.1:10911"));
@@ -30,28 +43,40 @@ class QueuedRegistrationProcessorTest {
     private final Deque<Runnable> executorTasks = new ConcurrentLinkedDeque<>();
     private final AtomicInteger attempts = new AtomicInteger();
     private final Connection connection = Mockito.mock(Connection.class);
-    private final RegistrationProcessor registrations = Mockito.mock(RegistrationProcessor.class);
+    private final RegistrationDecoder decoder = Mockito.mock(RegistrationDecoder.class);
+    private RegistrationProcessor processor;
 
     /** Lets each registration need 1 MiB of quota. */
     @BeforeEach
-    void setUp() throws RemotingCommandException {
-        Mockito.when(registrations.parse(any(), any()))
-                .thenAnswer(call -> UndecodedRegistration.from(call.getArgument(1)));
-        Mockito.when(registrations.renew(any(), any())).thenReturn(Optional.empty());
-        Mockito.when(registrations.register(any(), any(), any())).thenAnswer(call -> {
+    void setUp(@TempDir Path home) throws Exception {
+        Mockito.when(connection.isOpen()).thenReturn(true);
+        Mockito.when(connection.remoteAddress()).thenReturn(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
+        Mockito.when(decoder.decode(any(), any())).thenAnswer(call -> {
             attempts.incrementAndGet();
-            GlobalInboundQuota.DecodeReservation reservation = call.getArgument(2);
-            if (!reservation.tryReserve(1 << 20)) {
-                throw new QuotaExceededException(1 << 20);
-            }
-            return RemotingCommand.success();
+            QuotaExceededException.reserveOrThrow(call.getArgument(1), 1 << 20);
+            return new Registration(
+                    new Registration.Broker(
+                            "c1", "b1", 0, "10.0.0.1:10911", "", ActingMasterSupport.UNSPECIFIED, "", 120_000),
+                    Registration.TopicTable.NONE,
+                    Registration.FilterServers.NONE);
         });
+        DynamicConfig config = new DynamicConfig(
+                new ConfigLoader(Map.of("user.home", home.toString(), "rocketmq.home.dir", home.toString()), Map.of())
+                        .load());
+        KVConfigManager kvConfig =
+                new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE);
+        processor = new RegistrationProcessor(
+                new RouteInfoManager(() -> 0),
+                config,
+                decoder,
+                Mockito.mock(RouteChangePublisher.class),
+                new RegistrationResponder(kvConfig, config, new EventLog(16, Clock.systemUTC()), rejection -> {}),
+                inboundQuota,
+                executorTasks::add);
     }
 
     private CompletableFuture<RemotingCommand> register(RemotingCommand request) throws RemotingCommandException {
-        return new QueuedRegistrationProcessor(registrations, inboundQuota, executorTasks::add)
-                .process(connection, request)
-                .toCompletableFuture();
+        return processor.process(connection, request).toCompletableFuture();
     }
 
     private static byte[] compressedBody(int length) {
@@ -75,11 +100,13 @@ class QueuedRegistrationProcessorTest {
 
     @Test
     void unchanged_large_registration_does_not_wait_for_the_executor() throws RemotingCommandException {
-        Mockito.when(registrations.renew(any(), any())).thenReturn(Optional.of(RemotingCommand.success()));
+        CompletableFuture<RemotingCommand> first = register(REQUEST.withBody(new byte[1 << 20]));
+        executorTasks.remove().run();
+        assertThat(first).isCompleted();
 
         assertThat(register(REQUEST.withBody(new byte[1 << 20]))).isCompleted();
         assertThat(executorTasks).isEmpty();
-        assertThat(attempts).hasValue(0);
+        assertThat(attempts).hasValue(1);
     }
 
     @Test
