@@ -95,7 +95,6 @@ final class AdminModule {
         status = new StatusReport(config, server, requests, tableStats, sampler, monitors.memoryMonitor(), phase);
         health = new HealthChecks(
                 phase,
-                monitors.watchdog(),
                 monitors.scanner(),
                 sampler,
                 context.executors().all(),
@@ -121,7 +120,7 @@ final class AdminModule {
 
     private void registerMetrics(RouteTableStatsCache tableStats, BackgroundMonitors monitors) {
         NamesrvMetrics metrics = context.metrics();
-        ServerMetrics.registerProcess(metrics, context.readinessState(), monitors.watchdog());
+        ServerMetrics.registerProcess(metrics, context.readinessState(), monitors.scanner());
         ServerMetrics.registerSnapshots(metrics, state.snapshots());
         RequestMetrics.register(metrics, context.requestStats());
         ConnectionMetrics.register(metrics, remoting.server(), connections, remoting.inboundQuota());

@@ -73,6 +73,7 @@ public final class NamesrvController implements AutoCloseable {
     private final AdminModule admin;
     private final NamesrvConfig config;
     private final ReloadingSslContexts tls;
+    private final Consumer<String> onFatalError;
     private final Lifecycle lifecycle = new Lifecycle();
     private volatile long stopDeadline = System.nanoTime();
 
@@ -94,6 +95,7 @@ public final class NamesrvController implements AutoCloseable {
             Consumer<String> onFatalError)
             throws IOException {
         this.tls = tls;
+        this.onFatalError = onFatalError;
         config = loaded.config();
         context = ServerContext.of(loaded, monotonicClock);
         LogLevelUpdater.subscribe(context.dynamicConfig());
@@ -105,7 +107,7 @@ public final class NamesrvController implements AutoCloseable {
             routeModule = RouteModule.create(state, context, sender);
             remoting = RemotingModule.create(state, routeModule, context, tls);
             remoting.server().onFatalError(onFatalError);
-            monitors = BackgroundMonitors.create(state, routeModule, remoting.server(), context, onFatalError);
+            monitors = BackgroundMonitors.create(state, routeModule, remoting.server(), context);
             var peerAddresses = new PeerAddresses(config, context.readinessState()::port, InetAddress::getAllByName);
             peers = new Peers(config, peerAddresses, tls::client, state.routes(), state.history());
             admin = new AdminModule(state, routeModule, remoting, monitors, peers, context, tls);
@@ -180,7 +182,7 @@ public final class NamesrvController implements AutoCloseable {
         routeModule.watchers().monitor().checkAll(); // HTTP requests can already wait
         writer.scheduleWithFixedDelay(RouteSnapshotManager.WRITE_INTERVAL, "route snapshot", snapshots);
         routeModule.changePublisher().addListener((change, origin) -> {
-            if (snapshots.isUrgent(change)) {
+            if (snapshots.recordChange(change)) {
                 writer.submit("route snapshot", snapshots);
             }
         });
@@ -191,8 +193,9 @@ public final class NamesrvController implements AutoCloseable {
         monitors.pauseMonitor().run();
         timers.scheduleWithFixedDelay(TICK_INTERVAL, "pause monitor", monitors.pauseMonitor());
         timers.scheduleWithFixedDelay(RATES_INTERVAL, "throughput sampler", admin.throughputSampler());
-        lifecycle.add("expired broker scanner", monitors.watchdog()).start();
-        timers.scheduleWithFixedDelay(TICK_INTERVAL, "scanner watchdog", monitors.watchdog());
+        lifecycle.add("expired broker scanner", monitors.scanner()).start();
+        timers.scheduleWithFixedDelay(
+                TICK_INTERVAL, "scanner watchdog", () -> monitors.scanner().checkProgress(onFatalError));
     }
 
     private void startFileJobs() {
@@ -225,7 +228,7 @@ public final class NamesrvController implements AutoCloseable {
             context.schedulers().files().scheduleWithFixedDelay(RELOAD_INTERVAL, "address views", views.get()::reload);
         }
         context.readinessState().setPort(address.getPort());
-        state.snapshots().serving();
+        state.snapshots().markServing();
         return address;
     }
 

@@ -40,11 +40,11 @@ public record ServerInternals(NamesrvController controller) {
 
     /** Scans for expired brokers. */
     public void scanNow() {
-        controller.monitors.scanner().run();
+        controller.monitors.scanner().scan();
     }
 
     public long scanAgeMillis() {
-        return controller.monitors.watchdog().ageMillis();
+        return controller.monitors.scanner().ageMillis();
     }
 
     /** Updates the clock for broker timeouts, as the timer of the server does. */

@@ -29,6 +29,7 @@ import static io.namesrv.server.config.ValueType.serversUpTo;
 
 import io.namesrv.core.data.BrokerIdentityPolicy;
 import io.namesrv.core.data.RouteOrder;
+import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.CidrSet;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,7 +148,10 @@ public final class ConfigKeys {
                     EXPIRY, "scanNotActiveBrokerInterval", millis(longIn(1, Integer.MAX_VALUE)), 5000)
             .doc("Milliseconds between two scans for expired brokers.");
     public static final ConfigKey<Duration> BROKER_EXPIRED_TIME_MILLIS = key(
-                    EXPIRY, "brokerExpiredTimeMillis", millis(longIn(1000, Integer.MAX_VALUE)), 120_000)
+                    EXPIRY,
+                    "brokerExpiredTimeMillis",
+                    millis(longIn(1000, Integer.MAX_VALUE)),
+                    RouteInfoManager.DEFAULT_BROKER_EXPIRED_MILLIS)
             .doc("Milliseconds without a heartbeat after which a broker expires and is removed. If a "
                     + "broker sends a timeout of its own, that timeout is used instead.");
 

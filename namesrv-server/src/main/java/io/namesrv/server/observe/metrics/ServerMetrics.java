@@ -9,7 +9,7 @@ import io.namesrv.server.cluster.compare.PeerComparisonJob.Peer;
 import io.namesrv.server.logging.DroppedLogEvents;
 import io.namesrv.server.observe.status.ReadinessState;
 import io.namesrv.server.process.BuildInfo;
-import io.namesrv.server.route.liveness.ScannerWatchdog;
+import io.namesrv.server.route.liveness.ExpiredBrokerScanner;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.prometheus.metrics.core.metrics.Info;
 import java.time.Clock;
@@ -23,7 +23,7 @@ import java.util.function.Function;
 public final class ServerMetrics {
     private ServerMetrics() {}
 
-    public static void registerProcess(NamesrvMetrics metrics, ReadinessState readiness, ScannerWatchdog watchdog) {
+    public static void registerProcess(NamesrvMetrics metrics, ReadinessState readiness, ExpiredBrokerScanner scanner) {
         Map<String, String> build = BuildInfo.properties();
         Info.builder()
                 .name(PREFIX + "build_info")
@@ -39,7 +39,7 @@ public final class ServerMetrics {
         metrics.gauge(
                 "scan_age_seconds",
                 "Time since the last scan for expired brokers",
-                () -> watchdog.ageMillis() / MILLIS_PER_SECOND);
+                () -> scanner.ageMillis() / MILLIS_PER_SECOND);
         metrics.counter(
                 "log_events_dropped_total",
                 "Log events below WARN that were dropped because the disk was too slow",

@@ -2,7 +2,6 @@ package io.namesrv.server.observe.status;
 
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.server.route.liveness.ExpiredBrokerScanner;
-import io.namesrv.server.route.liveness.ScannerWatchdog;
 import io.namesrv.server.route.snapshot.LoadProgress;
 import io.namesrv.server.route.view.AddressViewsLoader;
 import java.nio.file.Path;
@@ -39,7 +38,6 @@ public final class HealthChecks {
     public record Check(String name, Weight weight, boolean ok, String detail) {}
 
     private final ServerPhase phase;
-    private final ScannerWatchdog watchdog;
     private final ExpiredBrokerScanner scanner;
     private final ThroughputSampler sampler;
     private final List<RequestExecutor> executors;
@@ -49,14 +47,12 @@ public final class HealthChecks {
     /** Creates the checks. {@code damagedFiles} are the files that were moved aside at the start. */
     public HealthChecks(
             ServerPhase phase,
-            ScannerWatchdog watchdog,
             ExpiredBrokerScanner scanner,
             ThroughputSampler sampler,
             List<RequestExecutor> executors,
             List<Path> damagedFiles,
             Optional<AddressViewsLoader> viewsLoader) {
         this.phase = phase;
-        this.watchdog = watchdog;
         this.scanner = scanner;
         this.sampler = sampler;
         this.executors = executors;
@@ -72,7 +68,7 @@ public final class HealthChecks {
     /** Evaluates all checks without blocking. */
     public List<Check> checkAll() {
         List<Check> checks = new ArrayList<>(List.of(
-                scanner(watchdog.ageMillis()),
+                scanner(scanner.ageMillis()),
                 port(phase.stage()),
                 serviceWait(phase.startupGate().remainingMillis()),
                 eviction(scanner.isSuppressed()),

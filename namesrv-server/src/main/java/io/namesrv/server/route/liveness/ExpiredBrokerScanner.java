@@ -1,67 +1,104 @@
 package io.namesrv.server.route.liveness;
 
 import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.ExpiredBrokerCount;
-import io.namesrv.core.data.ScanResult;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.route.SelfPreservation;
-import io.namesrv.remoting.CloseReason;
-import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.route.change.RouteChangePublisher;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes expired brokers from the route tables, and closes their connections. A connection stays open if another
- * registered broker uses it.
+ * Calls {@link RouteInfoManager#scanNotActiveBroker} on its own thread, every {@code scanNotActiveBrokerInterval} (5
+ * seconds by default). Publishes the evictions, and closes the connections that no registered broker uses any more.
  */
-public final class ExpiredBrokerScanner implements Runnable {
+public final class ExpiredBrokerScanner implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ExpiredBrokerScanner.class);
 
+    private static final String NAME = "expired broker scanner";
+    private static final int MAX_MISSED_SCANS = 12;
+
+    /** Delays up to this number of milliseconds are not fatal, because they can occur on a busy machine. */
+    private static final long MIN_LATE_MILLIS = 10_000;
+
     private final RouteInfoManager routes;
-    private final RouteChangePublisher routeChangePublisher;
+    private final RouteChangePublisher publisher;
     private final EventLog eventLog;
-    private final RemotingServer server;
-    private final MonotonicClock monotonicClock;
+    private final Consumer<ConnectionId> closeConnection;
+    private final MonotonicClock clock;
     private final DynamicConfig config;
+    private final Duration interval;
     private final SelfPreservation selfPreservation = new SelfPreservation();
+    private final JobScheduler scheduler = new JobScheduler("namesrv-scan");
+    private final AtomicBoolean stopped = new AtomicBoolean();
     private volatile boolean suppressed;
 
+    /** The time of the last complete scan or of the start. */
+    private volatile long lastProgress;
+
+    /** Creates a scanner without starting it. The clock should not advance while the process is paused. */
     public ExpiredBrokerScanner(
             RouteInfoManager routes,
-            RouteChangePublisher routeChangePublisher,
+            RouteChangePublisher publisher,
             EventLog eventLog,
-            RemotingServer server,
-            MonotonicClock monotonicClock,
+            Consumer<ConnectionId> closeConnection,
+            MonotonicClock clock,
             DynamicConfig config) {
         this.routes = routes;
-        this.routeChangePublisher = routeChangePublisher;
+        this.publisher = publisher;
         this.eventLog = eventLog;
-        this.server = server;
-        this.monotonicClock = monotonicClock;
+        this.closeConnection = closeConnection;
+        this.clock = clock;
         this.config = config;
+        this.interval = config.get(ConfigKeys.SCAN_NOT_ACTIVE_BROKER_INTERVAL);
+        this.lastProgress = clock.millis();
+    }
+
+    /** Schedules the scans. The first one runs after one interval. */
+    public void start() {
+        lastProgress = clock.millis();
+        scheduler.scheduleWithFixedDelay(interval, NAME, () -> {
+            scan();
+            lastProgress = clock.millis();
+        });
     }
 
     /** Scans once. */
-    @Override
-    public synchronized void run() {
+    public synchronized void scan() {
         int misses = config.get(ConfigKeys.EVICTION_MISSES);
-        routes.scanNotActiveBroker(
-                        misses, count -> config.get(ConfigKeys.EVICTION_BRAKE) && checkSelfPreservation(count))
-                .ifPresent(result -> completeScan(result, misses));
+        routes.scanNotActiveBroker(misses, this::applyBrake).ifPresent(result -> {
+            publisher.scanCompleted(result, clock.millis(), misses);
+            result.removal().orphanedConnections().stream()
+                    .filter(connection -> !routes.hasBrokers(connection)) // the broker may have registered again
+                    .forEach(closeConnection);
+        });
     }
 
-    private void completeScan(ScanResult result, int misses) {
-        suppressed = false;
-        routeChangePublisher.scanCompleted(result, monotonicClock.millis(), misses);
-        result.removal().orphanedConnections().stream()
-                .filter(connection -> !routes.hasBrokers(connection)) // the broker may have registered again
-                .forEach(connection -> server.close(connection.value(), CloseReason.EVICTED));
+    /** Returns the milliseconds since the last complete scan or the start. */
+    public long ageMillis() {
+        return clock.millis() - lastProgress;
+    }
+
+    /**
+     * Reports a fatal error, once, if no scan has completed within {@value #MAX_MISSED_SCANS} intervals because the
+     * scanner hangs or always throws. The routes would otherwise contain dead brokers forever, and a second scanner
+     * would wait for the same lock. Another thread must call this method regularly.
+     */
+    public void checkProgress(Consumer<String> onFatalError) {
+        long limit = Math.max(MAX_MISSED_SCANS * interval.toMillis(), MIN_LATE_MILLIS);
+        if (ageMillis() > limit && stopped.compareAndSet(false, true)) {
+            onFatalError.accept(NAME);
+        }
     }
 
     /** Returns whether the last scan kept all expired brokers because there were too many of them. */
@@ -69,9 +106,9 @@ public final class ExpiredBrokerScanner implements Runnable {
         return suppressed;
     }
 
-    /** Returns whether this scan must not remove any brokers, because too many of them are expired. */
-    private boolean checkSelfPreservation(ExpiredBrokerCount count) {
-        boolean skip = selfPreservation.shouldPostpone(count, monotonicClock.millis());
+    /** Postpones a scan if {@code evictionBrake} is set and too many brokers have expired. Returns whether it has. */
+    private boolean applyBrake(ExpiredBrokerCount count) {
+        boolean skip = config.get(ConfigKeys.EVICTION_BRAKE) && selfPreservation.shouldPostpone(count, clock.millis());
         if (skip) {
             if (!suppressed) {
                 eventLog.record(EventDetails.of(
@@ -85,5 +122,12 @@ public final class ExpiredBrokerScanner implements Runnable {
         }
         suppressed = skip;
         return skip;
+    }
+
+    /** Stops the scans. A running scan is not interrupted. */
+    @Override
+    public void close() {
+        stopped.set(true);
+        scheduler.close();
     }
 }

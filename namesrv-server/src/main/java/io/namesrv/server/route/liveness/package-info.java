@@ -1,4 +1,4 @@
-/** Background jobs: the scanner for expired brokers, its watchdog, and the monitors of memory and process pauses. */
+/** Background jobs: the scanner for expired brokers, and the monitors of memory and process pauses. */
 @NullMarked
 package io.namesrv.server.route.liveness;
 

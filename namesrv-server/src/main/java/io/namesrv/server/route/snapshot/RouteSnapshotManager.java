@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class RouteSnapshotManager implements Runnable, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RouteSnapshotManager.class);
 
-    /** The interval at which {@link #run} must be called, in addition to the calls that {@link #isUrgent} requests. */
+    /** The interval at which {@link #run} must be called, in addition to the calls that {@link #recordChange} requests. */
     public static final Duration WRITE_INTERVAL = Duration.ofSeconds(1);
 
     /**
@@ -164,7 +164,7 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
      * Counts the edits of a change. Returns true if there are now so many new edits that {@link #run} must be called
      * immediately and not only after {@link #WRITE_INTERVAL}. Thread-safe.
      */
-    public boolean isUrgent(RouteChange change) {
+    public boolean recordChange(RouteChange change) {
         int edits = change.rowCount();
         int previous = newEdits.getAndAdd(edits);
         return isActive() && previous < settings.changeThreshold() && previous + edits >= settings.changeThreshold();
@@ -213,7 +213,7 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
      * Called when the server starts to accept requests. {@link #close} writes a final snapshot only if this method was
      * called.
      */
-    public void serving() {
+    public void markServing() {
         serving = true;
     }
 

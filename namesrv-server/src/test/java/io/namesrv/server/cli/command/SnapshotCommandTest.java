@@ -51,7 +51,7 @@ final class SnapshotCommandTest {
                 new EventLog(16, Clock.systemUTC()));
         assertThat(snapshots.read()).isEmpty();
         snapshots.startRecording();
-        snapshots.serving();
+        snapshots.markServing();
         routes.registerBroker(broker(), new ConnectionId(1), false);
         snapshots.close();
         assertThat(full).exists();

@@ -59,7 +59,7 @@ final class SnapshotInspectorTest {
                 new EventLog(16, Clock.systemUTC()));
         assertThat(snapshots.read()).isEmpty();
         snapshots.startRecording();
-        snapshots.serving();
+        snapshots.markServing();
         routes.registerBroker(broker(), CONNECTION, false);
         snapshots.close();
         SnapshotChangeLog changes = new SnapshotChangeLog(0);
