@@ -3,9 +3,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.producer.SendStatus;
+import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.spring.annotation.RocketMQMessageListener;
 import org.apache.rocketmq.spring.core.RocketMQListener;
+import org.apache.rocketmq.spring.core.RocketMQPushConsumerLifecycleListener;
 import org.apache.rocketmq.spring.core.RocketMQTemplate;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -19,8 +22,14 @@ import org.springframework.context.annotation.Bean;
 @EnableAutoConfiguration
 public class SpringClient {
     @RocketMQMessageListener(topic = "${topic}", consumerGroup = "spring_consumer")
-    public static class Listener implements RocketMQListener<String> {
+    public static class Listener implements RocketMQListener<String>, RocketMQPushConsumerLifecycleListener {
         private final Set<String> received = ConcurrentHashMap.newKeySet();
+
+        /** The default, the last offset, skips messages that are sent before the consumer has its queues. */
+        @Override
+        public void prepareStart(DefaultMQPushConsumer consumer) {
+            consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
+        }
 
         @Override
         public void onMessage(String message) {

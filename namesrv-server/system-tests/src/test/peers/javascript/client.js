@@ -21,16 +21,20 @@ async function main(namesrv, topic, count) {
   const sent = new Set();
   const received = new Set();
 
-  const consumer = new Consumer(
-    Object.assign(options(namesrv), {consumerGroup: 'javascript_consumer', rebalanceInterval: 1000}),
-  );
+  const consumer = new Consumer({
+    ...options(namesrv),
+    consumerGroup: 'javascript_consumer',
+    rebalanceInterval: 1000,
+    // The default, the last offset, skips messages that are sent before the consumer has its queues.
+    consumeFromWhere: 'CONSUME_FROM_FIRST_OFFSET',
+  });
   consumer.on('error', error => console.log(error));
   consumer.subscribe(topic, '*', async message => {
     received.add(message.body.toString());
   });
   await consumer.ready();
 
-  const producer = new Producer(Object.assign(options(namesrv), {producerGroup: 'javascript_producer'}));
+  const producer = new Producer({...options(namesrv), producerGroup: 'javascript_producer'});
   producer.on('error', error => console.log(error));
   await producer.ready();
   for (let i = 0; i < count; i++) {
