@@ -79,6 +79,8 @@ class ConsoleFilesDaemonTest {
     @ValueSource(
             strings = {
                 "none.js",
+                "..%2Fconsole%2Fapp.js", // exists and has an allowed type, so only the check of the name rejects it
+                ".%2Fapp.js",
                 "..%2Fopenapi.json",
                 "..%2F..%2Fbuild.properties",
                 "..%2FConsolePages.class",

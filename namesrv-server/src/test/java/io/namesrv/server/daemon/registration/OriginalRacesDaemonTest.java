@@ -6,7 +6,6 @@ import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
-import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.RouteTableSizes;
@@ -18,7 +17,6 @@ import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -231,13 +229,12 @@ final class OriginalRacesDaemonTest {
 
     @Test
     void fault_10_route_is_consistent_while_permissions_change() throws Exception {
-        Request wipe = Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1");
-        Request add = Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1");
         daemon.register(master());
 
-        assertThat(responsesWhileSwitching(
-                        wipe, add, Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1")))
-                .isSubsetOf(route(6), route(4));
+        assertOnlyTwoStatesAreVisible(
+                Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1"),
+                new Change(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"), route(4)),
+                new Change(Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1"), route(6)));
     }
 
     private static Reply route(int perm) {
@@ -248,38 +245,50 @@ final class OriginalRacesDaemonTest {
                  "queueDatas":[{"brokerName":"b1","perm":%d,"readQueueNums":4,"topicSysFlag":0,"writeQueueNums":4}]}""".formatted(perm));
     }
 
+    /** The second broker has its own cluster and group, so a response is wrong if only one of its tables has it. */
     @Test
     void fault_10_clusters_are_consistent_while_brokers_join_and_leave() throws Exception {
+        TestBroker other = numbered(2).cluster("c2");
         daemon.register(master());
 
-        assertThat(responsesWhileSwitching(
-                        slave().register(), slave().unregister(), Request.of(GET_BROKER_CLUSTER_INFO)))
-                .isSubsetOf(clusters("0:\"10.0.0.1:10911\""), clusters("0:\"10.0.0.1:10911\",1:\"10.0.0.2:10911\""));
+        assertOnlyTwoStatesAreVisible(
+                Request.of(GET_BROKER_CLUSTER_INFO),
+                new Change(other.register(), Reply.json("""
+                        {"brokerAddrTable":{
+                          "b1":{"brokerAddrs":{0:"10.0.0.1:10911"},"brokerName":"b1","cluster":"c1",
+                            "enableActingMaster":false},
+                          "b2":{"brokerAddrs":{0:"10.1.0.3:10911"},"brokerName":"b2","cluster":"c2",
+                            "enableActingMaster":false}},
+                         "clusterAddrTable":{"c1":["b1"],"c2":["b2"]}}""")),
+                new Change(other.unregister(), Reply.json("""
+                        {"brokerAddrTable":{
+                          "b1":{"brokerAddrs":{0:"10.0.0.1:10911"},"brokerName":"b1","cluster":"c1",
+                            "enableActingMaster":false}},
+                         "clusterAddrTable":{"c1":["b1"]}}""")));
     }
 
-    private static Reply clusters(String addrs) {
-        return Reply.json("""
-                {"brokerAddrTable":{"b1":{"brokerAddrs":{%s},"brokerName":"b1","cluster":"c1",
-                  "enableActingMaster":false}},
-                 "clusterAddrTable":{"c1":["b1"]}}""".formatted(addrs));
-    }
+    /** A request that changes the tables, and the response to a query after it. */
+    private record Change(Request request, Reply result) {}
 
-    private Set<Reply> responsesWhileSwitching(Request change, Request undo, Request query) throws Exception {
+    /**
+     * Applies two changes in turn while another client queries. That client must see no mixture of the two states, and
+     * its queries must not leave the previous state in a cache.
+     */
+    private void assertOnlyTwoStatesAreVisible(Request query, Change change, Change undo) throws Exception {
         Future<?> switching = second.submit(() -> {
             try (DaemonConnection peer = daemon.connect()) {
-                for (int round = 0; round < ROUNDS; round++) {
-                    peer.request(change);
-                    peer.request(undo);
+                for (int round = 0; round < 2 * ROUNDS; round++) {
+                    Change next = round % 2 == 0 ? change : undo;
+                    assertThat(peer.request(next.request()).code()).isZero();
+                    assertThat(peer.request(query)).as("in round " + round).isEqualTo(next.result());
                 }
             }
             return null;
         });
-        Set<Reply> responses = new HashSet<>();
-        while (!switching.isDone()) {
-            responses.add(daemon.request(query));
-        }
+        do {
+            assertThat(daemon.request(query)).isIn(change.result(), undo.result());
+        } while (!switching.isDone());
         switching.get();
-        return responses;
     }
 
     @Test
