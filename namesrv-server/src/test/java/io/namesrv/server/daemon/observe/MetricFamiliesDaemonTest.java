@@ -10,9 +10,7 @@ import static org.awaitility.Awaitility.await;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.observe.metrics.AlertRules;
 import io.namesrv.server.observe.metrics.GrafanaBoard;
-import io.namesrv.server.observe.metrics.MetricFamily;
-import io.namesrv.server.observe.metrics.SampleLine;
-import io.namesrv.server.observe.metrics.ScrapedPage;
+import io.namesrv.server.observe.metrics.MetricsPage;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
@@ -21,9 +19,13 @@ import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,6 +35,12 @@ import org.junit.jupiter.api.io.TempDir;
 class MetricFamiliesDaemonTest {
     private static final int PORT = FreePorts.forServer();
     private static final String PREFIX = "rocketmq_namesrv_";
+
+    /** The name, the type and the samples of a family. In OpenMetrics, comments follow the type. */
+    private static final Pattern FAMILY =
+            Pattern.compile("# TYPE (\\S+) (\\S+)\n(?:# (?:UNIT|HELP) \\1 .*\n)*+((?:\\1.*\n)++)");
+
+    private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");
 
     /** The name, type and labels of each metric. Dashboards and alert rules depend on them. */
     private static final List<String> FAMILIES = List.of(
@@ -100,54 +108,75 @@ class MetricFamiliesDaemonTest {
         return new Http(PORT).get("/metrics", headers).body();
     }
 
-    private ScrapedPage text() throws Exception {
-        return ScrapedPage.text(scrape());
+    /** Returns the samples by series. The daemon's own series have no prefix. */
+    private static Map<String, Double> samples() throws Exception {
+        return MetricsPage.samples(scrape().replace(PREFIX, ""));
     }
 
-    private ScrapedPage openMetrics() throws Exception {
-        return ScrapedPage.openMetrics(scrape("Accept", "application/openmetrics-text; version=1.0.0"));
+    /** Describes each family by the name and type that it has in the text format, and by its labels. */
+    private static List<String> families(String page) {
+        List<String> families = new ArrayList<>();
+        Matcher family = FAMILY.matcher(page);
+        while (family.find()) {
+            String type = family.group(2);
+            String suffix = Map.of("counter", "_total", "info", "_info").getOrDefault(type, "");
+            Set<String> labels = LABEL.matcher(family.group(3))
+                    .results()
+                    .map(label -> label.group(1))
+                    .filter(label -> !label.equals("le") && !label.equals("quantile"))
+                    .collect(Collectors.toCollection(TreeSet::new));
+            String name = family.group(1).endsWith(suffix) ? family.group(1) : family.group(1) + suffix;
+            families.add(name + " " + type.replace("info", "gauge") + " " + labels);
+        }
+        return families;
     }
 
-    /** Returns the samples of the daemon's own families, by name and labels and without the common prefix. */
-    private Map<String, Double> samples() throws Exception {
-        return text().families().values().stream()
-                .filter(family -> family.name().startsWith(PREFIX))
-                .flatMap(family -> family.samples().stream())
-                .collect(Collectors.toMap(sample -> sample.series().substring(PREFIX.length()), SampleLine::value));
-    }
-
-    private static void assertAllFamilies(ScrapedPage page) {
-        List<String> own = page.families().values().stream()
-                .filter(family -> family.seriesName().startsWith(PREFIX))
-                .map(family -> describe(family).substring(PREFIX.length()))
-                .toList();
-        List<String> others = page.families().values().stream()
-                .map(MetricFamiliesDaemonTest::describe)
-                .toList();
-        assertThat(own).containsExactlyInAnyOrderElementsOf(FAMILIES);
-        assertThat(others).containsAll(JVM_FAMILIES);
-    }
-
-    private static String describe(MetricFamily family) {
-        return family.seriesName() + " " + family.type() + " " + family.labels();
+    private static void assertAllFamilies(String page) {
+        assertThat(families(page))
+                .containsAll(JVM_FAMILIES)
+                .filteredOn(family -> family.startsWith(PREFIX))
+                .map(family -> family.substring(PREFIX.length()))
+                .containsExactlyInAnyOrderElementsOf(FAMILIES);
     }
 
     @Test
     void both_formats_have_the_same_families() throws Exception {
         daemon.register(master());
 
-        assertAllFamilies(text());
-        assertAllFamilies(openMetrics());
+        assertAllFamilies(scrape());
+        assertAllFamilies(scrape("Accept", "application/openmetrics-text; version=1.0.0"));
+    }
+
+    @Test
+    void buckets_of_histograms_ascend_and_end_with_the_count() throws Exception {
+        daemon.register(master());
+        Map<String, Double> samples = samples();
+
+        assertThat(samples.keySet())
+                .filteredOn(series -> series.endsWith(",le=\"+Inf\"}"))
+                .hasSizeGreaterThan(5)
+                .allSatisfy(last -> {
+                    String prefix = last.substring(0, last.indexOf("+Inf"));
+                    String count = last.replace("_bucket", "_count").replace(",le=\"+Inf\"", "");
+                    List<String> buckets = samples.keySet().stream()
+                            .filter(series -> series.startsWith(prefix))
+                            .toList();
+                    assertThat(buckets)
+                            .map(series -> series.substring(prefix.length(), series.length() - 2))
+                            .map(bound -> Double.valueOf(bound.replace("Inf", "Infinity")))
+                            .isSorted();
+                    assertThat(buckets).map(samples::get).isSorted().endsWith(samples.get(count));
+                    assertThat(samples).containsKey(count.replace("_count", "_sum"));
+                });
     }
 
     @Test
     void dashboard_and_alert_rules_use_existing_metrics(@TempDir Path directory) throws Exception {
         Path views = Files.writeString(directory.resolve("views.yml"), "views: []");
         daemon.with("addressViewsFile", views).restart();
-        Set<String> names = text().families().values().stream()
-                .flatMap(family -> family.samples().stream())
-                .map(SampleLine::name)
-                .collect(Collectors.toSet());
+        Set<String> names = MetricsPage.samples(scrape()).keySet().stream()
+                .map(series -> series.split("\\{", 2)[0])
+                .collect(Collectors.toCollection(TreeSet::new));
         names.add("rocketmq_namesrv_compare_differences"); // exists only with peers, see PeerComparisonDaemonTest
 
         assertThat(names).containsAll(AlertRules.seriesNames()).containsAll(GrafanaBoard.seriesNames());
@@ -163,11 +192,11 @@ class MetricFamiliesDaemonTest {
 
         assertThat(samples())
                 .containsKeys(
-                        "broker_last_seen_age_seconds{broker=b1, broker_id=0, cluster=c1}",
-                        "broker_last_seen_age_seconds{broker=b1, broker_id=1, cluster=c1}",
-                        "broker_last_seen_age_seconds{broker=b2, broker_id=0, cluster=c \\2}")
+                        "broker_last_seen_age_seconds{broker=\"b1\",broker_id=\"0\",cluster=\"c1\"}",
+                        "broker_last_seen_age_seconds{broker=\"b1\",broker_id=\"1\",cluster=\"c1\"}",
+                        "broker_last_seen_age_seconds{broker=\"b2\",broker_id=\"0\",cluster=\"c \\\\2\"}")
                 .hasEntrySatisfying(
-                        "broker_last_seen_age_seconds{broker=b1, broker_id=0, cluster=c1}",
+                        "broker_last_seen_age_seconds{broker=\"b1\",broker_id=\"0\",cluster=\"c1\"}",
                         age -> assertThat(age).isBetween(0.0, 60.0));
     }
 
@@ -182,28 +211,27 @@ class MetricFamiliesDaemonTest {
         daemon.request(numbered(5).register().with("brokerId", "none"));
 
         await().untilAsserted(() -> assertThat(samples())
-                .containsEntry("register_refused_total{reason=state_version}", 1.0)
-                .containsEntry("register_refused_total{reason=single_topic}", 1.0)
-                .containsEntry("register_refused_total{reason=crc}", 1.0)
-                .containsEntry("register_refused_total{reason=invalid}", 2.0));
+                .containsEntry("register_refused_total{reason=\"state_version\"}", 1.0)
+                .containsEntry("register_refused_total{reason=\"single_topic\"}", 1.0)
+                .containsEntry("register_refused_total{reason=\"crc\"}", 1.0)
+                .containsEntry("register_refused_total{reason=\"invalid\"}", 2.0));
     }
 
     @Test
     void snapshot_sizes_and_times_are_measured() throws Exception {
         assertThat(samples())
-                .containsEntry("snapshot_enabled{}", 1.0)
-                .containsEntry("snapshot_load_seconds{}", 0.0)
-                .containsEntry("snapshot_write_seconds{}", 0.0);
+                .containsEntry("snapshot_enabled", 1.0)
+                .containsEntry("snapshot_load_seconds", 0.0)
+                .containsEntry("snapshot_write_seconds", 0.0);
         daemon.register(master());
 
-        await().untilAsserted(
-                        () -> assertThat(samples().get("snapshot_bytes{}")).isPositive());
+        await().untilAsserted(() -> assertThat(samples().get("snapshot_bytes")).isPositive());
         daemon.restart();
 
-        assertThat(samples().get("snapshot_load_seconds{}")).isPositive();
+        assertThat(samples().get("snapshot_load_seconds")).isPositive();
         await().untilAsserted(() ->
-                assertThat(samples().get("snapshot_write_seconds{}")).isPositive());
-        assertThat(samples().get("snapshot_bytes{}")).isPositive();
+                assertThat(samples().get("snapshot_write_seconds")).isPositive());
+        assertThat(samples().get("snapshot_bytes")).isPositive();
     }
 
     @Test
@@ -217,14 +245,14 @@ class MetricFamiliesDaemonTest {
             peer.send(route.with("routeVersion", version).with("routeWaitMillis", "30000"));
 
             await().untilAsserted(() -> assertThat(samples())
-                    .containsEntry("route_waiters{}", 1.0)
-                    .containsEntry("connections_opened_total{}", 2.0));
+                    .containsEntry("route_waiters", 1.0)
+                    .containsEntry("connections_opened_total", 2.0));
         }
 
         await().untilAsserted(() -> assertThat(samples())
-                .containsEntry("route_waiters{}", 0.0)
-                .containsEntry("connections{}", 1.0)
-                .containsEntry("connections_closed_total{reason=peer}", 1.0)
-                .containsEntry("queue_capacity{lane=liveness}", 10000.0));
+                .containsEntry("route_waiters", 0.0)
+                .containsEntry("connections", 1.0)
+                .containsEntry("connections_closed_total{reason=\"peer\"}", 1.0)
+                .containsEntry("queue_capacity{lane=\"liveness\"}", 10000.0));
     }
 }

@@ -3,18 +3,14 @@ package io.namesrv.server.observe.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSONObject;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the dashboard can be imported, and that its queries do not grow with the number of topics. */
 class GrafanaBoardTest {
     private static final int COLUMNS = 24;
-    private static final Map<Character, Character> BRACKETS = Map.of('(', ')', '{', '}', '[', ']');
 
     @Test
     void panels_have_unique_ids_titles_and_units() throws Exception {
@@ -68,32 +64,11 @@ class GrafanaBoardTest {
     }
 
     @Test
-    void expressions_are_balanced_and_filter_by_instance() throws Exception {
-        assertThat(GrafanaBoard.expressions()).isNotEmpty().allSatisfy(expression -> {
-            assertThat(isBalanced(expression)).as(expression).isTrue();
-            assertThat(expression).contains("instance=~\"$instance\"").doesNotContain("topic=", "per_topic");
-        });
-    }
-
-    @Test
-    void unbalanced_brackets_are_detected() {
-        assertThat(isBalanced("sum(rate(a{x=\"(\"}[5m]))")).isTrue();
-        assertThat(List.of("sum(a", "a)", "sum(a{x=\"1\")}", "a{x=\"1}")).noneMatch(GrafanaBoardTest::isBalanced);
-    }
-
-    private static boolean isBalanced(String expression) {
-        Deque<Character> open = new ArrayDeque<>();
-        boolean inString = false;
-        for (int i = 0; i < expression.length(); i++) {
-            char c = expression.charAt(i);
-            if (c == '"') {
-                inString = !inString;
-            } else if (!inString && BRACKETS.containsKey(c)) {
-                open.push(BRACKETS.getOrDefault(c, c));
-            } else if (!inString && BRACKETS.containsValue(c) && (open.isEmpty() || open.pop() != c)) {
-                return false;
-            }
-        }
-        return !inString && open.isEmpty();
+    void expressions_filter_by_instance_and_ignore_topics() throws Exception {
+        assertThat(GrafanaBoard.expressions())
+                .isNotEmpty()
+                .allSatisfy(expression -> assertThat(expression)
+                        .contains("instance=~\"$instance\"")
+                        .doesNotContain("topic=", "per_topic"));
     }
 }

@@ -15,7 +15,6 @@ import io.namesrv.server.support.LogLines;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,11 +43,10 @@ class RequestMetricsTest {
     }
 
     private Map<String, Double> samples(String family) {
-        Map<String, Double> samples = new LinkedHashMap<>();
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         metrics.scrape("", body);
-        String page = body.toString(StandardCharsets.UTF_8);
-        ScrapedPage.text(page).family(family).samples().forEach(sample -> samples.put(sample.series(), sample.value()));
+        Map<String, Double> samples = MetricsPage.samples(body.toString(StandardCharsets.UTF_8));
+        samples.keySet().removeIf(series -> !series.startsWith(family));
         return samples;
     }
 
@@ -67,7 +65,7 @@ class RequestMetricsTest {
     }
 
     private static String bucket(String type, String bound) {
-        return "rocketmq_namesrv_request_seconds_bucket{le=" + bound + ", type=" + type + "}";
+        return "rocketmq_namesrv_request_seconds_bucket{type=\"" + type + "\",le=\"" + bound + "\"}";
     }
 
     @Test
@@ -100,16 +98,16 @@ class RequestMetricsTest {
                 .containsEntry(bucket("GET", "0.0025"), 4.0)
                 .containsEntry(bucket("GET", "0.005"), 5.0)
                 .containsEntry(bucket("GET", "+Inf"), 5.0)
-                .containsEntry("rocketmq_namesrv_request_seconds_count{type=GET}", 5.0)
-                .containsEntry("rocketmq_namesrv_request_seconds_sum{type=GET}", 0.011)
-                .containsEntry("rocketmq_namesrv_request_seconds_count{type=PUT}", 0.0);
-        assertThat(samples("rocketmq_namesrv_rt_total")).containsEntry("rocketmq_namesrv_rt_total{type=GET}", 11.0);
+                .containsEntry("rocketmq_namesrv_request_seconds_count{type=\"GET\"}", 5.0)
+                .containsEntry("rocketmq_namesrv_request_seconds_sum{type=\"GET\"}", 0.011)
+                .containsEntry("rocketmq_namesrv_request_seconds_count{type=\"PUT\"}", 0.0);
+        assertThat(samples("rocketmq_namesrv_rt_total")).containsEntry("rocketmq_namesrv_rt_total{type=\"GET\"}", 11.0);
         assertThat(samples("rocketmq_namesrv_requests_total"))
-                .containsEntry("rocketmq_namesrv_requests_total{code=105, result=0, type=GET}", 4.0)
-                .containsEntry("rocketmq_namesrv_requests_total{code=105, result=17, type=GET}", 1.0);
+                .containsEntry("rocketmq_namesrv_requests_total{code=\"105\",result=\"0\",type=\"GET\"}", 4.0)
+                .containsEntry("rocketmq_namesrv_requests_total{code=\"105\",result=\"17\",type=\"GET\"}", 1.0);
         assertThat(samples("rocketmq_namesrv_answer_cache_total"))
-                .containsEntry("rocketmq_namesrv_answer_cache_total{result=hit}", 4.0)
-                .containsEntry("rocketmq_namesrv_answer_cache_total{result=miss}", 1.0);
+                .containsEntry("rocketmq_namesrv_answer_cache_total{result=\"hit\"}", 4.0)
+                .containsEntry("rocketmq_namesrv_answer_cache_total{result=\"miss\"}", 1.0);
     }
 
     @Test
@@ -150,14 +148,14 @@ class RequestMetricsTest {
         observe(GET_ROUTEINFO_BY_TOPIC, "routes", 100, 0, 2, false);
 
         assertThat(samples("rocketmq_namesrv_queue_wait_seconds"))
-                .containsEntry("rocketmq_namesrv_queue_wait_seconds_sum{lane=liveness}", 0.002)
-                .containsEntry("rocketmq_namesrv_queue_wait_seconds_count{lane=routes}", 1.0);
-        assertThat(samples("rocketmq_namesrv_rt_total")).containsEntry("rocketmq_namesrv_rt_total{type=PUT}", 22.0);
+                .containsEntry("rocketmq_namesrv_queue_wait_seconds_sum{lane=\"liveness\"}", 0.002)
+                .containsEntry("rocketmq_namesrv_queue_wait_seconds_count{lane=\"routes\"}", 1.0);
+        assertThat(samples("rocketmq_namesrv_rt_total")).containsEntry("rocketmq_namesrv_rt_total{type=\"PUT\"}", 22.0);
         assertThat(samples("rocketmq_namesrv_queue_rejected_total"))
-                .containsEntry("rocketmq_namesrv_queue_rejected_total{lane=routes}", 1.0)
-                .containsEntry("rocketmq_namesrv_queue_rejected_total{lane=liveness}", 0.0);
+                .containsEntry("rocketmq_namesrv_queue_rejected_total{lane=\"routes\"}", 1.0)
+                .containsEntry("rocketmq_namesrv_queue_rejected_total{lane=\"liveness\"}", 0.0);
         assertThat(samples("rocketmq_namesrv_answer_cache_total"))
-                .containsEntry("rocketmq_namesrv_answer_cache_total{result=miss}", 1.0);
+                .containsEntry("rocketmq_namesrv_answer_cache_total{result=\"miss\"}", 1.0);
     }
 
     @Test
@@ -170,8 +168,9 @@ class RequestMetricsTest {
 
         assertThat(samples("rocketmq_namesrv_requests_total"))
                 .hasSize(6)
-                .containsEntry("rocketmq_namesrv_requests_total{code=unknown, result=3, type=OTHER}", 2.0)
-                .containsEntry("rocketmq_namesrv_requests_total{code=unknown, result=oneway, type=OTHER}", 1.0)
-                .containsEntry("rocketmq_namesrv_requests_total{code=103, result=oneway, type=PUT}", 2.0);
+                .containsEntry("rocketmq_namesrv_requests_total{code=\"unknown\",result=\"3\",type=\"OTHER\"}", 2.0)
+                .containsEntry(
+                        "rocketmq_namesrv_requests_total{code=\"unknown\",result=\"oneway\",type=\"OTHER\"}", 1.0)
+                .containsEntry("rocketmq_namesrv_requests_total{code=\"103\",result=\"oneway\",type=\"PUT\"}", 2.0);
     }
 }

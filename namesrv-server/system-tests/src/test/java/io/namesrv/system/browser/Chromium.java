@@ -1,10 +1,7 @@
 package io.namesrv.system.browser;
 
+import io.namesrv.system.support.Programs;
 import java.io.File;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -46,20 +43,14 @@ final class Chromium implements AutoCloseable {
     }
 
     static boolean isInstalled() {
-        return find("chromium").isPresent() && find("chromedriver").isPresent();
+        return Programs.find("chromium").isPresent()
+                && Programs.find("chromedriver").isPresent();
     }
 
     private static File program(String name) {
-        return find(name)
+        return Programs.find(name)
                 .orElseThrow(() -> new IllegalStateException(name + " is not installed"))
                 .toFile();
-    }
-
-    private static Optional<Path> find(String name) {
-        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .map(directory -> Path.of(directory, name))
-                .filter(Files::isExecutable)
-                .findFirst();
     }
 
     ChromeDriver driver() {

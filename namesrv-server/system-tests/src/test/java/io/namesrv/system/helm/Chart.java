@@ -3,7 +3,7 @@ package io.namesrv.system.helm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSONPath;
-import java.io.File;
+import io.namesrv.system.support.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +35,7 @@ final class Chart {
     }
 
     static boolean isHelmInstalled() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .anyMatch(entry -> Files.isExecutable(Path.of(entry, "helm")));
+        return Programs.isOnPath("helm");
     }
 
     static Object yaml(String text) {

@@ -2,12 +2,12 @@ package io.namesrv.system.peers;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.namesrv.system.support.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -41,7 +41,7 @@ public final class NpmClient {
 
     /** Installs the client and its packages. The directory is reused by later runs. */
     private static synchronized Path installed() throws IOException, InterruptedException {
-        if (!isOnPath("node") || !isOnPath("npm")) {
+        if (!Programs.isOnPath("node") || !Programs.isOnPath("npm")) {
             return abort("no node and npm on the PATH");
         }
         Path directory = Files.createDirectories(BuildPaths.peerCache().resolve("javascript"));
@@ -61,11 +61,6 @@ public final class NpmClient {
             }
             throw npm.failure("could not install the packages of " + directory);
         }
-    }
-
-    private static boolean isOnPath(String program) {
-        return Arrays.stream(System.getenv("PATH").split(":", -1))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }
 
     /** Runs a program with the environment of this process, which can contain the address of the registry. */

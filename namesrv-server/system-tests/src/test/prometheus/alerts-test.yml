@@ -1,0 +1,487 @@
+# Tests of the alert rules: promtool test rules alerts-test.yml
+# Series have one sample per minute. 1+0x4 stands for five samples of 1, and _ for a missing sample.
+rule_files:
+  - ../../../../distribution/prometheus/alerts.yml
+evaluation_interval: 1m
+tests:
+  # NamesrvAbsent
+  - name: the only server is down
+    interval: 1m
+    input_series:
+      - series: up{instance="a",job="namesrv"}
+        values: 1 1 0+0x2
+      - series: rocketmq_namesrv_up{instance="a",job="namesrv"}
+        values: 1 1 stale
+    promql_expr_test:
+      - eval_time: 4m
+        expr: count(ALERTS{alertname="NamesrvAbsent",alertstate="firing"})
+        exp_samples: [{value: 2}]
+  - name: one of two servers is down
+    interval: 1m
+    input_series:
+      - series: up{instance="a",job="namesrv"}
+        values: 1 0+0x2
+      - series: rocketmq_namesrv_up{instance="a",job="namesrv"}
+        values: 1 stale
+      - series: rocketmq_namesrv_up{instance="b",job="namesrv"}
+        values: 1+0x3
+    promql_expr_test:
+      - eval_time: 3m
+        expr: count(ALERTS{alertname="NamesrvAbsent",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: no server is configured
+    interval: 1m
+    input_series:
+      - series: up{instance="c",job="node"}
+        values: 0+0x2
+    promql_expr_test:
+      - eval_time: 2m
+        expr: count(ALERTS{alertname="NamesrvAbsent",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the server is up again
+    interval: 1m
+    input_series:
+      - series: up{instance="a",job="namesrv"}
+        values: 1 0 0 1 1
+      - series: rocketmq_namesrv_up{instance="a",job="namesrv"}
+        values: 1 stale _ 1 1
+    alert_rule_test:
+      - {eval_time: 4m, alertname: NamesrvAbsent, exp_alerts: []}
+  - name: the server is down for less than a minute
+    interval: 1m
+    input_series:
+      - series: up{instance="a",job="namesrv"}
+        values: 1 0
+      - series: rocketmq_namesrv_up{instance="a",job="namesrv"}
+        values: 1 stale
+    alert_rule_test:
+      - {eval_time: 1m, alertname: NamesrvAbsent, exp_alerts: []}
+  - name: the server is up
+    interval: 1m
+    input_series:
+      - series: up{instance="a",job="namesrv"}
+        values: 1+0x3
+      - series: rocketmq_namesrv_up{instance="a",job="namesrv"}
+        values: 1+0x3
+    alert_rule_test:
+      - {eval_time: 3m, alertname: NamesrvAbsent, exp_alerts: []}
+
+  # NamesrvBrokersLost
+  - name: one server has lost a broker
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_broker_count{instance="a",job="namesrv"}
+        values: 4+0x11 3+0x2
+      - series: rocketmq_namesrv_broker_count{instance="b",job="namesrv"}
+        values: 4+0x14
+    promql_expr_test:
+      - eval_time: 14m
+        expr: count(ALERTS{alertname="NamesrvBrokersLost",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the broker is gone for less than two minutes
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_broker_count{instance="a",job="namesrv"}
+        values: 4+0x11 3+0x1
+    alert_rule_test:
+      - {eval_time: 13m, alertname: NamesrvBrokersLost, exp_alerts: []}
+  - name: the broker is gone for more than ten minutes
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_broker_count{instance="a",job="namesrv"}
+        values: 4+0x11 3+0x13
+    alert_rule_test:
+      - {eval_time: 25m, alertname: NamesrvBrokersLost, exp_alerts: []}
+  - name: a broker was added
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_broker_count{instance="a",job="namesrv"}
+        values: 3+0x11 4+0x2
+    alert_rule_test:
+      - {eval_time: 14m, alertname: NamesrvBrokersLost, exp_alerts: []}
+  - name: there are no samples from ten minutes ago
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_broker_count{instance="a",job="namesrv"}
+        values: 4 4 0+0x3
+    alert_rule_test:
+      - {eval_time: 5m, alertname: NamesrvBrokersLost, exp_alerts: []}
+
+  # NamesrvBrokerSilent
+  - name: the last heartbeat is 61 s old
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_broker_last_seen_max_age_seconds{instance="a",job="namesrv"}
+        values: 30 61
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count(ALERTS{alertname="NamesrvBrokerSilent",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the last heartbeat is 60 s old
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_broker_last_seen_max_age_seconds{instance="a",job="namesrv"}
+        values: 61 60
+    alert_rule_test:
+      - {eval_time: 1m, alertname: NamesrvBrokerSilent, exp_alerts: []}
+
+  # NamesrvQueueFilling
+  - name: one of two queues is more than half full
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_queue_size{instance="a",job="namesrv",lane="routes"}
+        values: 10 51 51
+      - series: rocketmq_namesrv_queue_capacity{instance="a",job="namesrv",lane="routes"}
+        values: 100+0x2
+      - series: rocketmq_namesrv_queue_size{instance="a",job="namesrv",lane="bulk"}
+        values: 51+0x2
+      - series: rocketmq_namesrv_queue_capacity{instance="a",job="namesrv",lane="bulk"}
+        values: 1000+0x2
+    promql_expr_test:
+      - eval_time: 2m
+        expr: count(ALERTS{alertname="NamesrvQueueFilling",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the queue is half full
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_queue_size{instance="a",job="namesrv",lane="bulk"}
+        values: 50+0x2
+      - series: rocketmq_namesrv_queue_capacity{instance="a",job="namesrv",lane="bulk"}
+        values: 100+0x2
+    alert_rule_test:
+      - {eval_time: 2m, alertname: NamesrvQueueFilling, exp_alerts: []}
+  - name: the queue is filled for less than a minute
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_queue_size{instance="a",job="namesrv",lane="bulk"}
+        values: 0 51 9
+      - series: rocketmq_namesrv_queue_capacity{instance="a",job="namesrv",lane="bulk"}
+        values: 100+0x2
+    alert_rule_test:
+      - {eval_time: 2m, alertname: NamesrvQueueFilling, exp_alerts: []}
+
+  # NamesrvRejecting
+  - name: a request was rejected
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_queue_rejected_total{instance="a",job="namesrv",lane="bulk"}
+        values: 0 0 0 1
+    promql_expr_test:
+      - eval_time: 3m
+        expr: count(ALERTS{alertname="NamesrvRejecting",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: requests were rejected after a restart
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_queue_rejected_total{instance="a",job="namesrv",lane="bulk"}
+        values: 7 7 2 2
+    promql_expr_test:
+      - eval_time: 3m
+        expr: count(ALERTS{alertname="NamesrvRejecting",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: no more requests were rejected
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_queue_rejected_total{instance="a",job="namesrv",lane="bulk"}
+        values: 7+0x3
+    alert_rule_test:
+      - {eval_time: 3m, alertname: NamesrvRejecting, exp_alerts: []}
+  - name: the last rejection is older than five minutes
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_queue_rejected_total{instance="a",job="namesrv",lane="bulk"}
+        values: 6 7+0x8
+    alert_rule_test:
+      - {eval_time: 9m, alertname: NamesrvRejecting, exp_alerts: []}
+
+  # NamesrvScanLate
+  - name: the last scan of one server is 31 s old
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_scan_age_seconds{instance="a",job="namesrv"}
+        values: 4 31
+      - series: rocketmq_namesrv_scan_age_seconds{instance="b",job="namesrv"}
+        values: 4 4
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count(ALERTS{alertname="NamesrvScanLate",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the last scan is 30 s old
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_scan_age_seconds{instance="a",job="namesrv"}
+        values: 31 30
+    alert_rule_test:
+      - {eval_time: 1m, alertname: NamesrvScanLate, exp_alerts: []}
+
+  # NamesrvSnapshotOld
+  - name: the snapshot is older than 30 minutes
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_snapshot_last_success_seconds{instance="a",job="namesrv"}
+        values: 60+0x33
+      - series: rocketmq_namesrv_snapshot_enabled{instance="a",job="namesrv"}
+        values: 1+0x33
+    promql_expr_test:
+      - eval_time: 33m
+        expr: count(ALERTS{alertname="NamesrvSnapshotOld",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the snapshot is too old for less than a minute
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_snapshot_last_success_seconds{instance="a",job="namesrv"}
+        values: 60+0x32
+      - series: rocketmq_namesrv_snapshot_enabled{instance="a",job="namesrv"}
+        values: 1+0x32
+    alert_rule_test:
+      - {eval_time: 32m, alertname: NamesrvSnapshotOld, exp_alerts: []}
+  - name: snapshots are disabled
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_snapshot_last_success_seconds{instance="a",job="namesrv"}
+        values: 0+0x60
+      - series: rocketmq_namesrv_snapshot_enabled{instance="a",job="namesrv"}
+        values: 0+0x60
+    alert_rule_test:
+      - {eval_time: 60m, alertname: NamesrvSnapshotOld, exp_alerts: []}
+  - name: the snapshot is 30 minutes old
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_snapshot_last_success_seconds{instance="a",job="namesrv"}
+        values: 0 1800+0x59
+      - series: rocketmq_namesrv_snapshot_enabled{instance="a",job="namesrv"}
+        values: 1+0x60
+    alert_rule_test:
+      - {eval_time: 60m, alertname: NamesrvSnapshotOld, exp_alerts: []}
+
+  # NamesrvFilesRunOut
+  - name: 81 % of the files are open
+    interval: 1m
+    input_series:
+      - series: process_open_fds{instance="a",job="namesrv"}
+        values: 80 81+0x5
+      - series: process_max_fds{instance="a",job="namesrv"}
+        values: 100+0x6
+      - series: rocketmq_namesrv_up{instance="a",job="namesrv"}
+        values: 1+0x6
+    promql_expr_test:
+      - eval_time: 6m
+        expr: count(ALERTS{alertname="NamesrvFilesRunOut",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: too many files are open for less than five minutes
+    interval: 1m
+    input_series:
+      - series: process_open_fds{instance="a",job="namesrv"}
+        values: 80 81+0x4
+      - series: process_max_fds{instance="a",job="namesrv"}
+        values: 100+0x5
+      - series: rocketmq_namesrv_up{instance="a",job="namesrv"}
+        values: 1+0x5
+    alert_rule_test:
+      - {eval_time: 5m, alertname: NamesrvFilesRunOut, exp_alerts: []}
+  - name: 80 % of the files are open
+    interval: 1m
+    input_series:
+      - series: process_open_fds{instance="a",job="namesrv"}
+        values: 80+0x7
+      - series: process_max_fds{instance="a",job="namesrv"}
+        values: 100+0x7
+      - series: rocketmq_namesrv_up{instance="a",job="namesrv"}
+        values: 1+0x7
+    alert_rule_test:
+      - {eval_time: 7m, alertname: NamesrvFilesRunOut, exp_alerts: []}
+  - name: the process is no name server
+    interval: 1m
+    input_series:
+      - series: process_open_fds{instance="a",job="namesrv"}
+        values: 99+0x7
+      - series: process_max_fds{instance="a",job="namesrv"}
+        values: 100+0x7
+      - series: rocketmq_namesrv_up{instance="b",job="namesrv"}
+        values: 1+0x7
+    alert_rule_test:
+      - {eval_time: 7m, alertname: NamesrvFilesRunOut, exp_alerts: []}
+
+  # NamesrvRegistrationsRefused
+  - name: a registration was rejected
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_register_refused_total{instance="a",job="namesrv",reason="identity"}
+        values: 0 0 1
+      - series: rocketmq_namesrv_register_refused_total{instance="a",job="namesrv",reason="crc"}
+        values: 3+0x2
+    promql_expr_test:
+      - eval_time: 2m
+        expr: count(ALERTS{alertname="NamesrvRegistrationsRefused",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the last rejected registration is older than five minutes
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_register_refused_total{instance="a",job="namesrv",reason="identity"}
+        values: 0 1+0x8
+    alert_rule_test:
+      - {eval_time: 9m, alertname: NamesrvRegistrationsRefused, exp_alerts: []}
+
+  # NamesrvMasterMissing
+  - name: a group has no master
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="group_without_master"}
+        values: 0 1+0x5
+    promql_expr_test:
+      - eval_time: 6m
+        expr: count(ALERTS{alertname="NamesrvMasterMissing",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the master is missing for less than five minutes
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="group_without_master"}
+        values: 0 1+0x4
+    alert_rule_test:
+      - {eval_time: 5m, alertname: NamesrvMasterMissing, exp_alerts: []}
+
+  # NamesrvOrderConfBroken
+  - name: an order configuration is broken
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="order_conf_broken"}
+        values: 0 1+0x5
+    promql_expr_test:
+      - eval_time: 6m
+        expr: count(ALERTS{alertname="NamesrvOrderConfBroken",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the order configuration is broken for less than five minutes
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="order_conf_broken"}
+        values: 0 1+0x4
+    alert_rule_test:
+      - {eval_time: 5m, alertname: NamesrvOrderConfBroken, exp_alerts: []}
+
+  # NamesrvLimitNear
+  - name: a limit is nearly reached
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="limit_nearly_reached"}
+        values: 0 1+0x5
+    promql_expr_test:
+      - eval_time: 6m
+        expr: count(ALERTS{alertname="NamesrvLimitNear",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the limit is nearly reached for less than five minutes
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="limit_nearly_reached"}
+        values: 0 1+0x4
+    alert_rule_test:
+      - {eval_time: 5m, alertname: NamesrvLimitNear, exp_alerts: []}
+
+  # NamesrvCertificateExpiring
+  - name: a certificate expires soon
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="certificate_expiring"}
+        values: 0 1+0x5
+    promql_expr_test:
+      - eval_time: 6m
+        expr: count(ALERTS{alertname="NamesrvCertificateExpiring",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the certificate is reported for less than five minutes
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="certificate_expiring"}
+        values: 0 1+0x4
+    alert_rule_test:
+      - {eval_time: 5m, alertname: NamesrvCertificateExpiring, exp_alerts: []}
+
+  # NamesrvViewsInvalid
+  - name: the views of one server are invalid
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_views_valid{instance="a",job="namesrv"}
+        values: 1 0+0x2
+      - series: rocketmq_namesrv_views_valid{instance="b",job="namesrv"}
+        values: 1+0x3
+    promql_expr_test:
+      - eval_time: 3m
+        expr: count(ALERTS{alertname="NamesrvViewsInvalid",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the views are invalid for less than two minutes
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_views_valid{instance="a",job="namesrv"}
+        values: 1 0+0x1
+    alert_rule_test:
+      - {eval_time: 2m, alertname: NamesrvViewsInvalid, exp_alerts: []}
+  - name: the server has no views
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_up{instance="a",job="namesrv"}
+        values: 1+0x3
+    alert_rule_test:
+      - {eval_time: 3m, alertname: NamesrvViewsInvalid, exp_alerts: []}
+
+  # NamesrvLayoutRisk
+  - name: a topic is on one broker
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="topic_on_one_broker"}
+        values: 0 1+0x60
+    promql_expr_test:
+      - eval_time: 61m
+        expr: count(ALERTS{alertname="NamesrvLayoutRisk",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: a broker has no topics
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="broker_without_topics"}
+        values: 0 1+0x60
+    promql_expr_test:
+      - eval_time: 61m
+        expr: count(ALERTS{alertname="NamesrvLayoutRisk",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the queues are uneven
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="uneven_queues"}
+        values: 0 1+0x60
+    promql_expr_test:
+      - eval_time: 61m
+        expr: count(ALERTS{alertname="NamesrvLayoutRisk",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: a group stays drained
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="write_perm_withheld"}
+        values: 0 1+0x60
+    promql_expr_test:
+      - eval_time: 61m
+        expr: count(ALERTS{alertname="NamesrvLayoutRisk",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the finding is younger than an hour
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="topic_on_one_broker"}
+        values: 0 1+0x59
+    alert_rule_test:
+      - {eval_time: 60m, alertname: NamesrvLayoutRisk, exp_alerts: []}
+
+  # NamesrvDiffers
+  - name: one of two peers differs
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_compare_differences{instance="a",job="namesrv",peer="b"}
+        values: 0 2+0x5
+      - series: rocketmq_namesrv_compare_differences{instance="a",job="namesrv",peer="c"}
+        values: 0+0x6
+    promql_expr_test:
+      - eval_time: 6m
+        expr: count(ALERTS{alertname="NamesrvDiffers",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the peer differs for less than five minutes
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_compare_differences{instance="a",job="namesrv",peer="b"}
+        values: 0 2+0x4
+    alert_rule_test:
+      - {eval_time: 5m, alertname: NamesrvDiffers, exp_alerts: []}
