@@ -86,9 +86,7 @@ class ConnectionSerialExecutorTest {
                     new ArrayList<>(IntStream.range(0, count).boxed().toList());
             expected.add(END);
             for (Peer peer : peers) {
-                await().atMost(Duration.ofSeconds(20))
-                        .pollInterval(Duration.ofMillis(1))
-                        .until(() -> peer.completed.contains(END));
+                await().until(() -> peer.completed.contains(END));
                 assertThat(peer.completed).as("round %s", round).isEqualTo(expected);
                 assertThat(peer.overlaps).hasValue(0);
             }

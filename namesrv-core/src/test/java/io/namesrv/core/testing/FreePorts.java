@@ -1,19 +1,25 @@
 package io.namesrv.core.testing;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.HashSet;
-import java.util.Set;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Chooses free ports for tests that must know a port before it is opened. */
+/**
+ * Chooses free ports for tests that must know a port before it is opened, or that need a closed one. A port stays
+ * reserved until the JVM ends, also against other test JVMs: the reservation is a UDP socket with the same number.
+ */
 public final class FreePorts {
     /** Below the range that operating systems use for outgoing connections. */
     private static final int LOWEST = 20_000;
 
     private static final int HIGHEST = 32_000;
     private static final int ATTEMPTS = 1_000;
-    private static final Set<Integer> RESERVED = new HashSet<>();
+    private static final List<DatagramSocket> RESERVATIONS = new ArrayList<>();
 
     private FreePorts() {}
 
@@ -26,12 +32,19 @@ public final class FreePorts {
     public static synchronized int forBroker() {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             int port = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST) / 4 * 4;
-            if (!RESERVED.contains(port) && isFree(port - 2) && isFree(port) && isFree(port + 1)) {
-                RESERVED.add(port);
+            if (reserve(port) && isFree(port - 2) && isFree(port) && isFree(port + 1)) {
                 return port;
             }
         }
         throw new IllegalStateException("no free ports between " + LOWEST + " and " + HIGHEST);
+    }
+
+    private static boolean reserve(int port) {
+        try {
+            return RESERVATIONS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+        } catch (SocketException ignored) {
+            return false;
+        }
     }
 
     private static boolean isFree(int port) {

@@ -5,6 +5,7 @@ import static io.namesrv.remoting.netty.TestServer.MANUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.LeakDetectionExtension;
@@ -101,6 +102,7 @@ class InboundThrottlingTest {
     }
 
     @Test
+    @MostlyWaits
     void waiting_counts_neither_for_the_frame_deadline_nor_as_idle_time() throws IOException {
         options.frameDeadline = Duration.ofSeconds(1);
         options.idle = Duration.ofSeconds(1);
@@ -116,6 +118,7 @@ class InboundThrottlingTest {
     }
 
     @Test
+    @MostlyWaits
     void peer_that_gives_up_waiting_closes_for_overload() throws IOException {
         start();
         congest();
@@ -131,6 +134,7 @@ class InboundThrottlingTest {
     }
 
     @Test
+    @MostlyWaits
     void dripping_peer_is_closed_when_another_frame_waits_and_announced_frames_delay_nobody() throws IOException {
         start();
         byte[] huge = frame(ECHO, 1_700_000);

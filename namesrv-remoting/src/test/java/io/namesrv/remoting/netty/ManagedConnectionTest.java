@@ -9,6 +9,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.LeakDetectionExtension;
 import io.namesrv.remoting.netty.NoResponseException.Reason;
@@ -158,6 +159,7 @@ class ManagedConnectionTest {
     }
 
     @Test
+    @MostlyWaits
     void unresponsive_server_is_reconnected() throws IOException {
         RawServer server = open(new RawServer((socket, in) -> in.readAllBytes()));
         ManagedConnection connection = connection(server.address());
@@ -262,6 +264,7 @@ class ManagedConnectionTest {
     }
 
     @Test
+    @MostlyWaits
     void idle_connection_is_closed_unless_a_request_is_pending() throws IOException {
         TestServer server = open(new TestServer());
         ManagedConnection connection =
@@ -341,7 +344,7 @@ class ManagedConnectionTest {
             });
             sender.start();
             if (round % 2 == 0) {
-                await().pollInterval(Duration.ofMillis(1)).until(() -> connection.pending() > 0 || !sender.isAlive());
+                await().until(() -> connection.pending() > 0 || !sender.isAlive());
             }
 
             client.close();

@@ -161,7 +161,7 @@ class OnewayRequestTest {
         }
         sender.send(brokerAddress(), NOTIFY);
 
-        await().atMost(Duration.ofSeconds(20)).until(() -> received.size() == 1 && sender.inFlight() == 0);
+        await().until(() -> received.size() == 1 && sender.inFlight() == 0);
         assertThat(sender.failures()).isEqualTo(7);
         sender.client.close();
     }
@@ -176,7 +176,7 @@ class OnewayRequestTest {
             sender.send(brokerAddress(), NOTIFY);
 
             await().until(() -> received.size() == 1);
-            await().atMost(Duration.ofSeconds(20)).until(() -> sender.inFlight() == 0);
+            await().until(() -> sender.inFlight() == 0);
         }
         sender.client.close();
     }

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
@@ -136,7 +137,7 @@ class RemotingServerTest {
                 }
 
                 String end = "closed " + round + " PEER";
-                await().pollInterval(Duration.ofMillis(1)).until(() -> server.events.contains(end));
+                await().until(() -> server.events.contains(end));
                 assertThat(server.events)
                         .hasSize(42)
                         .endsWith("request 39", end)
@@ -156,12 +157,12 @@ class RemotingServerTest {
             peer.socket.shutdownOutput();
 
             assertThat(peer.isClosedByServer()).isTrue();
-            await().until(() -> server.events.contains("closed 1 PEER"));
-            assertThat(server.quota.total()).isZero();
+            await().until(() -> server.events.contains("closed 1 PEER") && server.quota.total() == 0);
         }
     }
 
     @Test
+    @MostlyWaits
     void idle_connection_is_closed() throws IOException {
         TestOptions limits = TestServer.limits(Duration.ofMillis(300), 1024, LONG);
         try (TestServer server = new TestServer(limits);
@@ -203,7 +204,7 @@ class RemotingServerTest {
 
             for (int i = 0; i < frames.length; i++) {
                 int next = i;
-                await().pollInterval(Duration.ofMillis(1)).until(() -> server.pendingResponses.size() > next);
+                await().until(() -> server.pendingResponses.size() > next);
                 assertThat(server.server.pending()).isLessThanOrEqualTo(10);
                 server.pendingResponses.get(i).complete(RemotingCommand.success());
                 assertThat(peer.receive().opaque()).isEqualTo(i);
@@ -284,6 +285,7 @@ class RemotingServerTest {
     }
 
     @Test
+    @MostlyWaits
     void few_responses_are_created_for_a_peer_that_does_not_read() throws IOException {
         TestOptions limits = TestServer.limits(LONG, 1024, Duration.ofMillis(500));
         try (TestServer server = new TestServer(limits);
@@ -294,7 +296,7 @@ class RemotingServerTest {
             }
             peer.send(Frames.join(frames));
 
-            await().atMost(Duration.ofSeconds(20)).until(() -> server.events.contains("closed 1 SLOW_READER"));
+            await().until(() -> server.events.contains("closed 1 SLOW_READER"));
             assertThat(server.largeResponses).hasValueLessThan(40);
             await().until(() -> server.quota.total() == 0);
         }
@@ -322,6 +324,7 @@ class RemotingServerTest {
     }
 
     @Test
+    @MostlyWaits
     void peer_that_does_not_read_is_disconnected() throws IOException {
         TestOptions limits = TestServer.limits(LONG, 1024, Duration.ofMillis(300));
         try (TestServer server = new TestServer(limits);
@@ -332,7 +335,7 @@ class RemotingServerTest {
             }
             peer.send(Frames.join(frames));
 
-            await().atMost(Duration.ofSeconds(20)).until(() -> server.events.contains("closed 1 SLOW_READER"));
+            await().until(() -> server.events.contains("closed 1 SLOW_READER"));
         }
     }
 
@@ -432,7 +435,7 @@ class RemotingServerTest {
                 }
             }
 
-            await().atMost(Duration.ofSeconds(20)).until(() -> server.events.size() == 2000);
+            await().until(() -> server.events.size() == 2000);
             assertThat(server.server.connections()).isEmpty();
             await().until(() -> server.quota.total() == 0);
         }
@@ -462,6 +465,7 @@ class RemotingServerTest {
     }
 
     @Test
+    @MostlyWaits
     void stop_rejects_requests_that_are_still_queued_at_the_end() throws Exception {
         try (TestServer server = new TestServer();
                 SocketClient peer = server.connect()) {

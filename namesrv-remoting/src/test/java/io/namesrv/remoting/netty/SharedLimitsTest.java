@@ -9,6 +9,7 @@ import static io.namesrv.remoting.netty.TestServer.ORDERED_LARGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.LeakDetectionExtension;
 import io.namesrv.remoting.protocol.RequestCode;
@@ -42,6 +43,7 @@ class SharedLimitsTest {
     // ---- connections
 
     @Test
+    @MostlyWaits
     void connection_beyond_the_limit_is_closed_and_others_are_served() throws IOException {
         try (TestServer server = new TestServer(TestOptions.with(options -> options.connectionsMax = 2));
                 SocketClient first = server.connect()) {
@@ -66,7 +68,8 @@ class SharedLimitsTest {
                 SocketClient first = server.connect()) {
             first.sendAndReceive(ECHO, 1);
             try (SocketClient second = server.connect()) {
-                assertThat(second.isClosedByServer()).isTrue();
+                assertThat(second.send(SocketClient.request(ECHO, 2)).isClosedByServer())
+                        .isTrue();
             }
             assertThat(first.sendAndReceive(ECHO, 5).opaque()).isEqualTo(5);
         }
@@ -83,7 +86,8 @@ class SharedLimitsTest {
             assertThat(first.sendAndReceive(ECHO, 1).opaque()).isEqualTo(1);
             assertThat(second.sendAndReceive(ECHO, 2).opaque()).isEqualTo(2);
             try (SocketClient again = proxied(server, "10.0.0.1")) {
-                assertThat(again.isClosedByServer()).isTrue();
+                assertThat(again.send(SocketClient.request(ECHO, 3)).isClosedByServer())
+                        .isTrue();
             }
             first.socket.close();
             await().until(() -> server.server.connections().size() == 1);
@@ -141,7 +145,7 @@ class SharedLimitsTest {
                 SocketClient other = server.connect()) {
             other.sendAndReceive(ECHO, 1); // makes sure that this is connection 1
             try (SocketClient stuckPeer = nonReadingPeer(server, ORDERED_LARGE, 100)) {
-                await().atMost(Duration.ofSeconds(20)).until(() -> server.events.contains("closed 2 SLOW_READER"));
+                await().until(() -> server.events.contains("closed 2 SLOW_READER"));
                 assertThat(other.sendAndReceive(ECHO, 5).opaque()).isEqualTo(5);
             }
             await().until(() -> server.server.pendingOutboundBytes() == 0);
@@ -161,8 +165,7 @@ class SharedLimitsTest {
                 for (int i = 0; i < 12; i++) {
                     stuckPeer.add(nonReadingPeer(server, LARGE, 20));
                 }
-                await().atMost(Duration.ofSeconds(20))
-                        .until(() -> server.events.stream().anyMatch(event -> event.endsWith(" SLOW_READER")));
+                await().until(() -> server.events.stream().anyMatch(event -> event.endsWith(" SLOW_READER")));
                 for (int i = 0; i < 10; i++) {
                     assertThat(reader.sendAndReceive(LARGE, i).bodyBytes()).hasSize(TestServer.LARGE_BYTES);
                 }
@@ -173,7 +176,7 @@ class SharedLimitsTest {
                     peer.close();
                 }
             }
-            await().atMost(Duration.ofSeconds(20)).until(() -> server.server.pendingOutboundBytes() == 0);
+            await().until(() -> server.server.pendingOutboundBytes() == 0);
         }
     }
 
@@ -185,7 +188,7 @@ class SharedLimitsTest {
                     peer.socket.setSoLinger(true, 0);
                 }
             }
-            await().atMost(Duration.ofSeconds(20)).until(() -> server.events.size() == 200);
+            await().until(() -> server.events.size() == 200);
             await().until(() -> server.server.pendingOutboundBytes() == 0 && server.quota.total() == 0);
         }
     }

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.netty.NoResponseException;
 import io.namesrv.remoting.netty.NoResponseException.Reason;
 import io.namesrv.remoting.protocol.RemotingCommand;
@@ -90,6 +91,7 @@ final class NamesrvClientTest {
     }
 
     @Test
+    @MostlyWaits
     void unresponsive_server_is_skipped_after_the_timeout() throws IOException {
         options = options.withRequestTimeout(SHORT);
         FakeNamesrv silent = open(FakeNamesrv.unresponsive());
@@ -172,6 +174,7 @@ final class NamesrvClientTest {
     }
 
     @Test
+    @MostlyWaits
     void faster_server_replaces_a_slow_one_after_a_probe() throws IOException {
         FakeNamesrv slow = open(FakeNamesrv.unresponsive());
         FakeNamesrv fast = open(responding(route(ADDR)));
@@ -184,8 +187,7 @@ final class NamesrvClientTest {
         assertThat(client.route("t1").join().server()).isEqualTo(fast.address());
 
         assertThat(order(client)).containsExactly(fast.address(), slow.address());
-        assertThat(client.servers().get(1).answerTime().orElseThrow())
-                .isBetween(Duration.ofMillis(900), Duration.ofSeconds(15));
+        assertThat(client.servers().get(1).answerTime().orElseThrow()).isGreaterThan(Duration.ofMillis(900));
         assertThat(slow.requests).hasSize(1);
     }
 
@@ -234,6 +236,7 @@ final class NamesrvClientTest {
     // ---- routes with versions
 
     @Test
+    @MostlyWaits
     void waiting_query_extends_the_timeout_and_returns_the_next_version() throws IOException {
         options = options.withRequestTimeout(SHORT);
         FakeNamesrv server = open(responding(route(ADDR).withExtField("routeVersion", "e-1")));

@@ -20,4 +20,11 @@ public final class TestConfig {
         }
         return new NamesrvConfig(values, Map.of());
     }
+
+    /** Returns a copy with other values, which can be outside the range that operators may use. */
+    public static LoadedConfig override(LoadedConfig loaded, Map<ConfigKey<?>, String> texts) {
+        Map<String, ConfigValue<?>> values = new HashMap<>();
+        texts.forEach((key, text) -> values.put(key.name(), new ConfigValue<>(key, text, ConfigSource.RUN_TIME)));
+        return new LoadedConfig(loaded.config().with(values), loaded.file(), loaded.warnings());
+    }
 }

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -63,13 +62,12 @@ class LogbackFileTest {
 
         change(file, valid.contains(text) ? valid.replace(text, "\"x\"/>") : text + valid);
 
-        await().atMost(Duration.ofSeconds(10))
-                .untilAsserted(() -> assertThat(log).content().contains("ERROR cannot use the changed Logback file"));
+        await().untilAsserted(() -> assertThat(log).content().contains("ERROR cannot use the changed Logback file"));
         context.getLogger("io.namesrv.A").info("still logged");
         assertThat(log).content().contains("INFO  still logged");
 
         change(file, valid.replace("%msg", "repaired %msg"));
-        await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             context.getLogger("io.namesrv.A").info("again");
             assertThat(log).content().contains("INFO  repaired again");
         });
@@ -100,7 +98,7 @@ class LogbackFileTest {
         try {
             change(file, valid.replace("%msg", "changed %msg"));
 
-            await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 context.getLogger("io.namesrv.A").error("once");
                 assertThat(log).content().contains("ERROR changed once");
                 assertThat(context.getLogger("io.namesrv").getLevel()).isEqualTo(Level.ERROR);

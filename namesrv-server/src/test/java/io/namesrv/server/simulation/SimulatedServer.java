@@ -10,7 +10,6 @@ import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -65,10 +64,8 @@ final class SimulatedServer {
 
     /** Waits until the server has processed the end of a connection. */
     void awaitClosed(ConnectionId connection) {
-        await().pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(1))
-                .until(() -> daemon.routes().brokers().stream()
-                        .noneMatch(row -> row.connection().equals(connection)));
+        await().until(() -> daemon.routes().brokers().stream()
+                .noneMatch(row -> row.connection().equals(connection)));
     }
 
     /** Checks the invariants of the tables, and deletes the files. */

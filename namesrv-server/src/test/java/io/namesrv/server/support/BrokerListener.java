@@ -1,5 +1,6 @@
 package io.namesrv.server.support;
 
+import io.namesrv.core.testing.FreePorts;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -12,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 
 /** A broker's listening port, which receives the requests that the server sends to brokers. */
 public final class BrokerListener implements AutoCloseable {
-    private final ServerSocket serverSocket = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+    private final ServerSocket serverSocket =
+            new ServerSocket(FreePorts.forServer(), 10, InetAddress.getLoopbackAddress());
     private final BlockingQueue<Frame> receivedFrames = new LinkedBlockingQueue<>();
 
     public BrokerListener() throws IOException {

@@ -14,6 +14,7 @@ import static io.namesrv.remoting.protocol.RequestCode.QUERY_DATA_VERSION;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 
 import io.namesrv.core.testing.CallingThreadPool;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.AccessControl;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
@@ -53,7 +54,10 @@ public final class FakeNamesrv implements AutoCloseable {
     public final List<RemotingCommand> requests = new CopyOnWriteArrayList<>();
 
     private final RemotingServer server;
-    private final int port;
+
+    /** A reserved port, so that no other server takes it after a test has closed this one. */
+    private final int port = FreePorts.forServer();
+
     private volatile Function<RemotingCommand, CompletableFuture<RemotingCommand>> responder = request -> never();
 
     private FakeNamesrv() throws IOException {
@@ -64,11 +68,11 @@ public final class FakeNamesrv implements AutoCloseable {
             table.async(code, (sender, request) -> handle(request), inline);
         }
         server = new RemotingServer(
-                RemotingSettings.of(TestConfig.of("bindAddress=127.0.0.1", "listenPort=0"), null),
+                RemotingSettings.of(TestConfig.of("bindAddress=127.0.0.1", "listenPort=" + port), null),
                 new RequestDispatcher(table, new OpenAccess(), outcome -> {}, 479),
                 List.of(),
                 new GlobalInboundQuota(0, "registrationInFlightMax"));
-        port = server.start().getPort();
+        server.start();
     }
 
     /** Creates a server that sends the same response to all requests. */

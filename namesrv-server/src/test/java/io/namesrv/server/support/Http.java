@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -48,13 +50,26 @@ public final class Http {
         return JSON.parseObject(get(path, headers).body());
     }
 
-    /** Sends this text over a new connection and returns everything received until the server closes it. */
+    /**
+     * Sends this text over a new connection and returns everything received until the server closes it. A server that
+     * rejects a request before its end resets the connection, which is no error here.
+     */
     public String sendRaw(String text) throws IOException {
+        ByteArrayOutputStream received = new ByteArrayOutputStream();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout((int) TIMEOUT.toMillis());
-            socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            try {
+                socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
+            } catch (SocketException ignored) {
+                // the response has arrived before the reset
+            }
+            try {
+                socket.getInputStream().transferTo(received);
+            } catch (SocketException ignored) {
+                // the reset follows the response
+            }
         }
+        return received.toString(StandardCharsets.UTF_8);
     }
 
     /** Asserts the status and the message of an error response. */

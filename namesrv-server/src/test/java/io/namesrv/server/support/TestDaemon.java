@@ -14,15 +14,16 @@ import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.NamesrvController;
 import io.namesrv.server.ServerInternals;
 import io.namesrv.server.config.ConfigException;
+import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.LoadedConfig;
+import io.namesrv.server.config.TestConfig;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +32,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -48,6 +48,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
             "defaultThreadPoolNums", "6",
             "clientRequestThreadPoolNums", "2",
             "routeSnapshotEnable", "false"));
+    private final Map<ConfigKey<?>, String> uncheckedSettings = new HashMap<>();
     private TlsOptions tls = TlsOptions.DEFAULT;
     private MonotonicClock monotonicClock = MonotonicClock.system();
     private final List<String> fatalErrors = new CopyOnWriteArrayList<>();
@@ -59,6 +60,12 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     /** Adds a setting. It takes effect at the next start. */
     public TestDaemon with(String key, Object value) {
         settings.put(key, value.toString());
+        return this;
+    }
+
+    /** Adds a setting without checking its range, so that a test need not wait for the shortest allowed interval. */
+    public TestDaemon withUnchecked(ConfigKey<?> key, Object value) {
+        uncheckedSettings.put(key, value.toString());
         return this;
     }
 
@@ -120,7 +127,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
             file.store(out, null);
         }
         Map<String, String> properties = Map.of("user.home", home.toString(), "rocketmq.home.dir", home.toString());
-        return new ConfigLoader(properties, Map.of()).load();
+        return TestConfig.override(new ConfigLoader(properties, Map.of()).load(), uncheckedSettings);
     }
 
     /** Shuts the server down. */
@@ -182,18 +189,11 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
 
     /** Waits up to 20 seconds until a broker group is removed. */
     public void awaitGroupRemoved(String brokerName) {
-        awaitAssertion(() -> assertThat(brokerGroups()).doesNotContain(brokerName));
+        await().untilAsserted(() -> assertThat(brokerGroups()).doesNotContain(brokerName));
     }
 
     public void awaitTableSizes(RouteTableSizes sizes) {
-        awaitAssertion(() -> assertThat(routes().sizes()).isEqualTo(sizes));
-    }
-
-    private static void awaitAssertion(ThrowingRunnable assertion) {
-        await().pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(1))
-                .atMost(Duration.ofSeconds(20))
-                .untilAsserted(assertion);
+        await().untilAsserted(() -> assertThat(routes().sizes()).isEqualTo(sizes));
     }
 
     public Path home() {

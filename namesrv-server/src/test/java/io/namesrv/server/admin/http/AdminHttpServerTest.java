@@ -3,6 +3,7 @@ package io.namesrv.server.admin.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.event.EventLog;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -95,57 +96,61 @@ class AdminHttpServerTest {
         return text.toString();
     }
 
-    /** Sends one byte every 20 ms until the connection fails. Returns how long that took. */
-    private static Duration drip(Socket socket, String text) throws InterruptedException {
+    /** Sends one byte every 20 ms until the server closes the connection. Returns how long that took. */
+    private static Duration dripUntilClosed(Socket socket, String text) throws InterruptedException {
         long start = System.nanoTime();
         try {
-            for (int i = 0; i < 10_000; i++) {
+            for (int i = 0; i < 500; i++) {
                 write(socket, text.substring(i % text.length(), i % text.length() + 1));
                 Thread.sleep(20); // simulates a slow peer
             }
-        } catch (IOException ignored) {
-            // expected: the server closed the connection
+        } catch (IOException expected) {
+            return Duration.ofNanos(System.nanoTime() - start);
         }
-        return Duration.ofNanos(System.nanoTime() - start);
+        throw new AssertionError("the connection is still open");
     }
 
     @Test
+    @MostlyWaits
     void connection_is_closed_if_headers_arrive_too_slowly() throws Exception {
         try (Socket socket = open()) {
             write(socket, "GET /small HTTP/1.1\r\n");
 
-            assertThat(drip(socket, "a: b\r\n")).isBetween(Duration.ofMillis(500), Duration.ofSeconds(8));
+            assertThat(dripUntilClosed(socket, "a: b\r\n")).isGreaterThan(Duration.ofMillis(500));
         }
     }
 
     @Test
+    @MostlyWaits
     void connection_is_closed_if_only_blank_lines_arrive() throws Exception {
         try (Socket socket = open()) {
-            assertThat(drip(socket, "\r\n")).isLessThan(Duration.ofSeconds(8));
+            dripUntilClosed(socket, "\r\n");
         }
     }
 
     @Test
+    @MostlyWaits
     void connection_is_closed_if_body_arrives_too_slowly() throws Exception {
         try (Socket socket = open()) {
             write(socket, "GET /small HTTP/1.1\r\nContent-Length: 60000\r\n" + HEADERS);
 
-            assertThat(drip(socket, "x")).isLessThan(Duration.ofSeconds(8));
+            dripUntilClosed(socket, "x");
         }
         try (Socket socket = open()) {
             write(socket, "GET /small HTTP/1.1\r\nTransfer-Encoding: chunked\r\n" + HEADERS);
 
-            assertThat(drip(socket, "1\r\nx\r\n")).isLessThan(Duration.ofSeconds(8));
+            dripUntilClosed(socket, "1\r\nx\r\n");
         }
         assertThat(statuses()).isEmpty();
     }
 
     @Test
+    @MostlyWaits
     void connection_is_closed_if_rejected_body_keeps_arriving() throws Exception {
         try (Socket socket = open()) {
             write(socket, "GET /small HTTP/1.1\r\nContent-Length: 6000000\r\n" + HEADERS);
 
-            assertThat(drip(socket, "x")).isLessThan(Duration.ofSeconds(8));
+            dripUntilClosed(socket, "x");
         }
     }
 
@@ -176,6 +181,7 @@ class AdminHttpServerTest {
     }
 
     @Test
+    @MostlyWaits
     void idle_connection_is_closed() throws Exception {
         try (Socket socket = open()) {
             assertThat(readAll(socket)).isEmpty();
@@ -190,6 +196,7 @@ class AdminHttpServerTest {
     }
 
     @Test
+    @MostlyWaits
     void connection_that_waits_for_its_response_is_not_idle() throws Exception {
         try (Socket socket = open()) {
             write(socket, "GET /later HTTP/1.1\r\nConnection: close\r\n" + HEADERS);
@@ -201,6 +208,7 @@ class AdminHttpServerTest {
     }
 
     @Test
+    @MostlyWaits
     void connection_that_reads_a_stream_is_not_idle() throws Exception {
         try (Socket socket = open()) {
             write(socket, "GET /stream HTTP/1.1\r\n" + HEADERS);
@@ -235,6 +243,7 @@ class AdminHttpServerTest {
     }
 
     @Test
+    @MostlyWaits
     void unread_responses_are_limited_and_time_out() throws Exception {
         List<Socket> silentReaders = new ArrayList<>();
         try {
@@ -249,7 +258,7 @@ class AdminHttpServerTest {
                 write(socket, "GET /small HTTP/1.1\r\nConnection: close\r\n" + HEADERS);
                 assertThat(readAll(socket)).startsWith("HTTP/1.1 503 ").contains("\"busy\"");
             }
-            await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 try (Socket socket = open()) {
                     write(socket, "GET /big HTTP/1.1\r\nConnection: close\r\n" + HEADERS);
                     assertThat(readAll(socket)).startsWith("HTTP/1.1 200 ").hasSizeGreaterThan(BIG);
@@ -269,6 +278,7 @@ class AdminHttpServerTest {
         try {
             for (int i = 0; i < limits.connections(); i++) {
                 sockets.add(open());
+                write(sockets.get(i), "GET /later HTTP/1.1\r\n" + HEADERS); // so that it never becomes idle
             }
             for (int i = 0; i < 20; i++) {
                 try (Socket socket = open()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import java.net.InetAddress;
@@ -123,6 +124,7 @@ final class CheckConfigCommandTest {
     }
 
     @Test
+    @MostlyWaits
     void port_in_use_is_an_error() throws Exception {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = socket.getLocalPort();
@@ -170,6 +172,7 @@ final class CheckConfigCommandTest {
     }
 
     @Test
+    @MostlyWaits
     void same_port_for_two_settings_is_an_error() throws Exception {
         int port = FreePorts.forServer();
 

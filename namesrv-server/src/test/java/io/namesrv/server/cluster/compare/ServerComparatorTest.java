@@ -8,6 +8,7 @@ import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.cluster.impact.Names;
 import io.namesrv.server.support.FakeNamesrv;
@@ -267,7 +268,9 @@ class ServerComparatorTest {
         assertThat(comparison.differencesBetween(one.address(), down.address())).isEqualTo(1);
         assertThat(comparison.differencesBetween(one.address(), other.address()))
                 .isZero();
-        assertThat(compare(QUICK, down.address(), "127.0.0.1:1").reached()).isFalse();
+        assertThat(compare(QUICK, down.address(), "127.0.0.1:" + FreePorts.forServer())
+                        .reached())
+                .isFalse();
     }
 
     @Test

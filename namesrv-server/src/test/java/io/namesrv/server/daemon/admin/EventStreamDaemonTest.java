@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.support.EventReader;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
@@ -26,16 +27,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the event stream of the admin server. */
 class EventStreamDaemonTest {
-    private static final int PORT = FreePorts.forServer();
+    private final int port = FreePorts.forServer();
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon()
-            .with("adminPort", PORT)
+            .with("adminPort", port)
             .with("adminStreamsMax", 2)
             .with("adminConnectionsMax", 10)
             .with("eventsCapacity", 100);
 
-    private final Http http = new Http(PORT);
+    private final Http http = new Http(port);
 
     private void putValues(int number) throws IOException {
         for (int i = 0; i < number; i++) {
@@ -47,8 +48,9 @@ class EventStreamDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void new_client_receives_the_status_and_each_new_event() throws Exception {
-        try (EventReader reader = new EventReader(PORT)) {
+        try (EventReader reader = new EventReader(port)) {
             assertThat(reader.responseHead())
                     .startsWith("HTTP/1.1 200 OK")
                     .contains("text/event-stream; charset=utf-8", "cache-control: no-store");
@@ -79,37 +81,39 @@ class EventStreamDaemonTest {
         List<JSONObject> all = http.json("/api/v1/events").getJSONArray("items").toJavaList(JSONObject.class);
         String lastSeen = all.get(2).getString("seq");
 
-        try (EventReader reader = new EventReader(PORT, "/api/v1/stream", Map.of("Last-Event-ID", lastSeen))) {
+        try (EventReader reader = new EventReader(port, "/api/v1/stream", Map.of("Last-Event-ID", lastSeen))) {
             assertThat(reader.next("event", all.size() - 3))
                     .extracting(EventReader.ServerSentEvent::json)
                     .isEqualTo(all.subList(3, all.size()));
         }
-        try (EventReader reader = new EventReader(PORT, "/api/v1/stream?since=0", Map.of())) {
+        try (EventReader reader = new EventReader(port, "/api/v1/stream?since=0", Map.of())) {
             assertThat(reader.next("event").json()).isEqualTo(all.get(0));
         }
     }
 
     @Test
+    @MostlyWaits
     void client_can_request_the_latest_events_first() throws Exception {
         putValues(150);
 
-        try (EventReader reader = new EventReader(PORT, "/api/v1/stream?last=3", Map.of())) {
+        try (EventReader reader = new EventReader(port, "/api/v1/stream?last=3", Map.of())) {
             JSONObject newest = http.json("/api/v1/events?sort=-seq&limit=1")
                     .getJSONArray("items")
                     .getJSONObject(0);
             assertThat(reader.next("event", 3).get(2).json()).isEqualTo(newest);
         }
-        try (EventReader reader = new EventReader(PORT, "/api/v1/stream?last=1000", Map.of())) {
+        try (EventReader reader = new EventReader(port, "/api/v1/stream?last=1000", Map.of())) {
             assertThat(reader.next("event", 100)).hasSize(100); // the whole buffer, without a gap event
         }
         assertThat(http.get("/api/v1/stream?last=1001").statusCode()).isEqualTo(400);
     }
 
     @Test
+    @MostlyWaits
     void client_can_request_the_times_of_heartbeats() throws Exception {
         daemon.register(master(), numbered(2));
 
-        try (EventReader reader = new EventReader(PORT, "/api/v1/stream?seen", Map.of())) {
+        try (EventReader reader = new EventReader(port, "/api/v1/stream?seen", Map.of())) {
             for (EventReader.ServerSentEvent first : reader.next("seen", 2)) { // on connecting, and with the first tick
                 assertThat(names(first)).containsExactly("b1", "b2");
             }
@@ -135,7 +139,7 @@ class EventStreamDaemonTest {
         JSONArray all = http.json("/api/v1/events").getJSONArray("items");
 
         for (String other : List.of("1", Long.toString(Long.MAX_VALUE))) {
-            try (EventReader reader = new EventReader(PORT, "/api/v1/stream?since=" + other, Map.of())) {
+            try (EventReader reader = new EventReader(port, "/api/v1/stream?since=" + other, Map.of())) {
                 assertThat(reader.next("gap").json().getIntValue("missed")).isZero();
                 assertThat(reader.next("event", all.size()).get(0).json()).isEqualTo(all.get(0));
             }
@@ -143,6 +147,7 @@ class EventStreamDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void client_gets_the_number_of_events_that_were_dropped_meanwhile() throws Exception {
         long first = http.json("/api/v1/events")
                 .getJSONArray("items")
@@ -151,7 +156,7 @@ class EventStreamDaemonTest {
         putValues(150);
 
         try (EventReader reader =
-                new EventReader(PORT, "/api/v1/stream", Map.of("Last-Event-ID", Long.toString(first)))) {
+                new EventReader(port, "/api/v1/stream", Map.of("Last-Event-ID", Long.toString(first)))) {
             assertThat(reader.next("gap").json().getIntValue("missed")).isEqualTo(50);
             assertThat(reader.next("event", 100)).hasSize(100);
         }
@@ -159,7 +164,7 @@ class EventStreamDaemonTest {
 
     @Test
     void client_from_before_a_restart_gets_a_gap_event() throws Exception {
-        try (EventReader reader = new EventReader(PORT, "/api/v1/stream", Map.of("Last-Event-ID", "1000"))) {
+        try (EventReader reader = new EventReader(port, "/api/v1/stream", Map.of("Last-Event-ID", "1000"))) {
             assertThat(reader.next("gap").data()).contains("missed");
             assertThat(reader.next("event").json().getString("kind")).isEqualTo("daemon_started");
         }
@@ -167,15 +172,15 @@ class EventStreamDaemonTest {
 
     @Test
     void client_above_the_limit_is_rejected_until_another_disconnects() throws Exception {
-        try (EventReader first = new EventReader(PORT)) {
-            try (EventReader second = new EventReader(PORT);
-                    EventReader third = new EventReader(PORT)) {
+        try (EventReader first = new EventReader(port)) {
+            try (EventReader second = new EventReader(port);
+                    EventReader third = new EventReader(port)) {
                 assertThat(first.responseHead()).startsWith("HTTP/1.1 200 ");
                 assertThat(second.responseHead()).startsWith("HTTP/1.1 200 ");
                 assertThat(third.responseHead()).startsWith("HTTP/1.1 503 ");
             }
             await().untilAsserted(() -> {
-                try (EventReader reader = new EventReader(PORT)) {
+                try (EventReader reader = new EventReader(port)) {
                     assertThat(reader.responseHead()).startsWith("HTTP/1.1 200 ");
                 }
             });
@@ -184,7 +189,7 @@ class EventStreamDaemonTest {
 
     @Test
     void request_on_an_open_stream_closes_the_connection() throws Exception {
-        try (EventReader reader = new EventReader(PORT)) {
+        try (EventReader reader = new EventReader(port)) {
             reader.send("GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n");
 
             assertThatThrownBy(() -> IntStream.range(0, 100).forEach(i -> next(reader)))
@@ -203,7 +208,7 @@ class EventStreamDaemonTest {
 
     @Test
     void HTTP_1_0_client_gets_an_unchunked_stream() throws Exception {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), PORT)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(10_000);
             socket.getOutputStream()
                     .write("GET /api/v1/stream HTTP/1.0\r\nHost: localhost\r\n\r\n"

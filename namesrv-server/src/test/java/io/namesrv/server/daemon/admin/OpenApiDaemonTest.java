@@ -12,6 +12,7 @@ import com.alibaba.fastjson2.JSONObject;
 import com.alibaba.fastjson2.schema.JSONSchema;
 import com.alibaba.fastjson2.schema.ValidateResult;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.TestDaemon;
 import java.net.http.HttpResponse;
@@ -51,7 +52,7 @@ class OpenApiDaemonTest {
             .with("adminWriteEnable", true)
             .with("nsaddrList", "127.0.0.1:9876")
             .with("comparePeers", "127.0.0.1:" + CLOSED_PORT)
-            .with("comparePeersIntervalSeconds", 10)
+            .withUnchecked(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS, 1)
             .with("routeSnapshotEnable", true);
 
     private final Http http = new Http(PORT);

@@ -17,7 +17,6 @@ import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -263,8 +262,7 @@ final class ToolsDaemonTest {
 
         daemon.register(master());
 
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> out.toString(StandardCharsets.UTF_8).contains("broker_registered  b1/0"));
+        await().until(() -> out.toString(StandardCharsets.UTF_8).contains("broker_registered  b1/0"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.support.CommandResult;
 import io.namesrv.server.support.Request;
@@ -75,6 +76,7 @@ class CompareDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void broker_known_to_only_one_server_is_one_difference() throws Exception {
         registerAtAll(master());
         first.register(numbered(2));
@@ -91,6 +93,7 @@ class CompareDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void different_queues_permissions_and_kv_settings_are_reported() throws Exception {
         registerAtAll(master());
         first.register(master().counter(2).topics(new Topic("t1").queues(8), new Topic("t2"), new Topic("t3")));
@@ -124,6 +127,7 @@ class CompareDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void json_output_contains_all_results() throws Exception {
         registerAtAll(master());
         first.register(numbered(2));
@@ -142,6 +146,7 @@ class CompareDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void watch_ends_when_all_servers_agree() throws Exception {
         registerAtAll(master());
         first.register(numbered(2));
@@ -165,6 +170,7 @@ class CompareDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void different_setting_of_the_servers_is_a_difference() throws Exception {
         registerAtAll(master());
         first.request(Request.of(UPDATE_NAMESRV_CONFIG).body("supportActingMaster=true"));
@@ -178,12 +184,13 @@ class CompareDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void unreachable_server_is_a_difference_but_no_reachable_server_is_an_error() throws Exception {
         registerAtAll(master());
         String down = "127.0.0.1:" + FreePorts.forServer();
 
         CommandResult oneDown = CommandResult.run("compare", address(first), address(second), "--with", down);
-        CommandResult allDown = CommandResult.run("compare", down, "127.0.0.1:1");
+        CommandResult allDown = CommandResult.run("compare", down, "127.0.0.1:" + FreePorts.forServer());
 
         assertThat(oneDown.exitCode()).isEqualTo(1);
         assertThat(oneDown.out()).contains(down + " did not return any data: no response from " + down);
@@ -192,8 +199,10 @@ class CompareDaemonTest {
     }
 
     @Test
-    void single_server_is_compared_with_the_local_one() {
-        assertThat(CommandResult.run("compare", address(first)).out()).contains("127.0.0.1:9876", address(first));
+    void local_server_is_added_only_to_a_single_server_and_has_the_default_port() {
+        assertThat(CommandResult.run("compare", "127.0.0.1:9876"))
+                .isEqualTo(new CommandResult(
+                        1, "", "127.0.0.1:9876 is the name server on this machine: add the address of another one\n"));
         assertThat(CommandResult.run("compare", address(first) + ";" + address(second))
                         .out())
                 .doesNotContain("127.0.0.1:9876");

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cluster.compare.PeerComparisonJob;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.support.CommandResult;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.TestDaemon;
@@ -39,24 +40,27 @@ class PeerComparisonDaemonTest {
     final TestDaemon peer = new TestDaemon().with("listenPort", PEER).with("adminPort", PLAIN_ADMIN);
 
     @RegisterExtension
-    final TestDaemon comparing = new TestDaemon()
-            .with("adminPort", ADMIN)
-            .with("comparePeers", "127.0.0.1:" + PEER + ";" + DOWN)
-            .with("comparePeersIntervalSeconds", 10);
+    final TestDaemon comparing =
+            new TestDaemon().with("adminPort", ADMIN).with("comparePeers", "127.0.0.1:" + PEER + ";" + DOWN);
 
     @Test
-    void differences_are_reported_by_the_http_api_and_as_metrics() throws Exception {
+    void no_differences_are_reported_before_the_first_comparison() throws Exception {
         Http http = new Http(ADMIN);
-        comparing.register(master(), numbered(2));
-        peer.register(master());
+
         assertThat(http.get("/api/v1/compare").statusCode()).isEqualTo(503);
         assertThat(http.get("/metrics").body())
                 .contains("rocketmq_namesrv_compare_last_success_seconds{peer=\"" + DOWN + "\"} 0.0")
                 .doesNotContain("rocketmq_namesrv_compare_differences{");
+    }
 
-        await().atMost(Duration.ofSeconds(60))
-                .pollInterval(Duration.ofMillis(200))
-                .until(() -> http.get("/api/v1/compare").statusCode() == 200);
+    @Test
+    void differences_are_reported_by_the_http_api_and_as_metrics() throws Exception {
+        peer.register(master());
+        comparing.withUnchecked(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS, 1).restart();
+        comparing.register(master(), numbered(2));
+        Http http = new Http(ADMIN);
+
+        await().until(() -> http.get("/api/v1/compare").body().contains("b2/0"));
 
         assertThat(CommandResult.run("doctor", "--admin", "127.0.0.1:" + ADMIN).lines())
                 .contains(

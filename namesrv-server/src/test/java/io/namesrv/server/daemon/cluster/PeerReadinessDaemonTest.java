@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.TestDaemon;
 import java.time.Duration;
@@ -14,16 +15,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that a daemon is not ready while only its peers have brokers. */
 final class PeerReadinessDaemonTest {
-    private static final int PORT = FreePorts.forServer();
+    private final int port = FreePorts.forServer();
 
     private final FakeMonotonicClock clock = new FakeMonotonicClock();
-    private final Http http = new Http(PORT);
+    private final Http http = new Http(port);
 
     @RegisterExtension
     final TestDaemon peer = new TestDaemon();
 
     @RegisterExtension
-    final TestDaemon daemon = new TestDaemon().with("adminPort", PORT).with(clock);
+    final TestDaemon daemon = new TestDaemon().with("adminPort", port).with(clock);
 
     private void startBesidePeer() throws Exception {
         daemon.with("comparePeers", "127.0.0.1:" + peer.port()).restart();
@@ -68,6 +69,7 @@ final class PeerReadinessDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void daemon_without_brokers_is_ready_while_its_peer_has_none() throws Exception {
         startBesidePeer();
         assertThat(status("/readyz")).isEqualTo(200);
@@ -80,6 +82,7 @@ final class PeerReadinessDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void removed_brokers_in_the_snapshot_of_a_peer_do_not_make_the_daemon_unready() throws Exception {
         peer.with("routeSnapshotEnable", true)
                 .with("listenPort", FreePorts.forServer())

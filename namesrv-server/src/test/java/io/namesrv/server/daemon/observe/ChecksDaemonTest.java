@@ -81,8 +81,7 @@ class ChecksDaemonTest {
     }
 
     private void awaitFindings(String... lines) {
-        await().pollDelay(Duration.ZERO)
-                .atMost(Duration.ofSeconds(60))
+        await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(findings()).containsExactly(lines));
     }
 

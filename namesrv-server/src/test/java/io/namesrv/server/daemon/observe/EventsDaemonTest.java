@@ -3,6 +3,7 @@ package io.namesrv.server.daemon.observe;
 import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
 import static io.namesrv.remoting.protocol.RequestCode.BROKER_HEARTBEAT;
 import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
@@ -224,6 +225,8 @@ class EventsDaemonTest {
             for (int i = 0; i <= CONNECTIONS; i++) {
                 peers.add(daemon.connect());
             }
+            // The connection above the limit stays open until its first request shows that it is no broker.
+            peers.get(CONNECTIONS).send(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1"));
 
             await().untilAsserted(() -> assertThat(events("&kind=limit_hit"))
                     .first()

@@ -14,6 +14,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Reply;
@@ -170,6 +171,7 @@ final class AddressViewsDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void changed_file_reaches_open_connections_and_waiting_queries() throws Exception {
         start(LOCAL);
         try (DaemonConnection client = daemon.connect()) {
@@ -193,6 +195,7 @@ final class AddressViewsDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void port_opens_when_it_is_free_and_closes_without_removing_brokers() throws Exception {
         Http http = enableAdminServer();
         start(LOCAL);
@@ -222,6 +225,7 @@ final class AddressViewsDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void bad_file_keeps_the_previous_views_and_is_reported() throws Exception {
         Http http = enableAdminServer();
         start(LOCAL);
@@ -246,6 +250,7 @@ final class AddressViewsDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void conflict_with_a_later_broker_is_reported_and_affects_no_other_view() throws Exception {
         Http http = enableAdminServer();
         String far = "- {name: far, networks: 192.0.2.0/24, brokers: {b1: '10.1.0.3:10911'}}";

@@ -20,7 +20,6 @@ import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -49,9 +48,7 @@ final class RouteWaitDaemonTest {
     }
 
     private void awaitWatchers(int number) {
-        await().pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(1))
-                .until(() -> daemon.controller().routeWatchers().watcherCount() == number);
+        await().until(() -> daemon.controller().routeWatchers().watcherCount() == number);
     }
 
     /** Returns the response that a waiting query gets after a change. */

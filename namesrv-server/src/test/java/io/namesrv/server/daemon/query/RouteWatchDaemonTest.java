@@ -13,7 +13,6 @@ import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -40,8 +39,7 @@ final class RouteWatchDaemonTest {
     }
 
     private void awaitWatchers(int number) {
-        await().pollInterval(Duration.ofMillis(1))
-                .until(() -> daemon.controller().routeWatchers().watcherCount() == number);
+        await().until(() -> daemon.controller().routeWatchers().watcherCount() == number);
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.support.DaemonConnection;
@@ -91,6 +92,7 @@ final class BrokerOverloadDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void brokers_that_give_up_waiting_stay_until_they_register_again() throws Exception {
         try (RegistrationBurst burst = new RegistrationBurst(daemon.port(), 12, 1000)) {
             daemon.internals().blockRegistrationsUntil(overloadEnd);
@@ -105,6 +107,7 @@ final class BrokerOverloadDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void broker_does_not_expire_while_its_registration_waits_on_an_old_or_new_connection() throws Exception {
         DaemonConnection first = registered(master());
         registered(numbered(2));
@@ -126,6 +129,7 @@ final class BrokerOverloadDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void heartbeat_that_finds_the_queue_full_still_counts() throws Exception {
         daemon.with("defaultThreadPoolQueueCapacity", 1).restart();
         DaemonConnection connection = registered(master());
@@ -152,6 +156,7 @@ final class BrokerOverloadDaemonTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"frameMaxLength", "registrationInFlightMax"})
+    @MostlyWaits
     void broker_whose_table_outgrows_a_frame_keeps_its_routes(String setting) throws Exception {
         daemon.with(setting, 100_000).restart();
         DaemonConnection connection = registered(master());

@@ -5,6 +5,7 @@ import static io.namesrv.server.support.TestBroker.numbered;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.support.TestDaemon;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +25,7 @@ class CompareBrowserTest {
     final TestDaemon daemon = new TestDaemon()
             .with("adminPort", PORT)
             .with("comparePeers", "127.0.0.1:" + PEER_PORT)
-            .with("comparePeersIntervalSeconds", 10);
+            .withUnchecked(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS, 1);
 
     @RegisterExtension
     final Browser browser = new Browser(PORT);
