@@ -136,23 +136,6 @@ public final class DaemonConnection implements AutoCloseable {
         return verifiedReply(response, request);
     }
 
-    /** Reads this number of responses, then calls {@code whenRead}, and only then decodes them. */
-    public List<Reply> nextReplies(int number, Runnable whenRead) throws IOException {
-        List<byte[]> frames = new ArrayList<>(number);
-        while (frames.size() < number) {
-            frames.add(Frame.readBytes(input));
-        }
-        whenRead.run();
-        List<Reply> replies = new ArrayList<>(number);
-        for (byte[] bytes : frames) {
-            Frame response = Frame.of(bytes);
-            Request request = unanswered.remove(response.opaque());
-            assertThat(request).as("the request of " + response).isNotNull();
-            replies.add(verifiedReply(response, request));
-        }
-        return replies;
-    }
-
     /** Returns all responses until the connection is closed. */
     public List<Reply> remainingReplies() throws IOException {
         List<Reply> replies = new ArrayList<>();

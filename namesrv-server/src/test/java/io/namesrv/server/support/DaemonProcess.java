@@ -67,8 +67,11 @@ public final class DaemonProcess implements AutoCloseable {
     }
 
     private static List<String> daemonCommand(Path directory, List<String> arguments) throws IOException {
-        // Logging is disabled. The tests read the messages that are printed at startup.
-        Path logging = Files.writeString(directory.resolve("logback.xml"), "<configuration/>");
+        // Logging is disabled unless the test has configured it. The tests read the messages of the startup.
+        Path logging = directory.resolve("logback.xml");
+        if (!Files.exists(logging)) {
+            Files.writeString(logging, "<configuration/>");
+        }
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m",
@@ -89,9 +92,7 @@ public final class DaemonProcess implements AutoCloseable {
     /** Waits up to 60 seconds for the message of a successful start, and returns the port in it. */
     public int awaitStarted() throws IOException {
         Matcher started = PORT.matcher("");
-        await().atMost(TIMEOUT)
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> started.reset(out()).find() || !process.isAlive());
+        await().atMost(TIMEOUT).until(() -> started.reset(out()).find() || !process.isAlive());
         if (!started.reset(out()).find()) {
             throw new AssertionError("the process exited with " + process.exitValue() + describeOutput());
         }

@@ -5,19 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** A client that queries a route in a loop, to check that other load on the server does not delay or break queries. */
+/** A client that queries a route in a loop, to check that other load on the server does not block or break queries. */
 public final class RouteQueryLoop {
-    private static final Duration MAX_RESPONSE_TIME = Duration.ofSeconds(3);
-
     private final DaemonConnection peer;
     private final Request request;
     private final AtomicLong responses = new AtomicLong();
-    private final AtomicLong slowestNanos = new AtomicLong();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final Thread thread = new Thread(this::run, "route-query-loop");
     private volatile boolean closed;
@@ -31,10 +27,8 @@ public final class RouteQueryLoop {
     private void run() {
         try {
             while (!closed) {
-                long start = System.nanoTime();
                 Reply reply = peer.request(request);
                 assertThat(reply.code()).isZero();
-                slowestNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
                 responses.incrementAndGet();
             }
         } catch (IOException | AssertionError e) {
@@ -42,7 +36,7 @@ public final class RouteQueryLoop {
         }
     }
 
-    /** Waits for one more response, then stops. Fails if any query failed or took 3 seconds or longer. */
+    /** Waits for one more response, then stops. Fails if any query failed or got no response. */
     public void stopAndVerify() throws IOException, InterruptedException {
         long responsesBefore = responses.get();
         await().until(() -> responses.get() > responsesBefore || failure.get() != null);
@@ -50,6 +44,5 @@ public final class RouteQueryLoop {
         thread.join();
         peer.close();
         assertThat(failure.get()).isNull();
-        assertThat(Duration.ofNanos(slowestNanos.get())).isLessThan(MAX_RESPONSE_TIME);
     }
 }

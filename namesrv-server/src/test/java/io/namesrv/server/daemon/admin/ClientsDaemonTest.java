@@ -225,11 +225,12 @@ class ClientsDaemonTest {
         try (CountingConnection connection = connect()) {
             connection.request(NO_ROUTE);
 
-            await().untilAsserted(() ->
-                    assertThat(entry(connection).getLongValue("idleMs")).isGreaterThan(600));
-            connection.request(NO_ROUTE);
-            await().untilAsserted(() ->
-                    assertThat(entry(connection).getLongValue("idleMs")).isLessThan(600));
+            long idleMillis = await().until(() -> entry(connection).getLongValue("idleMs"), millis -> millis > 300);
+
+            await().until(() -> {
+                connection.request(NO_ROUTE);
+                return entry(connection).getLongValue("idleMs") < idleMillis;
+            });
         }
     }
 

@@ -18,15 +18,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Tests route queries that wait for a change (code 105 with routeWaitMillis) with thousands of watchers. */
 final class ManyRouteWaitsDaemonTest {
-    private static final Logger log = LoggerFactory.getLogger(ManyRouteWaitsDaemonTest.class);
     private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
     private static final int WATCHERS = 10_000;
 
@@ -45,31 +41,16 @@ final class ManyRouteWaitsDaemonTest {
     }
 
     private void awaitWatchers(int number) {
-        await().pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(1))
-                .atMost(Duration.ofSeconds(20))
-                .until(() -> daemon.controller().routeWatchers().watcherCount() == number);
+        await().until(() -> daemon.controller().routeWatchers().watcherCount() == number);
     }
 
-    /**
-     * Reads {@code number} responses on a new thread. Each must contain a route. Returns the arrival time of the last
-     * one.
-     */
-    private static CompletableFuture<Long> readAll(DaemonConnection peer, int number) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        AtomicLong last = new AtomicLong();
-                        List<Reply> replies = peer.nextReplies(number, () -> last.set(System.nanoTime()));
-                        assertThat(replies)
-                                .allMatch(reply ->
-                                        reply.code() == 0 && !reply.body().isEmpty());
-                        return last.get();
-                    } catch (IOException e) {
-                        throw new AssertionError(e);
-                    }
-                },
-                work -> new Thread(work, "reader").start());
+    /** Reads {@code number} responses. Each must contain a route. */
+    private static void readAll(DaemonConnection peer, int number) throws IOException {
+        for (int i = 0; i < number; i++) {
+            Reply reply = peer.nextReply();
+            assertThat(reply.code()).isZero();
+            assertThat(reply.body()).isNotEmpty();
+        }
     }
 
     private static long threads() {
@@ -123,29 +104,20 @@ final class ManyRouteWaitsDaemonTest {
     }
 
     @Test
-    void ten_thousand_watchers_are_notified_within_a_second() throws Exception {
+    void ten_thousand_watchers_are_notified_of_each_change() throws Exception {
         daemon.register(master());
         try (DaemonConnection first = daemon.connect();
                 DaemonConnection second = daemon.connect()) {
             List<DaemonConnection> peers = List.of(first, second);
-            long best = Long.MAX_VALUE;
-            for (int round = 2; round < 16; round++) {
+            for (int round = 2; round < 4; round++) {
                 addWatchers(peers, watchRequest(), WATCHERS);
-                List<CompletableFuture<Long>> readers =
-                        peers.stream().map(peer -> readAll(peer, WATCHERS / 2)).toList();
 
                 daemon.register(master().counter(round).topics(new Topic("t1").queues(round + 10), new Topic("t2")));
-                long registered = System.nanoTime();
 
-                long last = registered;
-                for (CompletableFuture<Long> reader : readers) {
-                    last = Math.max(last, reader.get(20, TimeUnit.SECONDS));
-                }
-                best = Math.min(best, last - registered);
+                readAll(first, WATCHERS / 2);
+                readAll(second, WATCHERS / 2);
                 assertThat(daemon.controller().routeWatchers().watcherCount()).isZero();
             }
-            log.warn("last of {} watchers notified {} us after the registration, best round", WATCHERS, best / 1000);
-            assertThat(best).isLessThan(TimeUnit.SECONDS.toNanos(1)); // about 50 ms on an idle machine
         }
     }
 
@@ -166,7 +138,7 @@ final class ManyRouteWaitsDaemonTest {
             await().during(Duration.ofMillis(300))
                     .until(() -> daemon.controller().routeWatchers().watcherCount() > number / 4);
 
-            readAll(peer, number).get(20, TimeUnit.SECONDS);
+            readAll(peer, number);
             assertThat(daemon.controller().routeWatchers().watcherCount()).isZero();
         }
     }

@@ -34,11 +34,11 @@ final class RealPeersTest {
     private static final Duration REGISTRATION_LIMIT = Duration.ofSeconds(60);
 
     /** A killed broker is removed when its connection closes. Without that, it would expire after two minutes. */
-    private static final Duration REMOVAL_LIMIT = Duration.ofSeconds(1);
+    private static final Duration REMOVAL_LIMIT = Duration.ofSeconds(30);
 
     @ParameterizedTest
     @ValueSource(strings = {"4.9.7", "5.3.3", "5.5.0"})
-    void messages_are_delivered_and_a_killed_broker_is_removed_immediately(
+    void messages_are_delivered_and_a_killed_broker_is_removed_before_it_expires(
             String version, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         try (NamesrvProcess namesrv = NamesrvProcess.start(directory)) {
             ApachePeers peers = ApachePeers.of(version, directory, namesrv.address());

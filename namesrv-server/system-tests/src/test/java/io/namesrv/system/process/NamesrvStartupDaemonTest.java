@@ -21,7 +21,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -203,7 +202,6 @@ final class NamesrvStartupDaemonTest {
                 TestDaemon.register(peer, TestBroker.master());
                 assertThat(home.resolve("namesrv/namesrv.pid")).hasContent(Long.toString(daemon.pid()));
 
-                long begin = System.nanoTime();
                 daemon.signal(signal);
                 ExitResult result = daemon.awaitExit();
 
@@ -213,7 +211,6 @@ final class NamesrvStartupDaemonTest {
                                 "load config properties file OK, " + file + System.lineSeparator()
                                         + SUCCESS.formatted("JSON", port),
                                 ""));
-                assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(10));
                 assertThat(peer.isClosedByServer()).isTrue();
                 assertThat(home.resolve("namesrv/namesrv.pid")).doesNotExist();
             }

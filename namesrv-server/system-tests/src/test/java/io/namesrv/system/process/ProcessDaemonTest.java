@@ -10,8 +10,11 @@ import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.namesrv.core.PauseAwareClock;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.DaemonProcess;
 import io.namesrv.server.support.DaemonProcess.ExitResult;
@@ -19,8 +22,8 @@ import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -81,6 +85,7 @@ final class ProcessDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void suspended_daemon_loses_no_broker() throws Exception {
         try (DaemonProcess daemon = launch("scanNotActiveBrokerInterval", "50")) {
             int port = daemon.awaitStarted();
@@ -90,13 +95,8 @@ final class ProcessDaemonTest {
                 TestDaemon.register(inactive, numbered(1).with("heartbeatTimeoutMillis", 3_000));
                 TestDaemon.register(disconnecting, numbered(2));
 
-                daemon.signal("STOP");
-                long suspendedAt = System.nanoTime();
-                disconnecting.close();
-                await().pollInterval(Duration.ofMillis(100))
-                        .until(() -> System.nanoTime() - suspendedAt
-                                > Duration.ofSeconds(6).toNanos());
-                daemon.signal("CONT");
+                // The I/O thread checks once a second, and would take a shorter pause for an overload.
+                suspend(daemon, PauseAwareClock.GAP_MILLIS + 1_200, disconnecting::close);
 
                 await().until(() ->
                         other.request(numbered(2).queryDataVersion()).equals(Reply.SUCCESS.with("changed", "true")));
@@ -107,19 +107,14 @@ final class ProcessDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void suspended_daemon_reads_waiting_heartbeats_before_it_checks_for_idle_connections() throws Exception {
         try (DaemonProcess daemon = launch("serverChannelMaxIdleTimeSeconds", "1")) {
             int port = daemon.awaitStarted();
             try (DaemonConnection broker = new DaemonConnection(port)) {
                 TestDaemon.register(broker, numbered(1));
 
-                daemon.signal("STOP");
-                long suspendedAt = System.nanoTime();
-                broker.send(numbered(1).heartbeat());
-                await().pollInterval(Duration.ofMillis(100))
-                        .until(() -> System.nanoTime() - suspendedAt
-                                > Duration.ofSeconds(3).toNanos());
-                daemon.signal("CONT");
+                suspend(daemon, 2_000, () -> broker.send(numbered(1).heartbeat()));
 
                 assertThat(broker.nextReply()).isEqualTo(Reply.SUCCESS);
                 assertThat(broker.request(numbered(1).heartbeat())).isEqualTo(Reply.SUCCESS);
@@ -127,19 +122,34 @@ final class ProcessDaemonTest {
         }
     }
 
+    /** The length of the pause is the input of the test, and the daemon must measure it with the real clock. */
+    private static void suspend(DaemonProcess daemon, long millis, Executable meanwhile) throws Exception {
+        daemon.signal("STOP");
+        assertDoesNotThrow(meanwhile);
+        Thread.sleep(millis);
+        daemon.signal("CONT");
+    }
+
+    /** A stop that hangs also exits with 0, but without the last line in the log. */
     @Test
-    void client_that_does_not_read_responses_does_not_delay_a_stop() throws Exception {
+    void client_that_does_not_read_responses_does_not_block_a_stop() throws Exception {
+        Files.writeString(home.resolve("logback.xml"), """
+                <configuration>
+                  <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
+                    <encoder><pattern>%msg%n</pattern></encoder>
+                  </appender>
+                  <logger name="io.namesrv.server.ProcessExit"><appender-ref ref="out"/></logger>
+                </configuration>""");
         try (DaemonProcess daemon = launch();
                 DaemonConnection peer = new DaemonConnection(daemon.awaitStarted())) {
             peer.sendAll(Collections.nCopies(2_000, Request.of(GET_NAMESRV_CONFIG)));
             assertThat(peer.nextReply().code()).isZero();
 
-            long begin = System.nanoTime();
             daemon.terminate();
             ExitResult result = daemon.awaitExit();
 
             assertThat(result.exitCode()).isZero();
-            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(10));
+            assertThat(result.out()).endsWith("stopping\nstopped\n");
         }
     }
 
