@@ -6,10 +6,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Only {@link RouteTransaction} changes this table.
  */
 final class TopicQueueTable {
+    /** Limits the temporary memory of a removal if the topics do not share their queue lists. */
+    private static final int SPLITS_MAX = 4096;
+
     private final TopicHashSet entries = new TopicHashSet();
     final Map<String, BrokerTopics> byBroker = new HashMap<>();
     private final QueueListCache queueLists = new QueueListCache();
@@ -158,17 +163,30 @@ final class TopicQueueTable {
             return Optional.empty();
         }
         bytes -= RouteTableSizeEstimator.QUEUE * rowCount;
-        Removal removal = new Removal(brokerNames, version);
+        List<String> topics = new ArrayList<>();
+        List<List<TopicQueueEntry>> removedQueues = new ArrayList<>();
+        IdentityHashMap<List<TopicQueueEntry>, Split> splits = new IdentityHashMap<>();
+        Function<List<TopicQueueEntry>, Split> splitter = queues -> Split.of(queues, brokerNames);
         // If the groups share topics, their indexes together can be much larger than the table.
         for (TopicHashSet candidates : rowCount > entries.size() ? List.of(entries) : indexes) {
             for (TopicEntry entry : candidates.copySlots()) {
-                if (entry != null) {
-                    removal.apply(entry);
+                if (entry == null) {
+                    continue;
+                }
+                if (splits.size() == SPLITS_MAX) {
+                    splits.clear();
+                }
+                Split split = splits.computeIfAbsent(entry.queues(), splitter);
+                if (!split.removed().isEmpty()) {
+                    topics.add(entry.topic());
+                    removedQueues.add(split.removed());
+                    restored -= split.restored();
+                    setRemaining(entry, split.remaining(), version);
                 }
             }
         }
         return Optional.of(new GroupQueuesRemoval(
-                Collections.unmodifiableList(removal.topics), Collections.unmodifiableList(removal.queues), rowCount));
+                Collections.unmodifiableList(topics), Collections.unmodifiableList(removedQueues), rowCount));
     }
 
     private void setRemaining(TopicEntry entry, List<TopicQueueEntry> remaining, long version) {
@@ -179,26 +197,22 @@ final class TopicQueueTable {
         }
     }
 
-    /** Removes the queues of broker groups from topics, and collects the removed rows. */
-    private final class Removal {
-        final List<String> topics = new ArrayList<>();
-        final List<List<TopicQueueEntry>> queues = new ArrayList<>();
-        private final QueueListSplitter splitter;
-        private final long version;
-
-        Removal(Set<String> brokerNames, long version) {
-            this.splitter = new QueueListSplitter(brokerNames);
-            this.version = version;
-        }
-
-        void apply(TopicEntry entry) {
-            QueueListSplitter.Split split = splitter.split(entry.queues());
-            if (!split.removed().isEmpty()) {
-                topics.add(entry.topic());
-                queues.add(split.removed());
-                restored -= split.restored();
-                setRemaining(entry, split.remaining(), version);
+    /**
+     * The parts of a queue list after a removal of broker groups. Topics that share a list also share its parts.
+     *
+     * @param restored the number of removed queues that are {@linkplain TopicQueueEntry#restored restored}
+     */
+    private record Split(List<TopicQueueEntry> removed, List<TopicQueueEntry> remaining, int restored) {
+        static Split of(List<TopicQueueEntry> queues, Set<String> removedGroups) {
+            List<TopicQueueEntry> removed = new ArrayList<>();
+            List<TopicQueueEntry> remaining = new ArrayList<>(queues.size());
+            int restored = 0;
+            for (TopicQueueEntry queue : queues) {
+                boolean isRemoved = removedGroups.contains(queue.brokerName());
+                (isRemoved ? removed : remaining).add(queue);
+                restored += isRemoved && queue.restored() ? 1 : 0;
             }
+            return new Split(List.copyOf(removed), List.copyOf(remaining), restored);
         }
     }
 }

@@ -202,39 +202,34 @@ final class FrameDecoder extends ByteToMessageDecoder {
             SerializeType serializeType =
                     type == SerializeType.JSON.code() ? SerializeType.JSON : SerializeType.ROCKETMQ;
             int bodyLength = length - HEADER_WORD_BYTES - headerLength;
-            if (oversized) {
-                String setting = aboveFrameMax ? "frameMaxLength" : "registrationInFlightMax";
-                decodeOversized(ctx, in, serializeType, headerLength, bodyLength, setting);
-            } else {
-                currentFrameBytes = LENGTH_BYTES + length;
-                decode(ctx, in, serializeType, headerLength, bodyLength);
+            try {
+                if (oversized) {
+                    String setting = aboveFrameMax ? "frameMaxLength" : "registrationInFlightMax";
+                    decodeOversized(in, serializeType, headerLength, bodyLength, setting);
+                } else {
+                    currentFrameBytes = LENGTH_BYTES + length;
+                    decodeFrame(in, serializeType, headerLength, bodyLength);
+                }
+            } catch (MalformedHeaderException e) {
+                failConnection(ctx, CloseReason.BAD_FRAME, String.valueOf(e.getMessage()));
             }
         }
     }
 
     /** Passes on the header of a frame that is too large, and starts to skip its body. */
-    private void decodeOversized(
-            ChannelHandlerContext ctx,
-            ByteBuf in,
-            SerializeType type,
-            int headerLength,
-            int bodyLength,
-            String setting) {
+    private void decodeOversized(ByteBuf in, SerializeType type, int headerLength, int bodyLength, String setting)
+            throws MalformedHeaderException {
         int bodyOffset = LENGTH_BYTES + HEADER_WORD_BYTES + headerLength;
         if (in.readableBytes() < bodyOffset) {
             return;
         }
         in.skipBytes(LENGTH_BYTES + HEADER_WORD_BYTES);
-        try {
-            RemotingCommand header = HeaderCodec.of(type, headerLimits).decode(bytes(in, headerLength), new byte[0]);
-            unfinishedBytes -= bodyOffset;
-            listener.onBytesDiscarded(bodyOffset);
-            bytesToSkip = bodyLength;
-            listener.onFrameSkipped(header, (long) bodyOffset + bodyLength, setting);
-            skip(in);
-        } catch (MalformedHeaderException e) {
-            failConnection(ctx, CloseReason.BAD_FRAME, String.valueOf(e.getMessage()));
-        }
+        RemotingCommand header = HeaderCodec.of(type, headerLimits).decode(bytes(in, headerLength), new byte[0]);
+        unfinishedBytes -= bodyOffset;
+        listener.onBytesDiscarded(bodyOffset);
+        bytesToSkip = bodyLength;
+        listener.onFrameSkipped(header, (long) bodyOffset + bodyLength, setting);
+        skip(in);
     }
 
     private void skip(ByteBuf in) {
@@ -248,11 +243,11 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
     }
 
-    private void decode(
-            ChannelHandlerContext ctx, ByteBuf in, SerializeType serializeType, int headerLength, int bodyLength) {
+    private void decodeFrame(ByteBuf in, SerializeType serializeType, int headerLength, int bodyLength)
+            throws MalformedHeaderException {
         int bodyOffset = LENGTH_BYTES + HEADER_WORD_BYTES + headerLength;
         if (in.readableBytes() - bodyOffset >= bodyLength) {
-            decodeComplete(ctx, in, serializeType, headerLength, bodyLength);
+            decodeComplete(in, serializeType, headerLength, bodyLength);
         } else if (bodyLength >= FrameBodyAccumulator.MIN_BODY_BYTES && in.readableBytes() >= bodyOffset) {
             in.skipBytes(LENGTH_BYTES + HEADER_WORD_BYTES);
             FrameBodyAccumulator accumulator =
@@ -286,24 +281,16 @@ final class FrameDecoder extends ByteToMessageDecoder {
     }
 
     /** Decodes a frame that is completely in the buffer, with the fast parser if it supports the header. */
-    private void decodeComplete(
-            ChannelHandlerContext ctx, ByteBuf in, SerializeType serializeType, int headerLength, int bodyLength) {
+    private void decodeComplete(ByteBuf in, SerializeType serializeType, int headerLength, int bodyLength)
+            throws MalformedHeaderException {
         in.skipBytes(LENGTH_BYTES + HEADER_WORD_BYTES);
         if (parser.parse(serializeType, in, headerLength)) {
             in.skipBytes(headerLength);
             RequestHeader header = bodyLength == 0 ? parser : parser.toCommand().withBody(bytes(in, bodyLength));
             onFrameComplete(header, headerLength + bodyLength);
         } else {
-            decodeWithCodec(ctx, serializeType, bytes(in, headerLength), bytes(in, bodyLength));
-        }
-    }
-
-    private void decodeWithCodec(ChannelHandlerContext ctx, SerializeType serializeType, byte[] header, byte[] body) {
-        try {
-            onFrameComplete(
-                    HeaderCodec.of(serializeType, headerLimits).decode(header, body), header.length + body.length);
-        } catch (MalformedHeaderException e) {
-            failConnection(ctx, CloseReason.BAD_FRAME, String.valueOf(e.getMessage()));
+            HeaderCodec codec = HeaderCodec.of(serializeType, headerLimits);
+            onFrameComplete(codec.decode(bytes(in, headerLength), bytes(in, bodyLength)), headerLength + bodyLength);
         }
     }
 
