@@ -235,7 +235,7 @@ public final class NamesrvController implements AutoCloseable {
     private void announceShutdown() {
         context.readinessState().setStopping();
         recordEvent(EventType.DAEMON_STOPPING, "after " + context.requestStats().requests() + " requests");
-        remoting.disconnectListener().stopping();
+        remoting.disconnectListener().markStopping();
         routeModule.watchers().respondToAll();
         try {
             Thread.sleep(config.shutdownWait().toMillis());

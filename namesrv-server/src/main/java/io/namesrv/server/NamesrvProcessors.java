@@ -17,7 +17,7 @@ import io.namesrv.server.request.operation.AdminOperations;
 import io.namesrv.server.request.operation.KVConfigProcessor;
 import io.namesrv.server.request.operation.NamesrvConfigProcessor;
 import io.namesrv.server.request.operation.RejectedChangeAuditor;
-import io.namesrv.server.request.operation.StickyWritePerms;
+import io.namesrv.server.request.operation.StickyDrains;
 import io.namesrv.server.request.operation.TopicProcessor;
 import io.namesrv.server.request.operation.WritePermProcessor;
 import io.namesrv.server.request.query.ClusterProcessor;
@@ -30,7 +30,6 @@ import io.namesrv.server.request.registration.RegistrationBodyParser;
 import io.namesrv.server.request.registration.RegistrationDecoder;
 import io.namesrv.server.request.registration.RegistrationProcessor;
 import io.namesrv.server.request.registration.RegistrationResponder;
-import java.time.Clock;
 
 /** Creates the request processors and assigns them to the request codes. */
 final class NamesrvProcessors {
@@ -141,7 +140,7 @@ final class NamesrvProcessors {
                 routeModule.responseCache());
         table.ordered(RequestCode.REGISTER_TOPIC_IN_NAMESRV, topic::registerTopic)
                 .register(RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER, topic::getAllTopicList, bulk)
-                .register(RequestCode.DELETE_TOPIC_IN_NAMESRV, changes.audited(topic::deleteTopic), bulk)
+                .async(RequestCode.DELETE_TOPIC_IN_NAMESRV, changes.audited(topic::deleteTopic), bulk)
                 .register(RequestCode.GET_TOPICS_BY_CLUSTER, topic::getTopicsByCluster, bulk)
                 .register(RequestCode.GET_UNIT_TOPIC_LIST, topic::getUnitTopicList, bulk)
                 .register(RequestCode.GET_HAS_UNIT_SUB_TOPIC_LIST, topic::getHasUnitSubTopicList, bulk)
@@ -160,26 +159,22 @@ final class NamesrvProcessors {
                 state.dataFileLock().whyReadOnly());
         table.register(RequestCode.GET_KV_CONFIG, kv::getKVConfig, executors.routes())
                 .register(RequestCode.GET_KVLIST_BY_NAMESPACE, kv::getKVListByNamespace, executors.routes())
-                .async(RequestCode.PUT_KV_CONFIG, changes.auditedAsync(kv::putKVConfig), executors.bulk())
-                .async(RequestCode.DELETE_KV_CONFIG, changes.auditedAsync(kv::deleteKVConfig), executors.bulk());
+                .async(RequestCode.PUT_KV_CONFIG, changes.audited(kv::putKVConfig), executors.bulk())
+                .async(RequestCode.DELETE_KV_CONFIG, changes.audited(kv::deleteKVConfig), executors.bulk());
     }
 
     private WritePermProcessor addWritePermRequests() {
         RequestExecutor bulk = context.executors().bulk();
-        var sticky = new StickyWritePerms(
+        var sticky = new StickyDrains(
                 state.routes(),
                 state.kvConfig(),
                 rules,
                 context.eventLog(),
-                Clock.systemUTC(),
                 state.dataFileLock().whyReadOnly());
         var writePerm = new WritePermProcessor(
                 state.routes(), sticky, context.dynamicConfig(), routeModule.changePublisher(), access);
-        table.async(RequestCode.WIPE_WRITE_PERM_OF_BROKER, changes.auditedAsync(writePerm::wipeWritePermOfBroker), bulk)
-                .async(
-                        RequestCode.ADD_WRITE_PERM_OF_BROKER,
-                        changes.auditedAsync(writePerm::addWritePermOfBroker),
-                        bulk);
+        table.async(RequestCode.WIPE_WRITE_PERM_OF_BROKER, changes.audited(writePerm::wipeWritePermOfBroker), bulk)
+                .async(RequestCode.ADD_WRITE_PERM_OF_BROKER, changes.audited(writePerm::addWritePermOfBroker), bulk);
         return writePerm;
     }
 
@@ -192,7 +187,7 @@ final class NamesrvProcessors {
                 context.readinessState()::port,
                 state.fileWriter(),
                 state.dataFileLock().whyReadOnly());
-        table.async(RequestCode.UPDATE_NAMESRV_CONFIG, changes.auditedAsync(settings::updateNamesrvConfig), bulk)
+        table.async(RequestCode.UPDATE_NAMESRV_CONFIG, changes.audited(settings::updateNamesrvConfig), bulk)
                 .register(RequestCode.GET_NAMESRV_CONFIG, settings::getNamesrvConfig, bulk);
         return settings;
     }

@@ -15,6 +15,7 @@ import io.namesrv.server.request.access.AddressAllowlists;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.operation.AdminOperations;
 import io.namesrv.server.request.query.StartupGate;
+import io.namesrv.server.request.registration.BrokerDisconnectListener;
 import io.namesrv.server.request.registration.BrokerKeepAlive;
 import io.namesrv.server.route.view.AddressViews;
 import io.namesrv.server.route.view.AddressViewsLoader;

@@ -5,16 +5,14 @@ import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.UntrustedText;
-import io.namesrv.server.client.wire.QueryFields;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The header fields of requests, one record for each kind of request. The {@code from} methods reject a request that
+ * The header fields of requests, for the requests that several classes read. The {@code from} methods reject a request that
  * lacks a required field.
  */
 public final class RequestHeaders {
@@ -101,46 +99,6 @@ public final class RequestHeaders {
                 return ActingMasterSupport.UNSPECIFIED;
             }
             return fields.bool("enableActingMaster") ? ActingMasterSupport.ENABLED : ActingMasterSupport.DISABLED;
-        }
-    }
-
-    /**
-     * The header of GET_ROUTEINFO_BY_TOPIC (105).
-     *
-     * @param zoneName the zone to which the route is restricted, if any
-     */
-    public record GetRouteInfo(String topic, boolean acceptStandardJsonOnly, Optional<String> zoneName) {
-        public static GetRouteInfo from(ExtFields fields) throws RemotingCommandException {
-            return new GetRouteInfo(
-                    fields.required("topic"),
-                    fields.bool("acceptStandardJsonOnly"),
-                    fields.bool("__ZONE_MODE")
-                            ? fields.optional("__ZONE_NAME").filter(zone -> !zone.isBlank())
-                            : Optional.empty());
-        }
-    }
-
-    /**
-     * The optional header field {@code routeWaitMillis} of a route query (105). With this field, a client requests that
-     * the response is deferred until the route changes.
-     *
-     * @param timeout the maximum delay, at most 30 seconds; zero if the response must not be deferred
-     */
-    public record RouteWait(Duration timeout) {
-        private static final long MILLIS_MAX = 30_000;
-
-        public static RouteWait from(ExtFields fields) throws RemotingCommandException {
-            long millis =
-                    fields.has(QueryFields.ROUTE_WAIT_MILLIS) ? fields.requiredLong(QueryFields.ROUTE_WAIT_MILLIS) : 0;
-            return new RouteWait(Duration.ofMillis(Math.max(0, Math.min(millis, MILLIS_MAX))));
-        }
-    }
-
-    /** The header of DELETE_TOPIC_IN_NAMESRV (216). Without a cluster, the topic is deleted in all clusters. */
-    public record DeleteTopic(String topic, Optional<String> clusterName) {
-        public static DeleteTopic from(ExtFields fields) throws RemotingCommandException {
-            return new DeleteTopic(
-                    fields.required("topic"), fields.optional("clusterName").filter(name -> !name.isEmpty()));
         }
     }
 

@@ -2,7 +2,6 @@ package io.namesrv.server.request.operation;
 
 import io.namesrv.remoting.AsyncRequestProcessor;
 import io.namesrv.remoting.LogRateLimiter;
-import io.namesrv.remoting.RequestProcessor;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.RequestCode;
@@ -39,8 +38,8 @@ public final class RejectedChangeAuditor {
         this.eventLog = eventLog;
     }
 
-    /** Returns a processor that calls the given asynchronous processor and records the requests that it rejects. */
-    public AsyncRequestProcessor auditedAsync(AsyncRequestProcessor processor) {
+    /** Returns a processor that calls the given processor and records the requests that it rejects. */
+    public AsyncRequestProcessor audited(AsyncRequestProcessor processor) {
         return (connection, request) -> {
             Supplier<String> description = () -> describe(request);
             Supplier<String> caller = () -> access.describeCaller(connection, request);
@@ -50,18 +49,6 @@ public final class RejectedChangeAuditor {
                         .whenComplete((response, failure) -> recordRejection(response, description, caller));
             } catch (RemotingCommandException e) {
                 recordRejection(e.remark(), description, caller);
-                throw e;
-            }
-        };
-    }
-
-    /** Returns a processor that calls the given synchronous processor and records the requests that it rejects. */
-    public RequestProcessor audited(RequestProcessor processor) {
-        return (connection, request) -> {
-            try {
-                return processor.process(connection, request);
-            } catch (RemotingCommandException e) {
-                recordRejection(e.remark(), () -> describe(request), () -> access.describeCaller(connection, request));
                 throw e;
             }
         };

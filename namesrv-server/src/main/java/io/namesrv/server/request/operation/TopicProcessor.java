@@ -17,7 +17,6 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.protocol.NameValidator;
-import io.namesrv.server.protocol.RequestHeaders.DeleteTopic;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.query.RouteResponseCache;
@@ -26,6 +25,8 @@ import io.namesrv.server.route.change.RouteChangePublisher;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -103,16 +104,20 @@ public final class TopicProcessor {
         }
     }
 
-    public RemotingCommand deleteTopic(Connection connection, RemotingCommand request) throws RemotingCommandException {
-        DeleteTopic header = DeleteTopic.from(request.fields());
+    /** Deletes a topic in one cluster, or in all clusters if the request names none. */
+    public CompletionStage<RemotingCommand> deleteTopic(Connection connection, RemotingCommand request)
+            throws RemotingCommandException {
+        String topic = request.fields().required("topic");
         ConnectionId connectionId = new ConnectionId(connection.id());
         publisher.topicDeleted(
-                header.topic(),
-                header.clusterName()
-                        .map(cluster -> routes.deleteTopic(header.topic(), cluster, connectionId))
-                        .orElseGet(() -> routes.deleteTopic(header.topic(), connectionId)),
+                topic,
+                request.fields()
+                        .optional("clusterName")
+                        .filter(cluster -> !cluster.isEmpty())
+                        .map(cluster -> routes.deleteTopic(topic, cluster, connectionId))
+                        .orElseGet(() -> routes.deleteTopic(topic, connectionId)),
                 access.describeCaller(connection, request));
-        return RemotingCommand.success();
+        return CompletableFuture.completedFuture(RemotingCommand.success());
     }
 
     /**
@@ -130,21 +135,17 @@ public final class TopicProcessor {
         List<QueueData> queues = parseQueues(request.bodyBytes());
         RegisterTopicResult result = routes.registerTopic(topic, queues, new ConnectionId(connection.id()));
         if (result instanceof LimitReached limitReached) {
-            warn(topic, limitReached, connection);
+            warnings.warn(
+                    log,
+                    "register topic rejected reason=\"{}\" topic={} from={}",
+                    limitReached.limit(),
+                    UntrustedText.sanitizeForLog(topic),
+                    connection);
             throw new RemotingCommandException(
                     ResponseCode.SYSTEM_ERROR, "register topic failed, " + limitReached.limit());
         }
         publisher.changed(((Done) result).change(), connection.remote());
         return RemotingCommand.success();
-    }
-
-    private void warn(String topic, LimitReached limitReached, Connection connection) {
-        warnings.warn(
-                log,
-                "register topic rejected reason=\"{}\" topic={} from={}",
-                limitReached.limit(),
-                UntrustedText.sanitizeForLog(topic),
-                connection);
     }
 
     private List<QueueData> parseQueues(byte[] body) throws RemotingCommandException {

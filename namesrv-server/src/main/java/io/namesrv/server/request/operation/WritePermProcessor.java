@@ -16,30 +16,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Removes (205) and restores (327) the write permission of brokers.
+ * Drains brokers (205), and ends drains (327). Clients see the topics of a drained broker without write permission.
  *
- * <p>With {@code permWipeSticky}, {@link StickyWritePerms} persists a removal. Otherwise, the removal affects only the
+ * <p>With {@code permWipeSticky}, {@link StickyDrains} persists the drain. Otherwise, the drain affects only the
  * current topics of the broker, and ends when the broker sends a changed registration. Request 327 restores the
- * permission even if {@code permWipeSticky} was changed after the removal.
+ * permission even if {@code permWipeSticky} was changed during the drain.
  */
 public final class WritePermProcessor {
     static final String WIPE_COUNT_FIELD = "wipeTopicCount";
     static final String ADD_COUNT_FIELD = "addTopicCount";
 
     private final RouteInfoManager routes;
-    private final StickyWritePerms sticky;
+    private final StickyDrains sticky;
     private final DynamicConfig config;
     private final RouteChangePublisher publisher;
     private final NamesrvAccessControl access;
 
-    /**
-     * Creates a processor.
-     *
-     * @param access identifies the caller for the log
-     */
     public WritePermProcessor(
             RouteInfoManager routes,
-            StickyWritePerms sticky,
+            StickyDrains sticky,
             DynamicConfig config,
             RouteChangePublisher publisher,
             NamesrvAccessControl access) {
@@ -64,7 +59,7 @@ public final class WritePermProcessor {
             WritePermResult result = routes.wipeWritePermOfBroker(brokerName, connection);
             return respondApplied(WIPE_COUNT_FIELD, brokerName, result, peer);
         }
-        return sticky.wipe(brokerName, peer);
+        return sticky.begin(brokerName, peer);
     }
 
     public CompletionStage<RemotingCommand> addWritePermOfBroker(Connection connection, RemotingCommand request)
@@ -78,17 +73,17 @@ public final class WritePermProcessor {
                     .thenApply(response -> response.withExtField(
                             "masterConfirmed", Boolean.toString(hasConfirmedMaster(restored.get()))));
         }
-        return sticky.isWiped(brokerName)
-                ? sticky.add(brokerName, peer)
+        return sticky.isDrained(brokerName)
+                ? sticky.end(brokerName, peer)
                 : respondApplied(
                         ADD_COUNT_FIELD, brokerName, routes.addWritePermOfBroker(brokerName, connectionId), peer);
     }
 
-    /** Reverses a removal of the write permission. Unlike the plain request 327, never opens a read-only topic. */
+    /** Ends a drain. Unlike the plain request 327, never opens a read-only topic. */
     CompletionStage<RemotingCommand> restore(String brokerName, ConnectionId connection, String peer)
             throws RemotingCommandException {
-        return sticky.isWiped(brokerName)
-                ? sticky.add(brokerName, peer)
+        return sticky.isDrained(brokerName)
+                ? sticky.end(brokerName, peer)
                 : respondApplied(
                         ADD_COUNT_FIELD, brokerName, routes.restoreWritePermOfBroker(brokerName, connection), peer);
     }

@@ -4,10 +4,11 @@ import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.DeferredResponse;
 import io.namesrv.remoting.FastPathHandler;
 import io.namesrv.remoting.RejectionPolicy;
+import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
-import io.namesrv.server.protocol.RequestHeaders.RouteWait;
+import io.namesrv.server.client.wire.QueryFields;
 import io.namesrv.server.route.view.AddressView;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,8 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Handles route queries (105). */
+/**
+ * Handles route queries (105). The I/O thread serves most of them from the {@link RouteResponseCache}. The others, such
+ * as queries with a zone or a version, reach {@link #getRouteInfoByTopic} on the routes executor.
+ */
 public final class RouteProcessor {
+    private static final long WAIT_MILLIS_MAX = 30_000;
+
     private final RouteQueryService queryService;
     private final RouteWatchers watchers;
     private final RouteResponseCache cache;
@@ -39,34 +45,39 @@ public final class RouteProcessor {
             throws RemotingCommandException {
         RouteQuery query = RouteQuery.from(request);
         Supplier<AddressView> view = queryService.addressViews().forRequest(connection, request);
-        ClientRoute route = queryService.current(query.topic(), view.get());
+        ClientRoute route = queryService.pickup(query.topic(), view.get());
         if (startupGate.remainingMillis() > 0) {
             rejectUnlessGroupIsKnown(request, route);
         }
         if (route.diffEnabled() && request.fields().has(RouteWatchRequest.FIELD) && !request.isOneway()) {
             return watchers.watch(
-                    new RouteWatchRequest(request, queryService, view),
-                    connection,
-                    RouteWait.from(request.fields()).timeout());
+                    new RouteWatchRequest(request, queryService, view), connection, maxWait(request.fields()));
         }
         queryService.addressViews().countResponse(route.view());
         if (route.isVersionedFor(query)) {
-            Duration maxWait = RouteWait.from(request.fields()).timeout();
+            Duration maxWait = maxWait(request.fields());
             if (!maxWait.isZero() && route.isUnchangedFor(query) && !request.isOneway()) {
                 Optional<DeferredResponse> deferred = watchers.tryWatch(
                         query,
                         route.version(),
                         connection,
                         maxWait,
-                        () -> respond(query, queryService.current(query.topic(), view.get())));
+                        () -> respond(query, queryService.pickup(query.topic(), view.get())));
                 if (deferred.isPresent()) {
                     return deferred.get();
                 }
                 // The route may have changed in the meantime.
-                route = queryService.current(query.topic(), view.get());
+                route = queryService.pickup(query.topic(), view.get());
             }
         }
         return CompletableFuture.completedFuture(respond(query, route));
+    }
+
+    /** Returns how long the client lets the server defer the response until the route changes; zero by default. */
+    private static Duration maxWait(ExtFields fields) throws RemotingCommandException {
+        long millis =
+                fields.has(QueryFields.ROUTE_WAIT_MILLIS) ? fields.requiredLong(QueryFields.ROUTE_WAIT_MILLIS) : 0;
+        return Duration.ofMillis(Math.max(0, Math.min(millis, WAIT_MILLIS_MAX)));
     }
 
     private RemotingCommand respond(RouteQuery query, ClientRoute route) {

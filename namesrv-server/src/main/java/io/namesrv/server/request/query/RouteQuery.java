@@ -4,7 +4,6 @@ import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.server.client.wire.QueryFields;
-import io.namesrv.server.protocol.RequestHeaders.GetRouteInfo;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import java.util.Optional;
 
@@ -20,10 +19,13 @@ record RouteQuery(String topic, BodyVariant variant, Optional<String> knownVersi
 
     static RouteQuery from(RemotingCommand request) throws RemotingCommandException {
         ExtFields fields = request.fields();
-        GetRouteInfo header = GetRouteInfo.from(fields);
-        BodyVariant variant =
-                new BodyVariant(Dialect.ofRoute(header.acceptStandardJsonOnly(), request.version()), header.zoneName());
-        return new RouteQuery(header.topic(), variant, fields.optional(QueryFields.ROUTE_VERSION));
+        Dialect dialect = Dialect.ofRoute(fields.bool("acceptStandardJsonOnly"), request.version());
+        Optional<String> zoneName =
+                fields.optional("__ZONE_NAME").filter(zone -> fields.bool("__ZONE_MODE") && !zone.isBlank());
+        return new RouteQuery(
+                fields.required("topic"),
+                new BodyVariant(dialect, zoneName),
+                fields.optional(QueryFields.ROUTE_VERSION));
     }
 
     /** Returns the total length of the topic and the zone name, in characters. */

@@ -80,7 +80,7 @@ public final class RouteQueryService {
 
     /** Returns the response that a client would receive for a topic, restricted to one zone if a zone is given. */
     public Preview preview(String topic, Optional<String> zoneName, AddressView view) {
-        ClientRoute route = current(topic, view);
+        ClientRoute route = pickup(topic, view);
         RouteQuery query =
                 new RouteQuery(topic, new RouteQuery.BodyVariant(Dialect.STANDARD, zoneName), Optional.empty());
         RemotingCommand response = route.toResponse(query);
@@ -97,7 +97,7 @@ public final class RouteQueryService {
     }
 
     /** Reads the route of a topic under the read lock. */
-    ClientRoute current(String topic, AddressView view) {
+    ClientRoute pickup(String topic, AddressView view) {
         String currentEpoch = epoch.current();
         NamesrvConfig settings = config.current();
         VersionedRoute route = routes.pickupTopicRouteData(

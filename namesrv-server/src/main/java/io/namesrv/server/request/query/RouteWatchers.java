@@ -245,9 +245,6 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
     }
 
     @Override
-    public void opened(Connection connection) {}
-
-    @Override
     public void closed(Connection connection, CloseReason reason) {
         List<Watcher> watchers = watchersOf(connection);
         if (!watchers.isEmpty()) {

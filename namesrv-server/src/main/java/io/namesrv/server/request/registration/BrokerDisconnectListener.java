@@ -1,11 +1,10 @@
-package io.namesrv.server;
+package io.namesrv.server.request.registration;
 
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
-import io.namesrv.server.request.registration.BrokerKeepAlive;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * <p>One thread at a time removes brokers. The first connection is processed immediately. All connections that close in
  * the meantime share the next transaction, which changes each topic only once.
  */
-final class BrokerDisconnectListener implements ConnectionListener {
+public final class BrokerDisconnectListener implements ConnectionListener {
     private static final Logger log = LoggerFactory.getLogger(BrokerDisconnectListener.class);
 
     private final RouteInfoManager routes;
@@ -30,22 +29,19 @@ final class BrokerDisconnectListener implements ConnectionListener {
     private Map<ConnectionId, String> pending = new LinkedHashMap<>();
 
     /** Whether a thread is processing the pending connections. Guarded by {@code this}. */
-    private boolean draining;
+    private boolean processing;
 
     private volatile boolean stopping;
 
-    BrokerDisconnectListener(RouteInfoManager routes, RouteChangePublisher routeChangePublisher) {
+    public BrokerDisconnectListener(RouteInfoManager routes, RouteChangePublisher routeChangePublisher) {
         this.routes = routes;
         this.routeChangePublisher = routeChangePublisher;
     }
 
     /** Called when the server begins to stop. Brokers whose connections close after this call stay registered. */
-    void stopping() {
+    public void markStopping() {
         stopping = true;
     }
-
-    @Override
-    public void opened(Connection connection) {}
 
     @Override
     public void closed(Connection connection, CloseReason reason) {
@@ -65,15 +61,15 @@ final class BrokerDisconnectListener implements ConnectionListener {
     /** Adds a connection to the next transaction. Returns whether the caller must process the pending connections. */
     private synchronized boolean enqueue(Connection connection) {
         pending.put(new ConnectionId(connection.id()), connection.remote());
-        boolean idle = !draining;
-        draining = true;
+        boolean idle = !processing;
+        processing = true;
         return idle;
     }
 
     private synchronized Map<ConnectionId, String> nextBatch() {
         Map<ConnectionId, String> batch = pending;
         pending = new LinkedHashMap<>();
-        draining = !batch.isEmpty();
+        processing = !batch.isEmpty();
         return batch;
     }
 }

@@ -58,7 +58,7 @@ public final class BrokerKeepAlive implements ConnectionListener {
      * Returns whether the brokers of a closed connection stay until they register again or expire. This is the case if
      * this server has caused the close, because the close then does not show that the brokers have stopped.
      */
-    public static boolean keepsBrokers(CloseReason reason) {
+    static boolean keepsBrokers(CloseReason reason) {
         return switch (reason) {
             case LIMIT, SLOW_READER, OVERLOAD, ERROR, EVICTED, SHUTDOWN -> true;
             case PEER, IDLE, BAD_FRAME -> false;

@@ -63,9 +63,7 @@ public final class BrokerProcessor {
 
     private HeartbeatResult heartbeat(String cluster, String brokerName, String addr, Connection connection) {
         HeartbeatResult result = routes.heartbeat(cluster, brokerName, addr);
-        if (!result.change().isEmpty()) {
-            publisher.heartbeatReceived(result, connection.remote());
-        }
+        publisher.heartbeatReceived(result, connection.remote());
         return result;
     }
 

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies the two namespaces of the key/value configuration that affect routes. One contains the order configuration of
- * topics, which is part of their routes. The other lists the brokers without write permission. Its entries remain in
+ * topics, which is part of their routes. The other lists the sticky drains. Its entries remain in
  * effect after a broker has unregistered, and after a restart of the name server.
  */
 public final class KVConfigRouteListener implements KVConfigManager.Listener {
@@ -40,7 +40,7 @@ public final class KVConfigRouteListener implements KVConfigManager.Listener {
                             "restored persisted removals of write permission count={} brokers={}",
                             brokers.size(),
                             UntrustedText.sanitizeForLog(String.join(",", brokers.keySet())));
-                    listener.withhold(brokers.keySet());
+                    listener.setStickyDrains(brokers.keySet());
                 });
         kvConfig.addListener(listener);
     }
@@ -50,7 +50,7 @@ public final class KVConfigRouteListener implements KVConfigManager.Listener {
         Map<String, String> previous = before.getOrDefault(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED, Map.of());
         Map<String, String> current = after.getOrDefault(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED, Map.of());
         if (current != previous) {
-            withhold(current.keySet());
+            setStickyDrains(current.keySet());
         }
         updateOrderTopics(
                 before.getOrDefault(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, Map.of()),
@@ -67,7 +67,7 @@ public final class KVConfigRouteListener implements KVConfigManager.Listener {
         }
     }
 
-    private void withhold(Set<String> brokerNames) {
+    private void setStickyDrains(Set<String> brokerNames) {
         publisher.changed(routes.withholdWritePerm(brokerNames), ORIGIN);
     }
 }

@@ -82,11 +82,9 @@ public final class RouteChangePublisher {
     /** Publishes an accepted registration. */
     public void registered(Registered result, String peer) {
         changed(result.change(), peer);
-        if (!result.conflicts().isEmpty()) {
-            result.conflicts().stream()
-                    .collect(Collectors.groupingBy(RegistrationConflict::kind, TreeMap::new, Collectors.toList()))
-                    .forEach((kind, conflicts) -> warn(conflicts, peer));
-        }
+        result.conflicts().stream()
+                .collect(Collectors.groupingBy(RegistrationConflict::kind, TreeMap::new, Collectors.toList()))
+                .forEach((kind, conflicts) -> warn(conflicts, peer));
         publishMinBrokerIds(result.minBrokerIdChanges(), peer);
     }
 

@@ -68,7 +68,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
         private final Map<EventType, Integer> omittedTopics = new EnumMap<>(EventType.class);
 
         /** The number of topics that lost their write permission, by broker name. */
-        private final Map<String, Integer> wipedTopics = new TreeMap<>();
+        private final Map<String, Integer> drainedTopics = new TreeMap<>();
 
         /** The number of topics that regained their write permission, by broker name. */
         private final Map<String, Integer> restoredTopics = new TreeMap<>();
@@ -109,7 +109,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             }
             omittedTopics.forEach(
                     (type, count) -> record(EventDetails.of(type, count + " more topics in the same transaction")));
-            wipedTopics.forEach((broker, count) -> recordPermission(EventType.PERM_WIPED, broker, count, "removed"));
+            drainedTopics.forEach((broker, count) -> recordPermission(EventType.PERM_WIPED, broker, count, "removed"));
             restoredTopics.forEach(
                     (broker, count) -> recordPermission(EventType.PERM_RESTORED, broker, count, "restored"));
         }
@@ -140,8 +140,8 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             } else if (edit.after().isEmpty()) {
                 Supplier<String> text = () -> deletionText(change.cause(), broker) + ", had " + describeQueues(entry);
                 recordTopic(EventType.TOPIC_DELETED, edit.topic(), broker, text);
-            } else if (isWiped(entry) != isWiped(before)) {
-                (isWiped(entry) ? wipedTopics : restoredTopics).merge(broker, 1, Integer::sum);
+            } else if (isDrained(entry) != isDrained(before)) {
+                (isDrained(entry) ? drainedTopics : restoredTopics).merge(broker, 1, Integer::sum);
             } else {
                 Supplier<String> text = () -> "changed from " + describeQueues(before) + " to " + describeQueues(entry);
                 recordTopic(EventType.TOPIC_CHANGED, edit.topic(), broker, text);
@@ -171,7 +171,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
         }
     }
 
-    private static boolean isWiped(TopicQueueEntry entry) {
+    private static boolean isDrained(TopicQueueEntry entry) {
         return entry.permOverride() == PermOverride.WIPED || entry.permOverride() == PermOverride.ADDED_THEN_WIPED;
     }
 

@@ -115,7 +115,7 @@ class RouteResponseCacheTest {
 
     /** Encodes the response on the normal path, which also caches it. */
     private byte[] encode(String topic) {
-        return cache.body(queryService.current(topic, AddressView.NONE), STANDARD);
+        return cache.body(queryService.pickup(topic, AddressView.NONE), STANDARD);
     }
 
     private void register(int broker, int queues, List<String> topics) {
@@ -228,7 +228,7 @@ class RouteResponseCacheTest {
         register(1, 4, List.of("t1"));
         BodyVariant bare = new BodyVariant(Dialect.BARE_KEYS, Optional.empty());
         byte[] standard = encode("t1");
-        byte[] bareKeys = cache.body(queryService.current("t1", AddressView.NONE), bare);
+        byte[] bareKeys = cache.body(queryService.pickup("t1", AddressView.NONE), bare);
 
         assertThat(bareKeys).isNotEqualTo(standard);
         assertThat(cache.find(AddressView.NONE, parseHeader(new RouteQuery("t1", bare, Optional.empty()))))
@@ -247,7 +247,7 @@ class RouteResponseCacheTest {
         byte[] clusters = cache.clusterInfo(AddressView.NONE, Dialect.STANDARD);
         long bytesWithoutView = cache.bytes();
 
-        byte[] mapped = cache.body(queryService.current("t1", view), STANDARD);
+        byte[] mapped = cache.body(queryService.pickup("t1", view), STANDARD);
 
         assertThat(cache.find(view, parseHeader(new RouteQuery("t1", STANDARD, Optional.empty()))))
                 .extracting(PreparedResponse::body)
@@ -274,7 +274,7 @@ class RouteResponseCacheTest {
         for (String topic : List.of("t1", groupTopic)) {
             assertThat(cache.find(view, parseHeader(new RouteQuery(topic, STANDARD, Optional.empty()))))
                     .extracting(PreparedResponse::body)
-                    .isEqualTo(queryService.current(topic, view).body(STANDARD));
+                    .isEqualTo(queryService.pickup(topic, view).body(STANDARD));
         }
         assertThat(cache.find(view, parseHeader(new RouteQuery("hidden", STANDARD, Optional.empty()))))
                 .isNull();
@@ -346,7 +346,7 @@ class RouteResponseCacheTest {
         assertThat(find(topic))
                 .extracting(PreparedResponse::isCacheMiss, PreparedResponse::body)
                 .containsExactly(
-                        true, queryService.current(topic, AddressView.NONE).body(STANDARD));
+                        true, queryService.pickup(topic, AddressView.NONE).body(STANDARD));
     }
 
     @Test
@@ -461,7 +461,7 @@ class RouteResponseCacheTest {
         if (cached != null && cached.code() == 17) {
             return 0;
         }
-        ClientRoute route = queryService.current(topic, AddressView.NONE);
+        ClientRoute route = queryService.pickup(topic, AddressView.NONE);
         if (cached == null && !route.exists()) {
             return 0;
         }

@@ -135,14 +135,14 @@ class RouteVersionPropertyTest {
                                     connection,
                                     Duration.ofMinutes(1),
                                     () -> queryService
-                                            .current(topic, AddressView.NONE)
+                                            .pickup(topic, AddressView.NONE)
                                             .toResponse(query))
                             .orElseThrow());
         }
 
         void check(String description) {
             for (String topic : TOPICS) {
-                ClientRoute route = queryService.current(topic, AddressView.NONE);
+                ClientRoute route = queryService.pickup(topic, AddressView.NONE);
                 for (BodyVariant variant : VARIANTS) {
                     RouteQuery query = new RouteQuery(topic, variant, Optional.empty());
                     RemotingCommand response = route.toResponse(query);

@@ -91,7 +91,7 @@ class RouteWatchersTest {
     private Optional<DeferredResponse> tryWatch(String topic, RouteVersion knownVersion) {
         RouteQuery query = new RouteQuery(topic, STANDARD, Optional.of(knownVersion.toString()));
         return watchers.tryWatch(query, knownVersion, connection, Duration.ofMinutes(1), () -> {
-            ClientRoute route = queryService.current(topic, AddressView.NONE);
+            ClientRoute route = queryService.pickup(topic, AddressView.NONE);
             return route.toResponse(query, variant -> cache.body(route, variant));
         });
     }
