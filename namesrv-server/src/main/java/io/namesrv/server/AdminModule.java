@@ -18,7 +18,6 @@ import io.namesrv.server.admin.api.HealthEndpoints;
 import io.namesrv.server.admin.api.InspectionEndpoints;
 import io.namesrv.server.admin.api.NameServerAddressEndpoint;
 import io.namesrv.server.admin.api.RouteTableCache;
-import io.namesrv.server.admin.api.SnapshotEndpoints;
 import io.namesrv.server.admin.api.StatusEndpoints;
 import io.namesrv.server.admin.api.TopicEndpoints;
 import io.namesrv.server.admin.http.Router;
@@ -178,12 +177,12 @@ final class AdminModule {
         new EventStreamEndpoint(eventLog, status, tables, context.clock(), config.get(ConfigKeys.ADMIN_STREAMS_MAX))
                 .addTo(router);
         new ActionEndpoints(remoting.operations()).addTo(router);
-        new SnapshotEndpoints(state.snapshots(), context.schedulers().snapshots(), status).addTo(router);
+
         new ConfigEndpoints(config, kvConfig).addTo(router);
 
         new InspectionEndpoints(inspector, routes, config, peerComparison, Clock.systemUTC()).addTo(router);
         new DiscoveryEndpoints(routes, kvConfig, phase).addTo(router);
-        new StatusEndpoints(status).addTo(router);
+        new StatusEndpoints(status, state.snapshots(), context.schedulers().snapshots()).addTo(router);
         new ConsoleFiles().addTo(router);
     }
 

@@ -43,8 +43,8 @@ public record EventDetails(
     }
 
     /** Returns a copy with the given broker. */
-    public EventDetails broker(BrokerLiveInfo row) {
-        return broker(row.clusterName(), row.brokerName(), row.brokerId(), row.brokerAddr());
+    public EventDetails broker(BrokerLiveInfo broker) {
+        return broker(broker.clusterName(), broker.brokerName(), broker.brokerId(), broker.brokerAddr());
     }
 
     /** Returns a copy with the given broker. */

@@ -37,23 +37,25 @@ public final class ActionEndpoints {
     }
 
     public void addTo(Router router) {
-        router.add(HttpMethod.POST, "/api/v1/actions/brokers/*/wipe-write-perm", this::wipeWritePerm)
-                .add(HttpMethod.POST, "/api/v1/actions/brokers/*/add-write-perm", this::addWritePerm)
+        router.add(
+                        HttpMethod.POST,
+                        "/api/v1/actions/brokers/*/wipe-write-perm",
+                        request -> changePermission(request, false))
+                .add(
+                        HttpMethod.POST,
+                        "/api/v1/actions/brokers/*/add-write-perm",
+                        request -> changePermission(request, true))
                 .add(HttpMethod.PUT, "/api/v1/config/*", this::changeSetting);
     }
 
-    private CompletableFuture<AdminResponse> wipeWritePerm(AdminRequest request) {
+    private CompletableFuture<AdminResponse> changePermission(AdminRequest request, boolean add) {
         String broker = request.path().get(4);
+        String field = add ? "addTopicCount" : "wipeTopicCount";
         return respond(
-                adminOperations.wipeWritePerm(broker, request.peer()),
-                fields -> new PermissionChange(broker, Integer.parseInt(fields.getOrDefault("wipeTopicCount", "0"))));
-    }
-
-    private CompletableFuture<AdminResponse> addWritePerm(AdminRequest request) {
-        String broker = request.path().get(4);
-        return respond(
-                adminOperations.addWritePerm(broker, request.peer()),
-                fields -> new PermissionChange(broker, Integer.parseInt(fields.getOrDefault("addTopicCount", "0"))));
+                add
+                        ? adminOperations.addWritePerm(broker, request.peer())
+                        : adminOperations.wipeWritePerm(broker, request.peer()),
+                fields -> new PermissionChange(broker, Integer.parseInt(fields.getOrDefault(field, "0"))));
     }
 
     /** Changes a setting. The body is {@code {"value":"..."}}. */

@@ -78,7 +78,7 @@ public final class BrokerEndpoints {
     private final MonotonicClock monotonicClock;
     private final EventLog eventLog;
     private final Clock clock;
-    private final DepartedBrokers departedBrokers;
+    private final RemovedBrokers removedBrokers;
 
     /**
      * Creates the endpoints.
@@ -96,7 +96,7 @@ public final class BrokerEndpoints {
         this.eventLog = eventLog;
         this.monotonicClock = monotonicClock;
         this.clock = clock;
-        this.departedBrokers = new DepartedBrokers(eventLog, clock);
+        this.removedBrokers = new RemovedBrokers(eventLog, clock);
     }
 
     public void addTo(Router router) {
@@ -119,10 +119,10 @@ public final class BrokerEndpoints {
 
     private static Cluster summarize(RouteTableCopy copy, String name) {
         List<BrokerLiveInfo> brokers = copy.brokers().stream()
-                .filter(row -> row.clusterName().equals(name))
+                .filter(broker -> broker.clusterName().equals(name))
                 .toList();
         Map<String, Integer> states = new TreeMap<>();
-        brokers.forEach(row -> states.merge(row.state().name(), 1, Integer::sum));
+        brokers.forEach(broker -> states.merge(broker.state().name(), 1, Integer::sum));
         int groups = Objects.requireNonNull(copy.clusters().get(name)).size();
         return new Cluster(name, groups, brokers.size(), copy.topicCounts().ofCluster(name), states);
     }
@@ -144,12 +144,12 @@ public final class BrokerEndpoints {
     private AdminResponse brokers(AdminRequest request) throws AdminException {
         RouteTableCopy copy = tables.copy();
         List<BrokerLiveInfo> brokers = copy.brokers().stream()
-                .filter(row ->
-                        Pagination.matches(request, Stream.of(row.clusterName(), row.brokerName(), row.brokerAddr())))
+                .filter(broker -> Pagination.matches(
+                        request, Stream.of(broker.clusterName(), broker.brokerName(), broker.brokerAddr())))
                 .toList();
         Page<Broker> page = Pagination.page(
-                request, Pagination.sorted(request, brokers, ORDERS), row -> toJson(row, copy.topicCounts()));
-        List<Event> gone = departedBrokers.findMissing(copy.brokers());
+                request, Pagination.sorted(request, brokers, ORDERS), broker -> toJson(broker, copy.topicCounts()));
+        List<Event> gone = removedBrokers.findMissing(copy.brokers());
         return AdminResponse.json(
                 new BrokerPage(page, gone.stream().map(Event::toJson).toList()));
     }
@@ -181,8 +181,8 @@ public final class BrokerEndpoints {
 
     private List<Broker> members(RouteTableCopy copy, String group) {
         return copy.brokers().stream()
-                .filter(row -> row.brokerName().equals(group))
-                .map(row -> toJson(row, copy.topicCounts()))
+                .filter(broker -> broker.brokerName().equals(group))
+                .map(broker -> toJson(broker, copy.topicCounts()))
                 .toList();
     }
 
@@ -191,28 +191,28 @@ public final class BrokerEndpoints {
         return brokerId == MasterAddress.ID ? "master" : "slave";
     }
 
-    private Broker toJson(BrokerLiveInfo row, TopicCounts counts) {
-        long age = Math.max(0, row.silentMillis(monotonicClock.millis()));
-        DataVersion version = row.dataVersion();
+    private Broker toJson(BrokerLiveInfo broker, TopicCounts counts) {
+        long age = Math.max(0, broker.silentMillis(monotonicClock.millis()));
+        DataVersion version = broker.dataVersion();
         return new Broker(
-                row.clusterName(),
-                row.brokerName(),
-                row.brokerId(),
-                role(row.brokerId()),
-                row.brokerAddr(),
-                Optional.of(row.haServerAddr()).filter(address -> !address.isEmpty()),
-                Optional.of(row.zoneName()).filter(zone -> !zone.isEmpty()),
-                row.state().name(),
+                broker.clusterName(),
+                broker.brokerName(),
+                broker.brokerId(),
+                role(broker.brokerId()),
+                broker.brokerAddr(),
+                Optional.of(broker.haServerAddr()).filter(address -> !address.isEmpty()),
+                Optional.of(broker.zoneName()).filter(zone -> !zone.isEmpty()),
+                broker.state().name(),
                 clock.instant().minusMillis(age),
                 age,
-                row.timeoutMillis(),
-                row.misses(),
+                broker.timeoutMillis(),
+                broker.misses(),
                 new Version(version.counter(), version.stateVersion(), version.timestamp()),
-                row.isRestored()
+                broker.isRestored()
                         ? Optional.empty()
-                        : Optional.of(row.connection().value()),
-                counts.ofBroker(row.brokerName()),
-                row.registrations(),
-                counts.isWritable(row.brokerName()));
+                        : Optional.of(broker.connection().value()),
+                counts.ofBroker(broker.brokerName()),
+                broker.registrations(),
+                counts.isWritable(broker.brokerName()));
     }
 }

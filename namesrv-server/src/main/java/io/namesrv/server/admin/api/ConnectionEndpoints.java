@@ -80,7 +80,8 @@ public final class ConnectionEndpoints {
         List<ConnectionStats> matching = connections.connections();
         if (request.parameter("q").isPresent()) {
             matching = matching.stream()
-                    .filter(connection -> matches(request, connection, brokers(brokers, connection)))
+                    .filter(connection ->
+                            matches(request, connection, brokers.getOrDefault(connection.id(), List.of())))
                     .toList();
         }
         List<ConnectionStats> selected = matching.stream()
@@ -89,17 +90,18 @@ public final class ConnectionEndpoints {
         Page<Client> page = Pagination.page(
                 request,
                 Pagination.sorted(request, selected, ORDERS),
-                connection -> toJson(connection, brokers(brokers, connection)));
+                connection -> toJson(connection, brokers.getOrDefault(connection.id(), List.of())));
         return AdminResponse.json(new ClientPage(page, groups(matching)));
     }
 
     /** Returns the brokers of each connection as name and ID, for example {@code broker-a/0}. */
     private Map<Long, List<String>> brokersByConnection() {
         return tables.brokers().stream()
-                .filter(row -> !row.isRestored())
+                .filter(broker -> !broker.isRestored())
                 .collect(Collectors.groupingBy(
-                        row -> row.connection().value(),
-                        Collectors.mapping(row -> row.brokerName() + "/" + row.brokerId(), Collectors.toList())));
+                        broker -> broker.connection().value(),
+                        Collectors.mapping(
+                                broker -> broker.brokerName() + "/" + broker.brokerId(), Collectors.toList())));
     }
 
     /** Counts the connections by peer type, language and version, largest group first. */
@@ -111,10 +113,6 @@ public final class ConnectionEndpoints {
                 .limit(GROUPS_MAX)
                 .map(group -> new ReleaseCount(group.getKey(), group.getValue()))
                 .toList();
-    }
-
-    private static List<String> brokers(Map<Long, List<String>> brokers, ConnectionStats connection) {
-        return brokers.getOrDefault(connection.id(), List.of());
     }
 
     private static boolean matches(AdminRequest request, ConnectionStats connection, List<String> brokers) {

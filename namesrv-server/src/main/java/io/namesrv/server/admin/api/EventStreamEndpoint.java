@@ -160,8 +160,9 @@ public final class EventStreamEndpoint {
     private void tick() {
         tickCount++;
         byte[] statusFrame = status();
-        List<List<Object>> heartbeats =
-                streams.stream().anyMatch(stream -> stream.includesHeartbeats) ? heartbeatFeed.drain() : List.of();
+        List<List<Object>> heartbeats = streams.stream().anyMatch(stream -> stream.includesHeartbeats)
+                ? heartbeatFeed.takeUpdates()
+                : List.of();
         for (Stream stream : List.copyOf(streams)) {
             if (!stream.writing) {
                 stream.stalledSeconds = 0;

@@ -89,7 +89,10 @@ public final class ExplainEndpoint {
         RouteQueryService.Preview response = routeQueryService.preview(
                 topic, zone, ViewParameters.parse(request, views).get());
         List<Step> steps = new ArrayList<>();
-        boolean waiting = isWaitingForService(steps);
+        long waitMillis = startupGate.remainingMillis();
+        boolean waiting = waitMillis > 0;
+        String wait = "needWaitForService: route queries are rejected for another " + waitMillis + " ms";
+        steps.add(new Step("service", !waiting, waiting ? wait : "route queries are accepted"));
         if (!views.all().isEmpty()) {
             steps.add(new Step("view", true, describeView(response.view(), views)));
         }
@@ -117,19 +120,6 @@ public final class ExplainEndpoint {
                 code == 0 ? response.bytes() : 0,
                 body,
                 details));
-    }
-
-    private boolean isWaitingForService(List<Step> steps) {
-        long remainingMillis = startupGate.remainingMillis();
-        if (remainingMillis > 0) {
-            steps.add(new Step(
-                    "service",
-                    false,
-                    "needWaitForService: route queries are rejected for another " + remainingMillis + " ms"));
-            return true;
-        }
-        steps.add(new Step("service", true, "route queries are accepted"));
-        return false;
     }
 
     private void explainRoute(

@@ -5,8 +5,8 @@ import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.observe.metrics.NamesrvMetrics;
 import io.namesrv.server.observe.status.HealthChecks;
-import io.namesrv.server.observe.status.HealthChecks.Check;
-import io.namesrv.server.observe.status.HealthChecks.Weight;
+import io.namesrv.server.observe.status.HealthChecks.HealthCheck;
+import io.namesrv.server.observe.status.HealthChecks.Severity;
 import io.namesrv.server.route.snapshot.LoadProgress;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.ByteArrayOutputStream;
@@ -32,10 +32,10 @@ public final class HealthEndpoints {
 
     public void addTo(Router router) {
         for (String path : List.of("/livez", "/live")) {
-            router.add(path, request -> probe(request, Weight.LIVENESS));
+            router.add(path, request -> probe(request, Severity.LIVENESS));
         }
         for (String path : List.of("/readyz", "/ready")) {
-            router.add(path, request -> probe(request, Weight.READINESS));
+            router.add(path, request -> probe(request, Severity.READINESS));
         }
         for (String path : List.of("/healthz", "/health")) {
             router.add(path, request -> health());
@@ -49,20 +49,20 @@ public final class HealthEndpoints {
         return AdminResponse.of(contentType, body.toByteArray());
     }
 
-    private AdminResponse probe(AdminRequest request, Weight weight) {
-        List<Check> checks = health.checkAll();
-        boolean healthy = HealthChecks.isHealthy(checks, weight);
+    private AdminResponse probe(AdminRequest request, Severity severity) {
+        List<HealthCheck> checks = health.evaluate();
+        boolean healthy = HealthChecks.isHealthy(checks, severity);
         HttpResponseStatus status = healthy ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
         if (!request.has("verbose") && healthy) {
             return AdminResponse.text(status, "ok");
         }
         Optional<LoadProgress> loading = health.loading();
-        if (!request.has("verbose") && weight == Weight.READINESS && loading.isPresent()) {
+        if (!request.has("verbose") && severity == Severity.READINESS && loading.isPresent()) {
             return AdminResponse.json(status, new Loading(loading.get()));
         }
         StringBuilder text = new StringBuilder();
-        for (Check check : checks) {
-            if (check.weight().compareTo(weight) <= 0 && (request.has("verbose") || !check.ok())) {
+        for (HealthCheck check : checks) {
+            if (check.severity().compareTo(severity) <= 0 && (request.has("verbose") || !check.ok())) {
                 text.append("[%s]%s %s\n".formatted(check.ok() ? "+" : "-", check.name(), check.detail()));
             }
         }
@@ -70,9 +70,9 @@ public final class HealthEndpoints {
     }
 
     private AdminResponse health() {
-        List<Check> checks = health.checkAll();
-        boolean ready = HealthChecks.isHealthy(checks, Weight.READINESS);
-        boolean healthy = HealthChecks.isHealthy(checks, Weight.DEGRADED);
+        List<HealthCheck> checks = health.evaluate();
+        boolean ready = HealthChecks.isHealthy(checks, Severity.READINESS);
+        boolean healthy = HealthChecks.isHealthy(checks, Severity.DEGRADED);
         List<Outcome> results = checks.stream()
                 .map(check -> new Outcome(check.name(), check.ok(), check.detail()))
                 .toList();

@@ -39,22 +39,25 @@ final class HeartbeatFeed {
      * Returns the brokers that have registered or sent a heartbeat since the last call of this method, in the format of
      * {@link #all}.
      */
-    List<List<Object>> drain() {
+    List<List<Object>> takeUpdates() {
         Map<Broker, Long> previous = lastSeenByBroker;
         Map<Broker, Long> current = new HashMap<>();
         List<BrokerLiveInfo> brokers = tables.brokers();
-        brokers.forEach(row -> current.put(row.broker(), row.lastSeen()));
+        brokers.forEach(broker -> current.put(broker.broker(), broker.lastSeen()));
         lastSeenByBroker = current;
         return toJson(brokers.stream()
-                .filter(row -> row.lastSeen() > previous.getOrDefault(row.broker(), Long.MIN_VALUE))
+                .filter(broker -> broker.lastSeen() > previous.getOrDefault(broker.broker(), Long.MIN_VALUE))
                 .toList());
     }
 
     private List<List<Object>> toJson(List<BrokerLiveInfo> brokers) {
         long now = monotonicClock.millis();
         return brokers.stream()
-                .map(row -> List.<Object>of(
-                        row.clusterName(), row.brokerName(), row.brokerId(), Math.max(0, row.silentMillis(now))))
+                .map(broker -> List.<Object>of(
+                        broker.clusterName(),
+                        broker.brokerName(),
+                        broker.brokerId(),
+                        Math.max(0, broker.silentMillis(now))))
                 .toList();
     }
 }

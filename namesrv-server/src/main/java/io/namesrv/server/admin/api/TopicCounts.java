@@ -17,7 +17,7 @@ import java.util.Set;
 final class TopicCounts {
     private final Iterator<TopicListItem> uncounted;
     private final Map<String, BrokerData> groups;
-    private final Set<String> writeWithheld;
+    private final Set<String> drained;
     private final Map<String, GroupCount> groupCounts = new HashMap<>();
     private final Map<String, Integer> clusterCounts = new HashMap<>();
 
@@ -27,11 +27,11 @@ final class TopicCounts {
         private int permissions;
     }
 
-    /** Creates the counts. {@code writeWithheld} names the broker groups whose write permission was removed. */
-    TopicCounts(List<TopicListItem> topics, Map<String, BrokerData> groups, Set<String> writeWithheld) {
+    /** Creates the counts. {@code drained} names the broker groups whose write permission was removed. */
+    TopicCounts(List<TopicListItem> topics, Map<String, BrokerData> groups, Set<String> drained) {
         this.uncounted = topics.iterator();
         this.groups = groups;
-        this.writeWithheld = writeWithheld;
+        this.drained = drained;
         groups.forEach((name, group) -> groupCount(name).cluster = group.cluster());
     }
 
@@ -65,9 +65,7 @@ final class TopicCounts {
         count();
         BrokerData group = groups.get(name);
         boolean hasActingMaster = group != null && group.enableActingMaster() && !group.hasMaster();
-        return !hasActingMaster
-                && !writeWithheld.contains(name)
-                && (groupCount(name).permissions & PermName.WRITE) != 0;
+        return !hasActingMaster && !drained.contains(name) && (groupCount(name).permissions & PermName.WRITE) != 0;
     }
 
     /** Returns the number of topics that have queues in a cluster. */

@@ -41,7 +41,7 @@ public final class AdminAuthorizer {
         this.writeEnabled = writeEnabled;
     }
 
-    void checkHost(HttpHeaders headers) throws AdminException {
+    void authorizeHost(HttpHeaders headers) throws AdminException {
         if (hosts.isEmpty()) {
             return;
         }
@@ -61,7 +61,7 @@ public final class AdminAuthorizer {
      *
      * @param readOnly whether the request only reads data
      */
-    void checkOrigin(HttpHeaders headers, boolean readOnly) throws AdminException {
+    void authorizeOrigin(HttpHeaders headers, boolean readOnly) throws AdminException {
         if (hosts.isEmpty()) {
             return;
         }
@@ -90,7 +90,7 @@ public final class AdminAuthorizer {
         return port ? host.substring(0, colon) : host;
     }
 
-    void checkToken(HttpHeaders headers) throws AdminException {
+    void authorizeToken(HttpHeaders headers) throws AdminException {
         if (token.isEmpty()) {
             return;
         }
@@ -110,9 +110,9 @@ public final class AdminAuthorizer {
 
     /**
      * Rejects the request if changes are disabled or if its content type is not JSON. Must be called after {@link
-     * #checkToken}.
+     * #authorizeToken}.
      */
-    void checkChange(HttpHeaders headers) throws AdminException {
+    void authorizeChange(HttpHeaders headers) throws AdminException {
         if (!writeEnabled || token.isEmpty()) {
             throw AdminException.forbidden(
                     "read_only", "changes are disabled", "set adminWriteEnable=true and adminToken");

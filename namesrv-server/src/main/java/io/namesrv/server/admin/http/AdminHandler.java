@@ -97,11 +97,6 @@ public final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequ
         return ctx.channel().attr(BUSY).get() != null;
     }
 
-    private static AdminException busyError() {
-        return AdminException.unavailable(
-                "busy", "too many responses are waiting to be read", "retry later, or request fewer items");
-    }
-
     private static boolean isReadable(FullHttpRequest request) {
         return request.decoderResult().isSuccess() && request.protocolVersion().majorVersion() == 1;
     }
@@ -140,12 +135,12 @@ public final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequ
             if (!isReadable(request)) {
                 throw AdminException.badRequest("the request is malformed or too long");
             }
-            authorizer.checkHost(request.headers());
-            authorizer.checkOrigin(request.headers(), isReadOnly(request.method()));
+            authorizer.authorizeHost(request.headers());
+            authorizer.authorizeOrigin(request.headers(), isReadOnly(request.method()));
             AdminRequest adminRequest = parseRequest(ctx, request);
             List<Router.Entry> entries = router.find(adminRequest.path());
             if (entries.stream().noneMatch(Router.Entry::unauthenticated)) {
-                authorizer.checkToken(request.headers());
+                authorizer.authorizeToken(request.headers());
             }
             if (entries.isEmpty()) {
                 throw AdminException.notFound("no_such_page", "not found", "see docs/admin.md for all paths");
@@ -157,7 +152,7 @@ public final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequ
                 return CompletableFuture.completedFuture(wrongMethod(entries));
             }
             if (selected.get().isWrite()) {
-                authorizer.checkChange(request.headers());
+                authorizer.authorizeChange(request.headers());
             }
             return selected.get().endpoint().handle(adminRequest);
         } catch (AdminException e) {
@@ -224,7 +219,10 @@ public final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequ
             return;
         }
         boolean fits = unsentBytes == 0 || unsentBytes + requested.body().length <= unsentBytesMax;
-        AdminResponse response = fits ? requested : AdminResponse.error(busyError());
+        AdminResponse response = fits
+                ? requested
+                : AdminResponse.error(AdminException.unavailable(
+                        "busy", "too many responses are waiting to be read", "retry later, or request fewer items"));
         int reservedBytes = fits ? requested.body().length : 0;
         unsentBytes += reservedBytes;
         statusConsumer.accept(response.status().code());

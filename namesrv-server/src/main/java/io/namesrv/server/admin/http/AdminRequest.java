@@ -96,11 +96,7 @@ public record AdminRequest(
         return Math.toIntExact(number(name, (long) byDefault, min, max));
     }
 
-    /**
-     * Returns the value of a long parameter.
-     *
-     * @throws AdminException with status 400 if the value is not an integer from {@code min} to {@code max}
-     */
+    /** Like {@link #number(String, int, int, int)}, for a long parameter. */
     public long number(String name, long byDefault, long min, long max) throws AdminException {
         Optional<String> text = parameter(name);
         if (text.isEmpty()) {

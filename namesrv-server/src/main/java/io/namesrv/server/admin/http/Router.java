@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /** Maps paths and methods to endpoints. */
 public final class Router {
@@ -18,18 +19,12 @@ public final class Router {
      */
     public record Entry(List<String> pattern, HttpMethod method, boolean unauthenticated, HttpEndpoint endpoint) {
         private boolean matches(List<String> path) {
-            if (path.size() != pattern.size()) {
-                return false;
-            }
-            for (int i = 0; i < path.size(); i++) {
-                boolean matches = pattern.get(i).equals(ANY)
-                        ? !path.get(i).isEmpty()
-                        : pattern.get(i).equals(path.get(i));
-                if (!matches) {
-                    return false;
-                }
-            }
-            return true;
+            return path.size() == pattern.size()
+                    && IntStream.range(0, path.size()).allMatch(i -> matches(pattern.get(i), path.get(i)));
+        }
+
+        private static boolean matches(String expected, String segment) {
+            return expected.equals(ANY) ? !segment.isEmpty() : expected.equals(segment);
         }
 
         /** Returns whether the endpoint can change the state of the server. */

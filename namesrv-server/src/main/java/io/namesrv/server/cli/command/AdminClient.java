@@ -77,8 +77,7 @@ final class AdminClient {
             try (body) {
                 byte[] bytes = body.readNBytes(MAX_BODY_BYTES + 1);
                 if (bytes.length > MAX_BODY_BYTES) {
-                    throw new CliException(
-                            ExitCode.FAILURE, baseUrl + path + ": response exceeds " + MAX_BODY_BYTES + " bytes");
+                    throw new CliException(baseUrl + path + ": response exceeds " + MAX_BODY_BYTES + " bytes");
                 }
                 return new Response(status, new String(bytes, StandardCharsets.UTF_8));
             }
@@ -96,7 +95,7 @@ final class AdminClient {
     String getOrThrow(String path) throws CliException {
         Response response = get(path);
         if (!response.isSuccessful()) {
-            throw new CliException(ExitCode.FAILURE, errorMessage(response));
+            throw new CliException(errorMessage(response));
         }
         return response.body();
     }
@@ -136,7 +135,7 @@ final class AdminClient {
 
     /** Returns the error for a response that no name server sends. */
     CliException unexpected(String problem) {
-        return new CliException(ExitCode.FAILURE, baseUrl + ": " + problem + ", is this an admin server?");
+        return new CliException(baseUrl + ": " + problem + ", is this an admin server?");
     }
 
     private String errorMessage(Response response) {
@@ -173,7 +172,7 @@ final class AdminClient {
             connection.connect();
             return connection;
         } catch (IOException | IllegalArgumentException e) {
-            throw new CliException(ExitCode.UNREACHABLE, unreachableMessage(e), e);
+            throw new CliException(ExitCode.UNREACHABLE, unreachableMessage(e));
         }
     }
 
@@ -182,12 +181,12 @@ final class AdminClient {
         if (failure
                 instanceof ConnectException) { // HttpURLConnection reconnects once if the server closes the connection
 
-            return new CliException(ExitCode.UNREACHABLE, unreachableMessage(failure), failure);
+            return new CliException(ExitCode.UNREACHABLE, unreachableMessage(failure));
         }
         String reason = failure instanceof SocketTimeoutException
                 ? "no response within " + READ_TIMEOUT.toSeconds() + " seconds"
                 : failure.getMessage() + " (is this the adminPort of a running name server?)";
-        return new CliException(ExitCode.FAILURE, baseUrl + ": " + reason, failure);
+        return new CliException(baseUrl + ": " + reason);
     }
 
     private String unreachableMessage(Exception failure) {

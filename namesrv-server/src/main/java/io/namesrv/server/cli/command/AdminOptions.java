@@ -54,7 +54,7 @@ final class AdminOptions {
 
     Optional<Integer> watchInterval() throws CliException {
         if (watch.isPresent() && (watch.get() < 1 || watch.get() > 86_400)) {
-            throw new CliException(ExitCode.FAILURE, "--watch: " + watch.get() + " (expected: 1..86400)");
+            throw new CliException("--watch: " + watch.get() + " (expected: 1..86400)");
         }
         return watch;
     }
@@ -71,7 +71,7 @@ final class AdminOptions {
         if (admin.isPresent()) {
             return new AdminClient(requireHostPort(HostPort.withDefaultPort(admin.get(), DEFAULT_PORT)), explicitToken);
         }
-        Optional<NamesrvConfig> localConfig = LocalDaemon.settings(cliContext, Optional.ofNullable(configFile));
+        Optional<NamesrvConfig> localConfig = cliContext.localSettings(configFile);
         if (localConfig.isEmpty()) {
             return new AdminClient("127.0.0.1:" + DEFAULT_PORT, explicitToken);
         }
@@ -104,7 +104,7 @@ final class AdminOptions {
     private static String requireHostPort(String address) throws CliException {
         Matcher parts = HOST_PORT.matcher(address);
         if (!parts.matches() || Integer.parseInt(parts.group(2)) > 65_535) {
-            throw new CliException(ExitCode.FAILURE, "--admin: " + address + " (expected: HOST:PORT)");
+            throw new CliException("--admin: " + address + " (expected: HOST:PORT)");
         }
         return address;
     }

@@ -112,9 +112,9 @@ public final class BenchCommand implements Callable<Integer> {
             run(targets(), selected, timing());
             return ExitCode.SUCCESS;
         } catch (ConnectException | UnknownHostException e) {
-            throw new CliException(ExitCode.UNREACHABLE, String.valueOf(e.getMessage()), e);
+            throw new CliException(ExitCode.UNREACHABLE, String.valueOf(e.getMessage()));
         } catch (IOException | IllegalArgumentException e) {
-            throw new CliException(ExitCode.FAILURE, String.valueOf(e.getMessage()), e);
+            throw new CliException(String.valueOf(e.getMessage()));
         }
     }
 

@@ -25,7 +25,7 @@ public final class ClassArchiveCommand implements Callable<Integer> {
             cliContext.terminal().printRaw(archive.archiveFile() + "\n");
             return ExitCode.SUCCESS;
         } catch (IOException e) {
-            throw new CliException(ExitCode.FAILURE, "cannot create the class data archive: " + e.getMessage(), e);
+            throw new CliException("cannot create the class data archive: " + e.getMessage());
         }
     }
 }

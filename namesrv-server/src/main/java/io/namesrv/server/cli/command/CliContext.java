@@ -2,10 +2,16 @@ package io.namesrv.server.cli.command;
 
 import io.namesrv.server.cli.output.Terminal;
 import io.namesrv.server.config.ConfigLoader;
+import io.namesrv.server.config.ConfigValidator;
+import io.namesrv.server.config.LoadedConfig;
+import io.namesrv.server.config.NamesrvConfig;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The terminal, settings and clock that a command uses. Tests replace them with their own objects.
@@ -34,6 +40,20 @@ public record CliContext(
                 environment,
                 Clock.systemUTC(),
                 CliContext::sleep);
+    }
+
+    /**
+     * Loads the settings of the name server on this machine, as its start does; empty if they cannot be read.
+     *
+     * @param file the value of the option {@code -c}
+     * @throws CliException if this file is given and cannot be read
+     */
+    Optional<NamesrvConfig> localSettings(@Nullable Path file) throws CliException {
+        ConfigValidator.Result result = ConfigValidator.check(properties, environment, Optional.ofNullable(file));
+        if (result.loaded().isEmpty() && file != null) {
+            throw new CliException(result.findings().get(0).text());
+        }
+        return result.loaded().map(LoadedConfig::config);
     }
 
     private static boolean sleep(Duration length) {

@@ -4,13 +4,12 @@ package io.namesrv.server.cli.command;
 public final class CliException extends Exception {
     private final int exitCode;
 
-    CliException(int exitCode, String message) {
-        super(message);
-        this.exitCode = exitCode;
+    CliException(String message) {
+        this(ExitCode.FAILURE, message);
     }
 
-    CliException(int exitCode, String message, Throwable cause) {
-        super(message, cause);
+    CliException(int exitCode, String message) {
+        super(message);
         this.exitCode = exitCode;
     }
 

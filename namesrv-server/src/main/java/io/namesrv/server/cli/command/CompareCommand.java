@@ -12,9 +12,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -105,9 +104,9 @@ public final class CompareCommand implements Callable<Integer> {
             } else {
                 ComparisonPrinter.print(comparison, limit, cliContext.terminal());
             }
-            return exitCode(comparison);
+            return ExitCode.of(comparison.reached(), comparison.equal());
         } catch (IOException | IllegalArgumentException e) {
-            throw new CliException(ExitCode.FAILURE, String.valueOf(e.getMessage()), e);
+            throw new CliException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -122,23 +121,20 @@ public final class CompareCommand implements Callable<Integer> {
             addresses.add(0, localAddress());
             if (RemotingClientOptions.parseAddresses(addresses).size() == 1) {
                 throw new CliException(
-                        ExitCode.FAILURE,
                         addresses.get(0) + " is the name server on this machine: add the address of another one");
             }
         }
         return new ServerComparator(
                 RemotingClientOptions.parseAddresses(addresses),
-                remotingOptions
-                        .compareOptions(cliContext)
-                        .withView(view)
-                        .withNamespaces(new LinkedHashSet<>(namespaces)),
+                remotingOptions.compareOptions(cliContext).withScope(view, Set.copyOf(namespaces)),
                 remotingOptions.tls(),
                 cliContext.clock());
     }
 
     /** Returns the address of the name server on this machine. */
     private String localAddress() throws CliException {
-        return LocalDaemon.settings(cliContext, Optional.ofNullable(configFile))
+        return cliContext
+                .localSettings(configFile)
                 .map(config ->
                         HostPort.ofLocalServer(config.get(ConfigKeys.BIND_ADDRESS), config.get(ConfigKeys.LISTEN_PORT)))
                 .orElse(DEFAULT_LOCAL_ADDRESS);
@@ -163,12 +159,5 @@ public final class CompareCommand implements Callable<Integer> {
                 return comparison;
             }
         }
-    }
-
-    private static int exitCode(ComparisonResult comparison) {
-        if (!comparison.reached()) {
-            return ExitCode.UNREACHABLE;
-        }
-        return comparison.equal() ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }
 }

@@ -84,9 +84,9 @@ public final class DrainCommand implements Callable<Integer> {
             if (wait && result.known() && result.lastSuccess().isPresent()) {
                 waitUntil(result.lastSuccess().get().plus(DrainResultPrinter.ROUTE_REFRESH_TIME));
             }
-            return exitCode(result);
+            return ExitCode.of(result.reached(), result.isSuccessful());
         } catch (IOException | IllegalArgumentException e) {
-            throw new CliException(ExitCode.FAILURE, String.valueOf(e.getMessage()), e);
+            throw new CliException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -121,7 +121,7 @@ public final class DrainCommand implements Callable<Integer> {
         Terminal terminal = cliContext.terminal();
         terminal.error("warning: " + warning);
         if (!yes && terminal.isInteractive() && !terminal.confirm("Drain " + broker + " anyway?")) {
-            throw new CliException(ExitCode.FAILURE, "cancelled, nothing was changed");
+            throw new CliException("cancelled, nothing was changed");
         }
     }
 
@@ -136,12 +136,5 @@ public final class DrainCommand implements Callable<Integer> {
         } while (cliContext
                 .sleeper()
                 .sleep(remaining.compareTo(COUNTDOWN_INTERVAL) < 0 ? remaining.plusMillis(1) : COUNTDOWN_INTERVAL));
-    }
-
-    private static int exitCode(DrainResult result) {
-        if (!result.reached()) {
-            return ExitCode.UNREACHABLE;
-        }
-        return result.isSuccessful() ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }
 }

@@ -21,8 +21,7 @@ final class EventStreamReader {
     /** The maximum time without received data. The server sends at least a comment every 15 seconds. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(45);
 
-    private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
-    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(10);
+    private static final int MAX_RETRY_SECONDS = 10;
     private static final int MAX_LINE_LENGTH = 1 << 20;
 
     private final AdminClient client;
@@ -52,7 +51,7 @@ final class EventStreamReader {
     int readEvents(long after) throws CliException {
         lastEventId = Long.toString(after);
         outputOpen = cliContext.terminal().flush();
-        Duration delay = MIN_RETRY_DELAY;
+        int retrySeconds = 1;
         for (boolean first = true; outputOpen; first = false) {
             String previousEventId = lastEventId;
             try {
@@ -64,17 +63,12 @@ final class EventStreamReader {
             } catch (IOException e) {
                 cliContext.terminal().error("event stream interrupted (" + e.getMessage() + "), reconnecting");
             }
-            delay = lastEventId.equals(previousEventId) ? nextRetryDelay(delay) : MIN_RETRY_DELAY;
-            if (outputOpen && !cliContext.sleeper().sleep(delay)) {
+            retrySeconds = lastEventId.equals(previousEventId) ? Math.min(2 * retrySeconds, MAX_RETRY_SECONDS) : 1;
+            if (outputOpen && !cliContext.sleeper().sleep(Duration.ofSeconds(retrySeconds))) {
                 break;
             }
         }
         return ExitCode.SUCCESS;
-    }
-
-    private static Duration nextRetryDelay(Duration delay) {
-        Duration doubled = delay.multipliedBy(2);
-        return doubled.compareTo(MAX_RETRY_DELAY) < 0 ? doubled : MAX_RETRY_DELAY;
     }
 
     /**
@@ -90,7 +84,7 @@ final class EventStreamReader {
                 throw new IOException("HTTP status " + status);
             }
             if (status != HttpURLConnection.HTTP_OK) {
-                throw new CliException(ExitCode.FAILURE, "cannot read the event stream: HTTP status " + status);
+                throw new CliException("cannot read the event stream: HTTP status " + status);
             }
             try (InputStream in = connection.getInputStream();
                     BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {

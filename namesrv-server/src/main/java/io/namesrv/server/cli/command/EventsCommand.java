@@ -63,7 +63,7 @@ public final class EventsCommand extends AdminCommand {
     int show(AdminClient client) throws CliException {
         int maximum = limit.orElse(follow && since.isEmpty() ? DEFAULT_HISTORY : Integer.MAX_VALUE);
         if (maximum < 0) {
-            throw new CliException(ExitCode.FAILURE, "--limit: " + maximum + " (expected: 0 or more)");
+            throw new CliException("--limit: " + maximum + " (expected: 0 or more)");
         }
         String query = AdminClient.parameter("kind", kind)
                 + AdminClient.parameter("q", text)

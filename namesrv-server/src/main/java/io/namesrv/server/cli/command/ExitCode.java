@@ -17,4 +17,12 @@ public final class ExitCode {
     static final int UNREACHABLE = 69;
 
     private ExitCode() {}
+
+    /** Returns the exit code of a command that queries several name servers. */
+    static int of(boolean anyReached, boolean successful) {
+        if (!anyReached) {
+            return UNREACHABLE;
+        }
+        return successful ? SUCCESS : FAILURE;
+    }
 }

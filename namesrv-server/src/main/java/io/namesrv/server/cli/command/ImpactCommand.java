@@ -33,7 +33,7 @@ public final class ImpactCommand extends AdminCommand {
     @Override
     int show(AdminClient client) throws CliException {
         if (brokers.isEmpty() && zones.isEmpty()) {
-            throw new CliException(ExitCode.FAILURE, "expected a BROKER or --zone, see mqnamesrv impact --help");
+            throw new CliException("expected a BROKER or --zone, see mqnamesrv impact --help");
         }
         StringBuilder path = new StringBuilder("/api/v1/impact?limit=" + limit);
         brokers.forEach(broker -> path.append("&broker=").append(AdminClient.urlEncode(broker)));

@@ -49,7 +49,7 @@ abstract class ListCommand<T> extends AdminCommand {
     int show(AdminClient client) throws CliException {
         int maximum = limit.orElse(Integer.MAX_VALUE);
         if (maximum < 1) {
-            throw new CliException(ExitCode.FAILURE, "--limit: " + maximum + " (expected: 1 or more)");
+            throw new CliException("--limit: " + maximum + " (expected: 1 or more)");
         }
         if (json()) {
             client.readPages(path, query(), maximum, (body, items) -> terminal().json(body));

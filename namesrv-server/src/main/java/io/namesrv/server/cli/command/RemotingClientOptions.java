@@ -84,11 +84,8 @@ final class RemotingClientOptions {
         if (requestTimeout < 1 || requestTimeout > 600) {
             throw new IllegalArgumentException("--request-timeout: " + requestTimeout + " (expected: 1..600)");
         }
-        return CompareOptions.DEFAULT
-                .withConcurrency(concurrency)
-                .withTopics(topics)
-                .withRequestTimeout(Duration.ofSeconds(requestTimeout))
-                .withCredentials(credentials(cliContext));
+        return CompareOptions.of(concurrency, Duration.ofSeconds(requestTimeout), credentials(cliContext))
+                .withTopics(topics);
     }
 
     private Optional<Credentials> credentials(CliContext cliContext) throws IOException {

@@ -5,8 +5,6 @@ import io.namesrv.server.cli.output.HumanReadable;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.config.ConfigKeys;
-import io.namesrv.server.config.ConfigValidator;
-import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.route.snapshot.SnapshotInspector;
 import io.namesrv.server.route.snapshot.SnapshotInspector.Counts;
 import io.namesrv.server.route.snapshot.SnapshotInspector.DirectoryReport;
@@ -76,10 +74,9 @@ public final class SnapshotCommand {
         return printVerdict(table, report.notes(), report.faults(), "no damage found");
     }
 
-    private Duration maxAge() {
-        return ConfigValidator.check(cliContext.properties(), cliContext.environment(), Optional.empty())
-                .loaded()
-                .map(LoadedConfig::config)
+    private Duration maxAge() throws CliException {
+        return cliContext
+                .localSettings(null)
                 .map(config -> config.get(ConfigKeys.ROUTE_SNAPSHOT_MAX_AGE_MINUTES))
                 .orElse(DEFAULT_MAX_AGE);
     }
@@ -88,7 +85,7 @@ public final class SnapshotCommand {
         String reason = failure instanceof NoSuchFileException missing
                 ? String.valueOf(missing.getReason())
                 : String.valueOf(failure.getMessage());
-        return new CliException(ExitCode.FAILURE, path + ": " + reason, failure);
+        return new CliException(path + ": " + reason);
     }
 
     private static void addCounts(Table table, Counts counts) {

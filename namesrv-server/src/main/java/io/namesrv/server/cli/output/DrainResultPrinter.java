@@ -30,12 +30,12 @@ public final class DrainResultPrinter {
     private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     private static final String DRAIN_NOTE =
-            "Note: With Apache's name servers, and with this project's without permWipeSticky, the broker becomes"
-                    + " writable again at its next registration with a change (a topic created or changed), and at its"
-                    + " first registration after a restart or a lost connection. Then repeat the command.";
+            "Note: At Apache's name servers, and at this project's without permWipeSticky, the broker becomes"
+                    + " writable again when it registers a new or changed topic, and when it registers after a restart or"
+                    + " a lost connection. If that happens, repeat the command.";
     private static final String UNDO_NOTE =
-            "Note: Apache's name servers can only make all topics of a broker readable and writable (permission 6),"
-                    + " even read-only topics. A restart of the broker corrects this. Affected if they are Apache's: ";
+            "Note: Apache's name servers make all topics of a broker readable and writable (permission 6), even"
+                    + " read-only topics. Restart the broker to correct this if one of these servers is Apache's: ";
 
     private record Json(
             String broker,

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 public final class Table {
     private static final String GAP = "  ";
 
-    private final List<StyledText> head;
+    private final List<StyledText> head = new ArrayList<>();
     private final List<Boolean> rightAligned = new ArrayList<>();
     private final List<List<StyledText>> rows = new ArrayList<>();
 
@@ -18,13 +18,12 @@ public final class Table {
      * @param columns the column names; a name that starts with {@code >} makes the column right-aligned
      */
     public Table(String... columns) {
-        List<StyledText> names = new ArrayList<>();
+
         for (String column : columns) {
             boolean right = column.startsWith(">");
             rightAligned.add(right);
-            names.add(new StyledText(right ? column.substring(1) : column, AnsiStyle.HEADING));
+            head.add(new StyledText(right ? column.substring(1) : column, AnsiStyle.HEADING));
         }
-        head = List.copyOf(names);
     }
 
     /** Creates a table of names and values, without column names. */

@@ -1,6 +1,7 @@
 package io.namesrv.server.cli.output;
 
 import io.namesrv.remoting.protocol.UntrustedText;
+import java.util.function.IntPredicate;
 
 /** Makes text from peers safe for a terminal and calculates its width. */
 public final class TerminalText {
@@ -24,18 +25,15 @@ public final class TerminalText {
      * {@code \}{@code uXXXX}. Truncates the text to {@link #MAX_LENGTH} characters.
      */
     static String escape(String text) {
-        String escaped = UntrustedText.sanitize(text, MAX_LENGTH);
-        if (escaped.chars().noneMatch(TerminalText::isFormat)) {
-            return escaped;
+        return replace(UntrustedText.sanitize(text, MAX_LENGTH), TerminalText::isFormat, "\\u%04X");
+    }
+
+    private static String replace(String text, IntPredicate unsafe, String format) {
+        if (text.chars().noneMatch(unsafe)) {
+            return text;
         }
-        StringBuilder out = new StringBuilder(escaped.length() + 16);
-        escaped.chars().forEach(c -> {
-            if (isFormat(c)) {
-                out.append(String.format("\\u%04X", c));
-            } else {
-                out.append((char) c);
-            }
-        });
+        StringBuilder out = new StringBuilder(text.length() + 16);
+        text.chars().forEach(c -> out.append(unsafe.test(c) ? String.format(format, c) : String.valueOf((char) c)));
         return out.toString();
     }
 
@@ -49,16 +47,8 @@ public final class TerminalText {
 
     /** Escapes control characters in a JSON text without changing its value. */
     public static String escapeJson(String body) {
-        StringBuilder out = new StringBuilder(body.length());
-        body.chars().forEach(c -> {
-            boolean control = (Character.isISOControl(c) && c != '\n') || c == '\u2028' || c == '\u2029';
-            if (control || isFormat(c)) {
-                out.append(String.format("\\u%04x", c));
-            } else {
-                out.append((char) c);
-            }
-        });
-        return out.toString();
+        IntPredicate control = c -> (Character.isISOControl(c) && c != '\n') || c == '\u2028' || c == '\u2029';
+        return replace(body, control.or(TerminalText::isFormat), "\\u%04x");
     }
 
     /** Returns the width in columns: two for wide characters, none for combining marks. */

@@ -123,10 +123,7 @@ public final class BrokerComparator {
         missing.forEach((servers, members) -> addDifference(
                 Set.of(brokerName),
                 Difference.missing(DifferenceKind.BROKER, String.join(", ", members), clusterInfos.keySet(), servers)));
-        compareClusterNames(brokerName);
-    }
 
-    private void compareClusterNames(String brokerName) {
         Map<String, String> clusters = new LinkedHashMap<>();
         clusterInfos
                 .keySet()

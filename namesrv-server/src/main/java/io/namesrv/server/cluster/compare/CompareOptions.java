@@ -16,8 +16,8 @@ import java.util.Set;
  * @param topics the topics to compare; empty for all
  * @param concurrency the number of topics to query at the same time, 1 to 128
  * @param requestTimeout the maximum time to wait for a response
- * @param recheckDelay the delay before differences are checked again. The second check excludes differences that only
- *     exist because a change has not reached all servers yet.
+ * @param secondPassDelay the delay before differences are compared again. The second pass excludes differences that
+ *     only exist because a change has not reached all servers yet.
  * @param credentials the account that signs the requests, if any
  * @param view the address view that all servers apply; by default, they return the registered addresses
  */
@@ -26,7 +26,7 @@ public record CompareOptions(
         List<String> topics,
         int concurrency,
         Duration requestTimeout,
-        Duration recheckDelay,
+        Duration secondPassDelay,
         Optional<Credentials> credentials,
         String view) {
     /**
@@ -34,19 +34,6 @@ public record CompareOptions(
      * pending requests on a connection.
      */
     public static final int MAX_CONCURRENCY = 128;
-
-    /**
-     * The default options: compare all topics, query 16 topics at the same time, wait 5 s for a response, and check
-     * differences again after 2 s.
-     */
-    public static final CompareOptions DEFAULT = new CompareOptions(
-            Set.of(),
-            List.of(),
-            16,
-            Duration.ofSeconds(5),
-            Duration.ofSeconds(2),
-            Optional.empty(),
-            AddressView.NONE.name());
 
     public CompareOptions {
         Set<String> all = new LinkedHashSet<>();
@@ -60,33 +47,20 @@ public record CompareOptions(
         }
     }
 
-    /** Returns a copy of these options that compares the given namespaces and {@code ORDER_TOPIC_CONFIG}. */
-    public CompareOptions withNamespaces(Set<String> namespaces) {
-        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
+    /** Returns options that compare all topics and the registered addresses, with a second pass after 2 s. */
+    public static CompareOptions of(int concurrency, Duration requestTimeout, Optional<Credentials> credentials) {
+        Duration delay = Duration.ofSeconds(2);
+        return new CompareOptions(
+                Set.of(), List.of(), concurrency, requestTimeout, delay, credentials, AddressView.NONE.name());
+    }
+
+    /** Returns a copy that compares an address view, and the given namespaces besides {@code ORDER_TOPIC_CONFIG}. */
+    public CompareOptions withScope(String view, Set<String> namespaces) {
+        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, secondPassDelay, credentials, view);
     }
 
     /** Returns a copy of these options that compares only the given topics, or all topics if the list is empty. */
     public CompareOptions withTopics(List<String> topics) {
-        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
-    }
-
-    public CompareOptions withConcurrency(int concurrency) {
-        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
-    }
-
-    public CompareOptions withRequestTimeout(Duration requestTimeout) {
-        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
-    }
-
-    public CompareOptions withRecheckDelay(Duration recheckDelay) {
-        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
-    }
-
-    public CompareOptions withView(String view) {
-        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
-    }
-
-    public CompareOptions withCredentials(Optional<Credentials> credentials) {
-        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, recheckDelay, credentials, view);
+        return new CompareOptions(namespaces, topics, concurrency, requestTimeout, secondPassDelay, credentials, view);
     }
 }

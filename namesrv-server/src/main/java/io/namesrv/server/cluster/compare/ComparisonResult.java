@@ -70,12 +70,6 @@ public record ComparisonResult(
             List<String> notes,
             long differencesOmitted) {}
 
-    public ComparisonResult {
-        servers = List.copyOf(servers);
-        differences = List.copyOf(differences);
-        notes = List.copyOf(notes);
-    }
-
     public Json toJson() {
         return new Json(
                 at.truncatedTo(ChronoUnit.MILLIS).toString(),
@@ -96,6 +90,10 @@ public record ComparisonResult(
     /** Returns whether at least one server responded, even if only with an error. */
     public boolean reached() {
         return servers.stream().anyMatch(ServerSummary::reached);
+    }
+
+    boolean hasDataOf(String address) {
+        return servers.stream().anyMatch(server -> server.server().equals(address) && server.responded());
     }
 
     /** Returns the number of differences between two servers. */

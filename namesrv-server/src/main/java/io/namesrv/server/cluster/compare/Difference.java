@@ -39,15 +39,16 @@ public record Difference(
             String kind, String what, Map<String, String> said, long topics, List<String> examples, String text) {}
 
     /** Creates a difference without topics. Equal results have the same cause, and are reported once. */
-    static Difference of(DifferenceKind kind, String subject, Map<String, String> valuesByServer) {
+    static Difference of(DifferenceKind kind, String subject, Map<String, ?> valuesByServer) {
         Map<String, String> sanitized = new LinkedHashMap<>();
-        valuesByServer.forEach((server, text) -> sanitized.put(server, UntrustedText.sanitizeForLog(text)));
+        valuesByServer.forEach(
+                (server, value) -> sanitized.put(server, UntrustedText.sanitizeForLog(value.toString())));
         String safeSubject = UntrustedText.sanitize(subject, MAX_SUBJECT_LENGTH);
         return new Difference(kind, safeSubject, sanitized, Optional.empty(), Names.NONE);
     }
 
     /** Returns a difference if the servers have different values, or else an empty value. */
-    static Optional<Difference> ifDifferent(DifferenceKind kind, String subject, Map<String, String> valuesByServer) {
+    static Optional<Difference> ifDifferent(DifferenceKind kind, String subject, Map<String, ?> valuesByServer) {
         boolean different = Set.copyOf(valuesByServer.values()).size() > 1;
         return different ? Optional.of(of(kind, subject, valuesByServer)) : Optional.empty();
     }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Collects differences and counts the topics that each difference affects. When the maximum number of distinct
@@ -23,20 +24,19 @@ final class DifferenceCollector {
 
     /** Adds a difference that does not concern topics. */
     synchronized void add(Difference difference) {
-        var ignored = sampleOf(difference);
+        if (samples.size() < maximum) {
+            samples.computeIfAbsent(difference, first -> new Sample<>(Difference.MAX_EXAMPLES));
+        } else if (!samples.containsKey(difference)) {
+            omitted++;
+        }
     }
 
     /** Adds the differences in the routes of a topic. */
     synchronized void add(String topic, Collection<Difference> differences) {
-        differences.forEach(difference -> sampleOf(difference).add(topic, topic));
-    }
-
-    private Sample<String> sampleOf(Difference difference) {
-        if (samples.size() < maximum || samples.containsKey(difference)) {
-            return samples.computeIfAbsent(difference, first -> new Sample<>(Difference.MAX_EXAMPLES));
+        for (Difference difference : differences) {
+            add(difference);
+            Optional.ofNullable(samples.get(difference)).ifPresent(topics -> topics.add(topic, topic));
         }
-        omitted++;
-        return new Sample<>(Difference.MAX_EXAMPLES);
     }
 
     /** Returns the collected differences and notes, sorted by kind. */

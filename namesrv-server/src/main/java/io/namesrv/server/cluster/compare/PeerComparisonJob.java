@@ -42,15 +42,14 @@ public final class PeerComparisonJob implements AutoCloseable {
     public record Peer(Optional<Long> differences, Optional<Instant> lastSuccess, long failures) {
         private static final Peer UNKNOWN = new Peer(Optional.empty(), Optional.empty(), 0);
 
-        private Peer failed() {
-            return new Peer(differences, lastSuccess, failures + 1);
-        }
-
-        private Peer compared(long differenceCount, boolean responded, Instant at) {
-            return new Peer(
-                    Optional.of(differenceCount),
-                    responded ? Optional.of(at) : lastSuccess,
-                    responded ? failures : failures + 1);
+        private Peer after(ComparisonResult comparison, String ownAddress, String address) {
+            if (!comparison.hasDataOf(ownAddress)) {
+                return new Peer(differences, lastSuccess, failures + 1);
+            }
+            Optional<Long> count = Optional.of(comparison.differencesBetween(ownAddress, address));
+            return comparison.hasDataOf(address)
+                    ? new Peer(count, Optional.of(comparison.at()), failures)
+                    : new Peer(count, lastSuccess, failures + 1);
         }
     }
 
@@ -91,7 +90,7 @@ public final class PeerComparisonJob implements AutoCloseable {
         this.bindAddress = bindAddress;
         this.port = port;
         this.tls = tls;
-        this.options = CompareOptions.DEFAULT.withConcurrency(CONCURRENCY).withCredentials(credentials);
+        this.options = CompareOptions.of(CONCURRENCY, Duration.ofSeconds(5), credentials);
         this.clock = clock;
         Map<String, Peer> initialPeers = new LinkedHashMap<>();
         this.peerAddresses.forEach(other -> initialPeers.put(other, Peer.UNKNOWN));
@@ -136,7 +135,7 @@ public final class PeerComparisonJob implements AutoCloseable {
     private void compare() {
         String ownAddress = ownAddress();
         try {
-            Optional<ServerComparator> activeComparator = comparator(ownAddress);
+            Optional<ServerComparator> activeComparator = openComparator(ownAddress);
             if (activeComparator.isPresent()) {
                 recordResult(ownAddress, activeComparator.get().compare(ProgressListener.NONE));
             }
@@ -145,7 +144,7 @@ public final class PeerComparisonJob implements AutoCloseable {
         }
     }
 
-    private synchronized Optional<ServerComparator> comparator(String ownAddress) {
+    private synchronized Optional<ServerComparator> openComparator(String ownAddress) {
         if (comparator.isEmpty() && !closed) {
             List<String> addresses = new ArrayList<>();
             addresses.add(ownAddress);
@@ -156,29 +155,11 @@ public final class PeerComparisonJob implements AutoCloseable {
     }
 
     private void recordResult(String ownAddress, ComparisonResult comparison) {
-        Map<String, Boolean> responded = new LinkedHashMap<>();
-        comparison.servers().forEach(server -> responded.put(server.server(), server.responded()));
         State previous = state;
-        Map<String, Peer> peers = new LinkedHashMap<>();
-        previous.peers().forEach((other, peer) -> {
-            boolean ownResponse = responded.getOrDefault(ownAddress, false);
-            peers.put(
-                    other,
-                    ownResponse
-                            ? peer.compared(
-                                    comparison.differencesBetween(ownAddress, other),
-                                    responded.getOrDefault(other, false),
-                                    comparison.at())
-                            : peer.failed());
-        });
+        Map<String, Peer> peers = new LinkedHashMap<>(previous.peers());
+        peers.replaceAll((address, peer) -> peer.after(comparison, ownAddress, address));
         state = new State(Optional.of(comparison), peers);
-        logTransition(previous, comparison);
-    }
-
-    /**
-     * Logs when differences appear and when they disappear. Does not log the same state again after each comparison.
-     */
-    private static void logTransition(State previous, ComparisonResult comparison) {
+        // Only the appearance and the end of differences are logged, not the result of each comparison.
         boolean wasEqual = previous.latest().map(ComparisonResult::equal).orElse(true);
         if (wasEqual && !comparison.equal()) {
             log.warn(

@@ -22,6 +22,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the routes of a topic. If a broker is missing at a server or has another address there, the routes of all
@@ -58,8 +60,7 @@ final class RouteComparator {
      */
     Set<Difference> compare(String topic, Map<String, RouteAnswer> responses) {
         Set<Difference> differences = new LinkedHashSet<>();
-        Map<String, RouteView> views = new LinkedHashMap<>();
-        responses.forEach((server, response) -> views.put(server, RouteView.of(response)));
+        Map<String, RouteView> views = valuesOf(responses, RouteView::of);
         if (new LinkedHashSet<>(views.values()).size() > 1) {
             SortedSet<String> names = new TreeSet<>();
             views.values().forEach(view -> names.addAll(view.queues().keySet()));
@@ -74,11 +75,10 @@ final class RouteComparator {
                 .map(difference -> settingDifferences.getOrDefault(SettingsComparator.ROUTE_ORDER, difference))
                 .ifPresent(differences::add);
         if (onlyNotes(differences) && listing.isInconsistent(topic)) {
-            Map<String, String> valuesByServer = new LinkedHashMap<>();
-            listing.presenceByServer(topic)
-                    .forEach((server, listed) -> valuesByServer.put(server, listed ? "listed" : "not listed"));
-            differences.add(Difference.of(
-                    DifferenceKind.TOPIC_LIST, "topics without a difference in their routes", valuesByServer));
+            Map<String, String> values =
+                    valuesOf(listing.presenceByServer(topic), listed -> listed ? "listed" : "not listed");
+            differences.add(
+                    Difference.of(DifferenceKind.TOPIC_LIST, "topics without a difference in their routes", values));
         }
         return differences;
     }
@@ -146,39 +146,28 @@ final class RouteComparator {
         if (!missingAt.isEmpty()) {
             unexplained.computeIfAbsent(missingAt, first -> new ArrayList<>()).add(broker);
         }
-        findDifference(
-                        DifferenceKind.QUEUES,
-                        "queues of " + broker,
-                        viewsWithBroker,
-                        view -> queueCounts(queue(view, broker)))
-                .ifPresent(differences::add);
-        findDifference(
-                        permissionKind(broker, viewsWithBroker.values()),
-                        "permission of " + broker,
-                        viewsWithBroker,
-                        view -> perm(queue(view, broker)))
-                .ifPresent(differences::add);
-        findDifference(
-                        DifferenceKind.SYS_FLAG,
-                        "topicSysFlag of " + broker,
-                        viewsWithBroker,
-                        view -> Integer.toString(queue(view, broker).topicSysFlag()))
-                .ifPresent(differences::add);
-        findDifference(
-                        DifferenceKind.MAPPING,
-                        "static queues of " + broker,
-                        viewsWithBroker,
-                        view -> Optional.ofNullable(view.mappings().get(broker))
-                                .map(RouteComparator::mapping)
-                                .orElse("none"))
-                .ifPresent(differences::add);
+        Map<String, QueueData> queues = valuesOf(viewsWithBroker, view -> queue(view, broker));
+        Map<String, String> mappings =
+                valuesOf(viewsWithBroker, view -> mapping(view.mappings().get(broker)));
+        Stream.of(
+                        Difference.ifDifferent(
+                                DifferenceKind.QUEUES,
+                                "queues of " + broker,
+                                valuesOf(queues, RouteComparator::queueCounts)),
+                        Difference.ifDifferent(
+                                permissionKind(queues.values()),
+                                "permission of " + broker,
+                                valuesOf(queues, RouteComparator::perm)),
+                        Difference.ifDifferent(
+                                DifferenceKind.SYS_FLAG,
+                                "topicSysFlag of " + broker,
+                                valuesOf(queues, QueueData::topicSysFlag)),
+                        Difference.ifDifferent(DifferenceKind.MAPPING, "static queues of " + broker, mappings))
+                .forEach(difference -> difference.ifPresent(differences::add));
         differences.addAll(compareMembers(broker, viewsWithBroker));
         if (onlyNotes(differences)) {
-            findDifference(
-                            DifferenceKind.FILTER_SERVERS,
-                            "filter servers of " + broker,
-                            viewsWithBroker,
-                            view -> view.filterServersOf(broker).toString())
+            Map<String, ?> filterServers = valuesOf(viewsWithBroker, view -> view.filterServersOf(broker));
+            Difference.ifDifferent(DifferenceKind.FILTER_SERVERS, "filter servers of " + broker, filterServers)
                     .ifPresent(differences::add);
         }
         return differences;
@@ -189,19 +178,19 @@ final class RouteComparator {
     }
 
     /** Returns {@code INHERIT_FLAG} if the permissions differ only in that flag, otherwise {@code PERM}. */
-    private static DifferenceKind permissionKind(String broker, Collection<RouteView> views) {
-        long effective = views.stream()
-                .map(view -> queue(view, broker).perm() & ~PermName.INHERIT)
+    private static DifferenceKind permissionKind(Collection<QueueData> queues) {
+        long effective = queues.stream()
+                .map(queue -> queue.perm() & ~PermName.INHERIT)
                 .distinct()
                 .count();
         return effective > 1 ? DifferenceKind.PERM : DifferenceKind.INHERIT_FLAG;
     }
 
-    private static Optional<Difference> findDifference(
-            DifferenceKind kind, String subject, Map<String, RouteView> views, Function<RouteView, String> value) {
-        Map<String, String> valuesByServer = new LinkedHashMap<>();
-        views.forEach((server, view) -> valuesByServer.put(server, value.apply(view)));
-        return Difference.ifDifferent(kind, subject, valuesByServer);
+    /** Converts the value of each server, and retains the order of the servers. */
+    private static <T, R> Map<String, R> valuesOf(Map<String, T> byServer, Function<T, R> converter) {
+        Map<String, R> values = new LinkedHashMap<>();
+        byServer.forEach((server, value) -> values.put(server, converter.apply(value)));
+        return values;
     }
 
     private static QueueData queue(RouteView view, String broker) {
@@ -222,9 +211,11 @@ final class RouteComparator {
         return perm + " (" + (letters.isEmpty() ? "-" : letters) + ")";
     }
 
-    private static String mapping(TopicQueueMappingInfo mapping) {
-        return "epoch " + mapping.epoch() + ", " + Plurals.count(mapping.totalQueues(), "queue") + ", here "
-                + mapping.currIdMap();
+    private static String mapping(@Nullable TopicQueueMappingInfo mapping) {
+        return mapping == null
+                ? "none"
+                : "epoch " + mapping.epoch() + ", " + Plurals.count(mapping.totalQueues(), "queue") + ", here "
+                        + mapping.currIdMap();
     }
 
     /**
@@ -232,11 +223,9 @@ final class RouteComparator {
      * that server, the cause is a difference between the cluster lists. The method then returns that difference.
      */
     private Collection<Difference> compareMembers(String broker, Map<String, RouteView> viewsWithBroker) {
-        Optional<Difference> difference = findDifference(
-                DifferenceKind.ROUTE_BROKERS,
-                "members of " + broker + " in routes",
-                viewsWithBroker,
-                view -> view.membersOf(broker).toString());
+        Map<String, ?> members = valuesOf(viewsWithBroker, view -> view.membersOf(broker));
+        Optional<Difference> difference =
+                Difference.ifDifferent(DifferenceKind.ROUTE_BROKERS, "members of " + broker + " in routes", members);
         if (difference.isEmpty()) {
             return List.of();
         }
@@ -264,20 +253,19 @@ final class RouteComparator {
     private Optional<Difference> compareOrderConf(String topic, Map<String, RouteView> views) {
         Map<String, RouteView> viewsWithBroker = new LinkedHashMap<>(views);
         viewsWithBroker.values().removeIf(view -> view.queues().isEmpty());
-        Set<Optional<String>> settings = new LinkedHashSet<>();
-        viewsWithBroker
-                .keySet()
-                .forEach(server -> settings.add(Optional.ofNullable(orderConfs
+        long distinctSettings = viewsWithBroker.keySet().stream()
+                .map(server -> orderConfs
                         .getOrDefault(server, Collections.emptySortedMap())
-                        .get(topic))));
-        if (settings.size() > 1) {
+                        .get(topic))
+                .distinct()
+                .count();
+        if (distinctSettings > 1) {
             return Optional.empty();
         }
-        return findDifference(
-                        DifferenceKind.ORDER_CONF,
-                        "order configurations in routes (orderMessageEnable)",
-                        viewsWithBroker,
-                        view -> view.orderConf().isEmpty() ? "not shown" : "shown")
+        Map<String, String> shown =
+                valuesOf(viewsWithBroker, view -> view.orderConf().isEmpty() ? "not shown" : "shown");
+        return Difference.ifDifferent(
+                        DifferenceKind.ORDER_CONF, "order configurations in routes (orderMessageEnable)", shown)
                 .map(difference -> settingDifferences.getOrDefault(SettingsComparator.ORDER_MESSAGES, difference));
     }
 }

@@ -1,12 +1,10 @@
 package io.namesrv.server.cluster.compare;
 
-import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.ClusterInfo;
 import io.netty.handler.ssl.SslContext;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -32,8 +30,6 @@ import java.util.stream.Collectors;
  * only one comparison at a time. Any thread can cancel a comparison with {@link #close()}.
  */
 public final class ServerComparator implements AutoCloseable {
-    /** The maximum number of servers in a comparison. */
-    public static final int MAX_SERVERS = 16;
 
     /** The maximum number of differences to report. Further differences are only counted. */
     private static final int MAX_DIFFERENCES = 10_000;
@@ -48,19 +44,13 @@ public final class ServerComparator implements AutoCloseable {
      *
      * @param addresses {@code host:port} of each server
      * @param tls supplies the TLS context for each new connection; empty for a connection without TLS
-     * @throws IllegalArgumentException if an address is invalid, or if the number of distinct addresses is below 2 or
-     *     above {@link #MAX_SERVERS}
+     * @throws IllegalArgumentException if an address is invalid, or if there are fewer than 2 or too many
      */
     public ServerComparator(
             Collection<String> addresses, CompareOptions options, Supplier<Optional<SslContext>> tls, Clock clock) {
         this.options = options;
         this.clock = clock;
-        List<String> distinct = addresses.stream().distinct().toList();
-        if (distinct.size() < 2 || distinct.size() > MAX_SERVERS) {
-            throw new IllegalArgumentException(
-                    "name servers to compare: " + distinct.size() + " (expected: 2.." + MAX_SERVERS + ")");
-        }
-        this.servers = ServerProbe.of(distinct, options, tls);
+        this.servers = ServerProbe.of(addresses, 2, options, tls);
     }
 
     /**
@@ -75,7 +65,7 @@ public final class ServerComparator implements AutoCloseable {
         Pass pass = compareOnce(Optional.empty(), progress);
         int topics = pass.topicCount();
         if (pass.differences().hasDifferences()) {
-            if (closed.await(options.recheckDelay().toMillis(), TimeUnit.MILLISECONDS)) {
+            if (closed.await(options.secondPassDelay().toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new InterruptedException("closed");
             }
             servers.forEach(ServerProbe::reset);
@@ -133,7 +123,9 @@ public final class ServerComparator implements AutoCloseable {
         DifferenceCollector differences = new DifferenceCollector(MAX_DIFFERENCES);
         inventories.differences(brokers).forEach(differences::add);
         List<ServerProbe> responding = inventories.responding();
-        Map<String, SortedMap<String, String>> configs = compareSettings(responding, differences);
+        Map<String, SortedMap<String, String>> configs = ServerInventories.queryPart(
+                responding, ServerProbe::settings, DifferenceKind.SETTINGS_UNKNOWN, "its settings", differences::add);
+        SettingsComparator.compare(configs).values().forEach(differences::add);
         Collection<String> topics = firstPass
                 .filter(pass -> pass.inventories().responding().containsAll(responding))
                 .map(Pass::differing)
@@ -160,26 +152,10 @@ public final class ServerComparator implements AutoCloseable {
         return new Pass(inventories, topics.size(), differing, differences);
     }
 
-    /** Compares the settings of the servers. Returns the settings by server address, and collects the differences. */
-    private static Map<String, SortedMap<String, String>> compareSettings(
-            List<ServerProbe> responding, DifferenceCollector differences) {
-        List<Difference> missing = new ArrayList<>();
-        Map<String, SortedMap<String, String>> configs = ServerInventories.queryPart(
-                responding, ServerProbe::settings, DifferenceKind.SETTINGS_UNKNOWN, "its settings", missing);
-        missing.forEach(differences::add);
-        SettingsComparator.compare(configs).values().forEach(differences::add);
-        return configs;
-    }
-
     private static ServerSummary summarize(ServerProbe server, ServerInventories inventories, List<Duration> times) {
         String address = server.address();
-        ClusterInfo clusters = inventories
-                .clusters()
-                .getOrDefault(address, new ClusterInfo(Collections.emptySortedMap(), Collections.emptySortedMap()));
-        int brokers = clusters.brokerAddrTable().values().stream()
-                .map(BrokerData::brokerAddrs)
-                .mapToInt(Map::size)
-                .sum();
+        Optional<ClusterInfo> info = Optional.ofNullable(inventories.clusters().get(address));
+        ComparisonResult.Union sizes = ComparisonResult.Union.of(info.stream().toList(), 0);
         Optional<ProbeFailure> failure =
                 Optional.ofNullable(inventories.unreachable().get(address));
         // milliseconds with three decimal places
@@ -191,8 +167,8 @@ public final class ServerComparator implements AutoCloseable {
                 address,
                 failure.isEmpty(),
                 failure,
-                clusters.clusterAddrTable().size(),
-                brokers,
+                sizes.clusters(),
+                sizes.brokers(),
                 Optional.ofNullable(inventories.topicCounts().get(address)),
                 millis.stream().skip((millis.size() - 1) / 2).findFirst(),
                 millis.stream().max(Double::compare),

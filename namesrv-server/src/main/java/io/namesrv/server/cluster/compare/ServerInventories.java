@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -46,8 +47,8 @@ public record ServerInventories(
         List<Difference> missingData = new ArrayList<>();
         unreachable.forEach((server, reason) ->
                 missingData.add(Difference.failed(DifferenceKind.UNANSWERED, "any data", server, reason)));
-        Map<String, List<String>> topics =
-                queryPart(responding, ServerProbe::topicList, DifferenceKind.UNANSWERED, "its topic list", missingData);
+        Map<String, List<String>> topics = queryPart(
+                responding, ServerProbe::topicList, DifferenceKind.UNANSWERED, "its topic list", missingData::add);
         Map<String, Integer> topicCounts = new LinkedHashMap<>();
         topics.forEach((server, list) -> topicCounts.put(server, list.size()));
         SortedMap<String, Map<String, SortedMap<String, String>>> keyValues = new TreeMap<>();
@@ -59,15 +60,15 @@ public record ServerInventories(
                             server -> server.keyValues(namespace),
                             DifferenceKind.UNANSWERED,
                             "its settings in namespace " + namespace,
-                            missingData));
+                            missingData::add));
         }
         return new ServerInventories(
                 responding, unreachable, clusters, new TopicPresence(topics), topicCounts, keyValues, missingData);
     }
 
     /**
-     * Queries a part of the data at all servers. For each server that does not return it, adds a difference to {@code
-     * missingData}.
+     * Queries a part of the data at all servers. For each server that does not return it, passes a difference to
+     * {@code missingData}.
      *
      * @param kind the kind of these differences
      */
@@ -76,10 +77,10 @@ public record ServerInventories(
             Function<ServerProbe, CompletableFuture<T>> request,
             DifferenceKind kind,
             String subject,
-            List<Difference> missingData) {
+            Consumer<Difference> missingData) {
         Map<String, ProbeFailure> failures = new LinkedHashMap<>();
         Map<String, T> values = queryAll(servers, request, failures);
-        failures.forEach((server, reason) -> missingData.add(Difference.failed(kind, subject, server, reason)));
+        failures.forEach((server, reason) -> missingData.accept(Difference.failed(kind, subject, server, reason)));
         return values;
     }
 

@@ -12,9 +12,12 @@ import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,6 +35,8 @@ public final class ServerProbe implements AutoCloseable {
 
     /** The number of route queries that measure the response time. */
     static final int TIMED_QUERIES = 20;
+
+    private static final int MAX_SERVERS = 16;
 
     private final String address;
     private final NamesrvClient client;
@@ -54,15 +59,20 @@ public final class ServerProbe implements AutoCloseable {
     }
 
     /**
-     * Creates a probe for each address, without connecting.
+     * Creates a probe for each distinct address, without connecting.
      *
-     * @throws IllegalArgumentException if an address is invalid
+     * @throws IllegalArgumentException if an address is invalid, or if there are too few or too many
      */
     public static List<ServerProbe> of(
-            List<String> addresses, CompareOptions options, Supplier<Optional<SslContext>> tls) {
+            Collection<String> addresses, int minimum, CompareOptions options, Supplier<Optional<SslContext>> tls) {
+        Set<String> distinct = new LinkedHashSet<>(addresses);
+        if (distinct.size() < minimum || distinct.size() > MAX_SERVERS) {
+            throw new IllegalArgumentException("name servers" + (minimum > 1 ? " to compare: " : ": ") + distinct.size()
+                    + " (expected: " + minimum + ".." + MAX_SERVERS + ")");
+        }
         List<ServerProbe> probes = new ArrayList<>();
         try {
-            addresses.forEach(address -> probes.add(new ServerProbe(address, options, tls)));
+            distinct.forEach(address -> probes.add(new ServerProbe(address, options, tls)));
         } catch (IllegalArgumentException e) {
             probes.forEach(ServerProbe::close);
             throw e;

@@ -4,11 +4,9 @@ import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.cluster.compare.CompareOptions;
 import io.namesrv.server.cluster.compare.Difference;
-import io.namesrv.server.cluster.compare.FetchedRoutes;
 import io.namesrv.server.cluster.compare.ProbeFailure;
 import io.namesrv.server.cluster.compare.ProgressListener;
 import io.namesrv.server.cluster.compare.RouteFetcher;
-import io.namesrv.server.cluster.compare.ServerComparator;
 import io.namesrv.server.cluster.compare.ServerInventories;
 import io.namesrv.server.cluster.compare.ServerProbe;
 import io.namesrv.server.cluster.impact.Impact;
@@ -49,12 +47,7 @@ public final class BrokerDrain implements AutoCloseable {
             Collection<String> addresses, CompareOptions options, Supplier<Optional<SslContext>> tls, Clock clock) {
         this.options = options;
         this.clock = clock;
-        List<String> distinct = addresses.stream().distinct().toList();
-        if (distinct.isEmpty() || distinct.size() > ServerComparator.MAX_SERVERS) {
-            throw new IllegalArgumentException(
-                    "name servers: " + distinct.size() + " (expected: 1.." + ServerComparator.MAX_SERVERS + ")");
-        }
-        this.servers = ServerProbe.of(distinct, options, tls);
+        this.servers = ServerProbe.of(addresses, 1, options, tls);
     }
 
     /**
@@ -102,7 +95,7 @@ public final class BrokerDrain implements AutoCloseable {
                 requests.addWhereDrained(DrainState.query(servers, options.withTopics(List.of()), broker, progress));
             }
         } else {
-            requests.wipe();
+            requests.drain();
         }
         Optional<Instant> lastSuccess = requests.anySucceeded() ? Optional.of(clock.instant()) : Optional.empty();
         Map<String, DrainState> states = DrainState.query(servers, options, broker, progress);

@@ -34,7 +34,7 @@ final class DrainRequests {
         this.servers = servers;
     }
 
-    void wipe() {
+    void drain() {
         touched.putAll(ServerInventories.queryAll(servers, server -> server.changeWritePerm(false, broker), failures));
     }
 

@@ -17,9 +17,6 @@ import java.util.Optional;
  * @param lastSuccess the time at which all requests were complete; empty if every request failed
  */
 public record DrainResult(String broker, boolean undo, List<Outcome> servers, Optional<Instant> lastSuccess) {
-    public DrainResult {
-        servers = List.copyOf(servers);
-    }
 
     /** How the command changed the permissions at a server. */
     public enum Change {

@@ -48,13 +48,13 @@ public final class ClusterLayout {
     /** A summary of all queues of a group. Changes only while the layout is created. */
     private static final class QueueSummary {
         boolean anyWritable;
-        boolean anyWiped;
+        boolean anyDrained;
         boolean anyPlacement;
     }
 
     private final Map<String, BrokerData> groups = new LinkedHashMap<>();
     private final Map<String, String> orderConfs;
-    private final Set<String> withheld;
+    private final Set<String> drainedPermanently;
     private final List<Placement> placements = new ArrayList<>();
     private final Map<String, Placement> pinned = new HashMap<>();
     private final Map<String, QueueSummary> summaries = new HashMap<>();
@@ -64,35 +64,35 @@ public final class ClusterLayout {
      *
      * @param topics all topics; topics can share a placement if they refer to the same queue list instance
      * @param orderConfs the order configurations by topic
-     * @param withheld the groups whose write permission is removed permanently
+     * @param drainedPermanently the groups whose write permission is removed permanently
      */
     public ClusterLayout(
             SortedMap<String, BrokerData> groups,
             Collection<RouteSnapshot.Topic> topics,
             Set<String> staticTopics,
             Map<String, String> orderConfs,
-            Set<String> withheld) {
+            Set<String> drainedPermanently) {
         this.groups.putAll(groups);
         this.orderConfs = orderConfs;
-        this.withheld = Set.copyOf(withheld);
+        this.drainedPermanently = Set.copyOf(drainedPermanently);
         Set<String> internal = new HashSet<>(INTERNAL_TOPICS);
         for (BrokerData group : groups.values()) {
             internal.addAll(List.of(group.brokerName(), group.cluster(), group.cluster() + "_REPLY_TOPIC"));
         }
         IdentityHashMap<List<TopicQueueEntry>, List<String>> topicsByQueues = new IdentityHashMap<>();
         Set<List<TopicQueueEntry>> omitted = Collections.newSetFromMap(new IdentityHashMap<>());
-        topics.forEach(row -> {
-            String topic = row.topic();
-            if (topic.equals(TRACE_TOPIC)
-                    || staticTopics.contains(topic)
-                    || !orderConfs.getOrDefault(topic, "").isEmpty()) {
-                Placement placement = new Placement(row.queues(), List.of(topic), true);
+        topics.forEach(topic -> {
+            String name = topic.topic();
+            if (name.equals(TRACE_TOPIC)
+                    || staticTopics.contains(name)
+                    || !orderConfs.getOrDefault(name, "").isEmpty()) {
+                Placement placement = new Placement(topic.queues(), List.of(name), true);
                 placements.add(placement);
-                pinned.put(topic, placement);
-            } else if (TopicKind.of(topic) == TopicKind.NORMAL && !internal.contains(topic)) {
-                addUnpinned(row, topicsByQueues);
+                pinned.put(name, placement);
+            } else if (TopicKind.of(name) == TopicKind.NORMAL && !internal.contains(name)) {
+                addUnpinned(topic, topicsByQueues);
             } else {
-                omitted.add(row.queues());
+                omitted.add(topic.queues());
             }
         });
         placements.forEach(placement -> summarize(placement.queues(), true));
@@ -125,18 +125,18 @@ public final class ClusterLayout {
     }
 
     private void addUnpinned(
-            RouteSnapshot.Topic row, IdentityHashMap<List<TopicQueueEntry>, List<String>> topicsByQueues) {
-        List<String> names = topicsByQueues.get(row.queues());
+            RouteSnapshot.Topic topic, IdentityHashMap<List<TopicQueueEntry>, List<String>> topicsByQueues) {
+        List<String> names = topicsByQueues.get(topic.queues());
         if (names != null) {
-            names.add(row.topic());
+            names.add(topic.topic());
             return;
         }
-        names = List.of(row.topic());
+        names = List.of(topic.topic());
         if (topicsByQueues.size() < MAX_SHARED_LISTS) {
             names = new ArrayList<>(names);
-            topicsByQueues.put(row.queues(), names);
+            topicsByQueues.put(topic.queues(), names);
         }
-        placements.add(new Placement(row.queues(), names, false));
+        placements.add(new Placement(topic.queues(), names, false));
     }
 
     private void summarize(List<TopicQueueEntry> queues, boolean inPlacement) {
@@ -144,7 +144,7 @@ public final class ClusterLayout {
             TopicQueueEntry queue = queues.get(i);
             QueueSummary summary = summaries.computeIfAbsent(queue.brokerName(), first -> new QueueSummary());
             summary.anyWritable |= (queue.perm() & PermName.WRITE) != 0;
-            summary.anyWiped |=
+            summary.anyDrained |=
                     queue.permOverride() == PermOverride.WIPED || queue.permOverride() == PermOverride.ADDED_THEN_WIPED;
             summary.anyPlacement |= inPlacement;
         }
@@ -152,7 +152,8 @@ public final class ClusterLayout {
 
     /** Returns a small copy with the groups and their state, but without placements and order configurations. */
     public ClusterLayout groupsOnly() {
-        ClusterLayout copy = new ClusterLayout(new TreeMap<>(groups), List.of(), Set.of(), Map.of(), withheld);
+        ClusterLayout copy =
+                new ClusterLayout(new TreeMap<>(groups), List.of(), Set.of(), Map.of(), drainedPermanently);
         copy.summaries.putAll(summaries);
         return copy;
     }
@@ -187,7 +188,7 @@ public final class ClusterLayout {
     /** Returns whether an operator has removed the write permission of a group, permanently or not. */
     public boolean isDrained(String group) {
         QueueSummary summary = summaries.get(group);
-        return isWithheld(group) || (summary != null && summary.anyWiped);
+        return isDrainedPermanently(group) || (summary != null && summary.anyDrained);
     }
 
     /** Returns whether a group has a master, and is neither drained nor read-only. */
@@ -203,7 +204,7 @@ public final class ClusterLayout {
     }
 
     /** Returns whether the write permission of a group is removed permanently. */
-    boolean isWithheld(String group) {
-        return withheld.contains(group);
+    boolean isDrainedPermanently(String group) {
+        return drainedPermanently.contains(group);
     }
 }

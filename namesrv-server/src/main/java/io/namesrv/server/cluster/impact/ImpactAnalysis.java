@@ -31,7 +31,7 @@ public final class ImpactAnalysis {
         }
     }
 
-    private record Group(Members before, Members after, boolean withheld) {}
+    private record Group(Members before, Members after, boolean drained) {}
 
     private record Losses(List<Placement> unwritable, List<Placement> unreadable, List<Placement> reduced) {}
 
@@ -63,7 +63,9 @@ public final class ImpactAnalysis {
             groups.put(
                     name,
                     new Group(
-                            Members.of(group.brokerAddrs().keySet()), Members.of(remaining), layout.isWithheld(name)));
+                            Members.of(group.brokerAddrs().keySet()),
+                            Members.of(remaining),
+                            layout.isDrainedPermanently(name)));
         });
     }
 
@@ -144,7 +146,7 @@ public final class ImpactAnalysis {
     }
 
     private static int writableQueues(TopicQueueEntry queue, Group group) {
-        boolean allowed = (queue.perm() & PermName.WRITE) != 0 && !group.withheld();
+        boolean allowed = (queue.perm() & PermName.WRITE) != 0 && !group.drained();
         return allowed ? Math.max(0, queue.declared().writeQueueNums()) : 0;
     }
 

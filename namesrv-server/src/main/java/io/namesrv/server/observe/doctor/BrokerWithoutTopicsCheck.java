@@ -28,7 +28,7 @@ final class BrokerWithoutTopicsCheck extends StandingCheck {
 
     @Override
     void inspect(Inspection inspection, Findings findings) {
-        inspection.requireBrokers(findings);
+        inspection.skipWithoutBrokers(findings);
         for (Cluster cluster : inspection.clusters()) {
             List<Share> all = findings.hasSilences() ? withoutSilenced(cluster.shares(), findings) : cluster.shares();
             Map<String, BitSet> sharesByGroup = sharesByGroup(all);

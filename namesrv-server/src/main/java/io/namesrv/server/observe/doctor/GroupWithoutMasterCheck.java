@@ -16,7 +16,7 @@ final class GroupWithoutMasterCheck extends StandingCheck {
 
     @Override
     void inspect(Inspection inspection, Findings findings) {
-        inspection.requireBrokers(findings);
+        inspection.skipWithoutBrokers(findings);
         for (BrokerData group : inspection.layout().groups().values()) {
             if (!group.hasMaster()) {
                 List<String> slaves = List.copyOf(group.brokerAddrs().values());

@@ -8,7 +8,7 @@ import java.util.List;
 /** The input that all checks of one run share. */
 record Inspection(ClusterLayout layout, List<Cluster> clusters, NamesrvConfig config, Mqadmin mqadmin, Instant now) {
     /** Marks a check as skipped if no broker is registered, as in the first seconds after a start. */
-    void requireBrokers(Findings findings) {
+    void skipWithoutBrokers(Findings findings) {
         if (layout.groups().isEmpty()) {
             findings.skip("no broker is registered");
         }

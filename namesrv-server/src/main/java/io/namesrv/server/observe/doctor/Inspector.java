@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -28,13 +27,6 @@ public final class Inspector implements AutoCloseable {
     /** Brokers register every 30 seconds, so the first run after a start finds complete tables. */
     private static final Duration INTERVAL = Duration.ofSeconds(30);
 
-    /**
-     * A report is reused for {@code REUSE_FACTOR} times as long as the checks took, unless the layout or the settings
-     * change. {@link #MAX_REUSE} limits this time.
-     */
-    private static final int REUSE_FACTOR = 9;
-
-    private static final Duration MAX_REUSE = Duration.ofSeconds(5);
     private static final int MAX_PENDING = 32;
 
     private final StandingChecks checks;
@@ -44,11 +36,6 @@ public final class Inspector implements AutoCloseable {
     private final Clock clock;
     private final Semaphore permits = new Semaphore(MAX_PENDING);
     private volatile Optional<CheckReport> latest = Optional.empty();
-
-    /** The {@link System#nanoTime} until which the latest report is reused. Confined to the scheduler's thread. */
-    private long reuseUntil;
-
-    private List<Object> latestInput = List.of();
 
     public Inspector(
             StandingChecks checks, DynamicConfig config, ServerPhase phase, JobScheduler scheduler, Clock clock) {
@@ -61,17 +48,16 @@ public final class Inspector implements AutoCloseable {
 
     /** Starts the periodic runs. */
     public void start() {
-        scheduler.scheduleWithFixedDelay(INTERVAL, "standing checks", this::currentReport);
+        scheduler.scheduleWithFixedDelay(INTERVAL, "standing checks", this::runChecks);
     }
 
     /**
-     * Applies {@code converter} to a report on the inspector's thread. Runs the checks first, unless a recent report
-     * can be reused.
+     * Runs the checks, and applies {@code converter} to their report on the inspector's thread.
      *
      * @throws RejectedExecutionException if the server is not ready, or too many requests are pending
      */
     public <T> CompletableFuture<T> withReport(Function<CheckReport, T> converter) {
-        return submit(() -> converter.apply(currentReport()));
+        return submit(() -> converter.apply(runChecks()));
     }
 
     /** Like {@link #withReport}, but analyzes the current layout. */
@@ -111,19 +97,13 @@ public final class Inspector implements AutoCloseable {
         });
     }
 
-    private CheckReport currentReport() {
+    private CheckReport runChecks() {
         long start = System.nanoTime();
-        List<Object> input = List.of(checks.version(), config.current());
-        if (!input.equals(latestInput) || start - reuseUntil > 0) {
-            Instant now = clock.instant();
-            List<CheckResult> results =
-                    checks.run(config.current(), phase.state().port(), now);
-            long total = results.stream().mapToLong(CheckResult::total).sum();
-            long end = System.nanoTime();
-            latestInput = input;
-            reuseUntil = end + Math.min(REUSE_FACTOR * (end - start), MAX_REUSE.toNanos());
-            latest = Optional.of(new CheckReport(now, TimeUnit.NANOSECONDS.toMillis(end - start), total, results));
-        }
-        return latest.orElseThrow();
+        Instant now = clock.instant();
+        List<CheckResult> results = checks.run(config.current(), phase.state().port(), now);
+        long total = results.stream().mapToLong(CheckResult::total).sum();
+        CheckReport report = new CheckReport(now, (System.nanoTime() - start) / 1_000_000, total, results);
+        latest = Optional.of(report);
+        return report;
     }
 }

@@ -8,11 +8,9 @@ import io.namesrv.server.cluster.impact.ClusterLayout;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.observe.status.ConnectionStatsCache;
 import io.namesrv.server.request.query.RouteWatchers;
-import java.lang.ref.WeakReference;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,19 +27,10 @@ public final class StandingChecks {
     /** The checks that run every time. They get {@link ClusterLayout#groupsOnly} and no clusters. */
     private final List<StandingCheck> otherChecks;
 
-    /** Identifies the contents of the tables. */
-    record Version(long routes, Map<String, ?> keyValues) {}
-
+    /** The results of {@link #topicChecks}, which are reused until their input changes. */
     private record TopicResults(List<Object> input, List<CheckResult> results, ClusterLayout groups) {}
 
     private @Nullable TopicResults topicResults;
-    private @Nullable Version layoutVersion;
-
-    /**
-     * The latest layout, which consecutive requests reuse. The reference is weak, because a layout grows with the
-     * number of topics.
-     */
-    private WeakReference<@Nullable ClusterLayout> cachedLayout = new WeakReference<>(null);
 
     public StandingChecks(
             RouteInfoManager routes,
@@ -65,7 +54,7 @@ public final class StandingChecks {
 
     List<CheckResult> run(NamesrvConfig config, int port, Instant now) {
         Mqadmin mqadmin = Mqadmin.of(config, port, servedNameServers.get());
-        List<Object> input = List.of(version(), config, mqadmin);
+        List<Object> input = List.of(routes.publishedVersion(), kvConfig.all(), config, mqadmin);
         if (topicResults == null || !topicResults.input().equals(input)) {
             ClusterLayout layout = layout();
             Inspection inspection = new Inspection(layout, Cluster.allOf(layout), config, mqadmin, now);
@@ -76,20 +65,9 @@ public final class StandingChecks {
         return List.copyOf(results);
     }
 
-    Version version() {
-        return new Version(routes.publishedVersion(), kvConfig.all());
-    }
-
-    /** Returns the current layout. */
+    /** Reads the current layout. */
     ClusterLayout layout() {
-        Version version = version();
-        ClusterLayout layout = version.equals(layoutVersion) ? cachedLayout.get() : null;
-        if (layout == null) {
-            layout = ClusterLayout.of(routes, kvConfig);
-            cachedLayout = new WeakReference<>(layout);
-            layoutVersion = version;
-        }
-        return layout;
+        return ClusterLayout.of(routes, kvConfig);
     }
 
     private static List<CheckResult> runAll(List<StandingCheck> checks, Inspection inspection) {

@@ -17,7 +17,7 @@ final class TopicOnOneBrokerCheck extends StandingCheck {
 
     @Override
     void inspect(Inspection inspection, Findings findings) {
-        inspection.requireBrokers(findings);
+        inspection.skipWithoutBrokers(findings);
         for (Cluster cluster : inspection.clusters()) {
             cluster.shares().forEach(share -> {
                 if (share.placement().queues().size() == 1

@@ -21,7 +21,7 @@ final class UnevenQueuesCheck extends StandingCheck {
 
     @Override
     void inspect(Inspection inspection, Findings findings) {
-        inspection.requireBrokers(findings);
+        inspection.skipWithoutBrokers(findings);
         Set<String> reported = new HashSet<>(); // a topic can be uneven in several clusters
         for (Cluster cluster : inspection.clusters()) {
             cluster.shares().forEach(share -> {

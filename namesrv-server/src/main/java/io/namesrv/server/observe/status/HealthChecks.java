@@ -10,11 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Runs the health checks. If a {@link Weight#LIVENESS} check fails, the process must be restarted. If a {@link
- * Weight#READINESS} check fails, callers should use another name server. If a {@link Weight#DEGRADED} check fails, the
- * server still works but needs the attention of an operator.
- */
+/** Evaluates the health checks of this server. The checks of {@code doctor} inspect the cluster instead. */
 public final class HealthChecks {
     /**
      * The health check fails if no scan for expired brokers has completed for this number of milliseconds. The
@@ -23,19 +19,17 @@ public final class HealthChecks {
     private static final long SCAN_LATE_MILLIS = 30_000;
 
     /** The severity of a failed check, most severe first. */
-    public enum Weight {
+    public enum Severity {
+        /** The process must be restarted. */
         LIVENESS,
+        /** Callers should use another name server. */
         READINESS,
+        /** The server still works, but needs the attention of an operator. */
         DEGRADED
     }
 
-    /**
-     * The result of a check.
-     *
-     * @param ok whether the check passed
-     * @param detail a short description of the result
-     */
-    public record Check(String name, Weight weight, boolean ok, String detail) {}
+    /** The result of a health check. {@code detail} is a short description of the result. */
+    public record HealthCheck(String name, Severity severity, boolean ok, String detail) {}
 
     private final ServerPhase phase;
     private final ExpiredBrokerScanner scanner;
@@ -66,8 +60,8 @@ public final class HealthChecks {
     }
 
     /** Evaluates all checks without blocking. */
-    public List<Check> checkAll() {
-        List<Check> checks = new ArrayList<>(List.of(
+    public List<HealthCheck> evaluate() {
+        List<HealthCheck> checks = new ArrayList<>(List.of(
                 scanner(scanner.ageMillis()),
                 port(phase.stage()),
                 serviceWait(phase.startupGate().remainingMillis()),
@@ -80,41 +74,41 @@ public final class HealthChecks {
             checks.add(brokers(phase.peers().aheadOfThisServer()));
         }
         if (!damagedFiles.isEmpty()) {
-            checks.add(new Check("files", Weight.DEGRADED, false, "damaged and moved aside: " + damagedFiles));
+            checks.add(new HealthCheck("files", Severity.DEGRADED, false, "damaged and moved aside: " + damagedFiles));
         }
         viewsLoader.ifPresent(loader -> checks.add(views(loader.problem())));
         return checks;
     }
 
-    /** Returns whether all checks passed that have at least the given weight. */
-    public static boolean isHealthy(List<Check> checks, Weight weight) {
-        return checks.stream().allMatch(check -> check.ok() || check.weight().compareTo(weight) > 0);
+    /** Returns whether all checks passed that have at least the given severity. */
+    public static boolean isHealthy(List<HealthCheck> checks, Severity severity) {
+        return checks.stream().allMatch(check -> check.ok() || check.severity().compareTo(severity) > 0);
     }
 
-    private static Check scanner(long ageMillis) {
+    private static HealthCheck scanner(long ageMillis) {
         boolean ok = ageMillis < SCAN_LATE_MILLIS;
-        return new Check("scanner", Weight.LIVENESS, ok, "last " + ageMillis / 1000 + " s ago");
+        return new HealthCheck("scanner", Severity.LIVENESS, ok, "last " + ageMillis / 1000 + " s ago");
     }
 
-    private static Check port(ServerPhase.Stage stage) {
+    private static HealthCheck port(ServerPhase.Stage stage) {
         boolean ready = stage == ServerPhase.Stage.READY;
-        return new Check("port", Weight.READINESS, ready, ready ? "open" : "server is " + stage.label());
+        return new HealthCheck("port", Severity.READINESS, ready, ready ? "open" : "server is " + stage.label());
     }
 
-    private static Check serviceWait(long remainingMillis) {
+    private static HealthCheck serviceWait(long remainingMillis) {
         boolean accepting = remainingMillis <= 0;
         long seconds = (remainingMillis + 999) / 1000;
-        return new Check(
+        return new HealthCheck(
                 "needWaitForService",
-                Weight.READINESS,
+                Severity.READINESS,
                 accepting,
                 accepting ? "route queries are accepted" : "route queries are rejected for another " + seconds + " s");
     }
 
-    private static Check brokers(List<String> peersAhead) {
-        return new Check(
+    private static HealthCheck brokers(List<String> peersAhead) {
+        return new HealthCheck(
                 "brokers",
-                Weight.READINESS,
+                Severity.READINESS,
                 peersAhead.isEmpty(),
                 peersAhead.isEmpty()
                         ? "this server has brokers, or no peer has any"
@@ -122,41 +116,43 @@ public final class HealthChecks {
                                 + "; add this server to namesrvAddr of the brokers");
     }
 
-    private static Check eviction(boolean suspended) {
-        return new Check(
+    private static HealthCheck eviction(boolean suspended) {
+        return new HealthCheck(
                 "eviction",
-                Weight.DEGRADED,
+                Severity.DEGRADED,
                 !suspended,
                 suspended ? "suspended, too many brokers expired together" : "active");
     }
 
-    private static Check views(Optional<String> problem) {
-        return new Check("views", Weight.DEGRADED, problem.isEmpty(), problem.orElse("in effect"));
+    private static HealthCheck views(Optional<String> problem) {
+        return new HealthCheck("views", Severity.DEGRADED, problem.isEmpty(), problem.orElse("in effect"));
     }
 
-    private static Check snapshot(boolean failing) {
-        return new Check("snapshot", Weight.DEGRADED, !failing, failing ? "last write failed" : "no write errors");
+    private static HealthCheck snapshot(boolean failing) {
+        return new HealthCheck(
+                "snapshot", Severity.DEGRADED, !failing, failing ? "last write failed" : "no write errors");
     }
 
-    private static Check connections(long rejected) {
-        return new Check(
+    private static HealthCheck connections(long rejected) {
+        return new HealthCheck(
                 "connections",
-                Weight.DEGRADED,
+                Severity.DEGRADED,
                 rejected == 0,
                 (rejected == 0 ? "none" : rejected) + " rejected in the last minute"
                         + (rejected == 0 ? "" : ", see connectionsMax and connectionsPerIpMax"));
     }
 
-    private static Check queues(List<RequestExecutor> executors) {
+    private static HealthCheck queues(List<RequestExecutor> executors) {
         String full = executors.stream()
                 .filter(executor -> executor.queueSize() > executor.queueCapacity() / 2)
                 .map(executor -> executor.name() + " " + executor.queueSize() + "/" + executor.queueCapacity())
                 .collect(Collectors.joining(" "));
-        return new Check("queues", Weight.DEGRADED, full.isEmpty(), full.isEmpty() ? "less than half full" : full);
+        return new HealthCheck(
+                "queues", Severity.DEGRADED, full.isEmpty(), full.isEmpty() ? "less than half full" : full);
     }
 
-    private static Check memory(List<RequestExecutor> executors) {
+    private static HealthCheck memory(List<RequestExecutor> executors) {
         boolean ok = executors.stream().noneMatch(RequestExecutor::isShedding);
-        return new Check("memory", Weight.DEGRADED, ok, ok ? "sufficient" : "low, bulk requests are rejected");
+        return new HealthCheck("memory", Severity.DEGRADED, ok, ok ? "sufficient" : "low, bulk requests are rejected");
     }
 }

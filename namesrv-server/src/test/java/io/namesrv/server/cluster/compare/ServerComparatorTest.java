@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.cluster.impact.Names;
+import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.support.FakeNamesrv;
 import java.io.IOException;
 import java.time.Clock;
@@ -31,7 +32,18 @@ import org.junit.jupiter.api.Test;
 /** Tests which requests a comparison sends and how it treats failures, with fake servers. */
 class ServerComparatorTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-    private static final CompareOptions QUICK = CompareOptions.DEFAULT.withRecheckDelay(Duration.ofMillis(10));
+    private static final CompareOptions QUICK = options(Duration.ofSeconds(5));
+
+    private static CompareOptions options(Duration requestTimeout) {
+        return new CompareOptions(
+                Set.of(),
+                List.of(),
+                16,
+                requestTimeout,
+                Duration.ofMillis(10),
+                Optional.empty(),
+                AddressView.NONE.name());
+    }
 
     private final List<FakeNamesrv> servers = new ArrayList<>();
 
@@ -176,7 +188,7 @@ class ServerComparatorTest {
                         ? FakeNamesrv.body("{\"table\":{\"k\":\"v\"}}")
                         : respond(request, "a:1")));
 
-        assertThat(texts(compare(QUICK.withNamespaces(Set.of("NS")), one.address(), other.address())))
+        assertThat(texts(compare(QUICK.withScope(QUICK.view(), Set.of("NS")), one.address(), other.address())))
                 .containsExactly("namespace NS: missing at " + one.address() + "; 1 keys at " + other.address());
         assertThat(queriedTopics(one)).hasSize(2);
     }
@@ -306,7 +318,7 @@ class ServerComparatorTest {
                                     ? FakeNamesrv.body("{\"topicList\":[\"" + topics + "\"]}")
                                     : respond(request, "a:1")));
         }
-        CompareOptions options = QUICK.withRequestTimeout(Duration.ofMillis(300));
+        CompareOptions options = options(Duration.ofMillis(300));
 
         ComparisonResult comparison =
                 compare(options, both.get(0).address(), both.get(1).address());
@@ -348,6 +360,7 @@ class ServerComparatorTest {
         assertThatThrownBy(() -> compare(QUICK, "127.0.0.1:1", "127.0.0.1:1"))
                 .hasMessage("name servers to compare: 1 (expected: 2..16)");
         assertThatThrownBy(() -> compare(QUICK, "127.0.0.1:1", "nowhere")).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> QUICK.withConcurrency(1_000)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> CompareOptions.of(1_000, Duration.ofSeconds(5), Optional.empty()))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 }

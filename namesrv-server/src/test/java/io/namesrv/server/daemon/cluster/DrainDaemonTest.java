@@ -60,7 +60,7 @@ class DrainDaemonTest {
                         line -> assertThat(line)
                                 .matches(
                                         "All producers will have refreshed their routes at \\d\\d:\\d\\d:\\d\\d, in (60|59|58) s."))
-                .anySatisfy(line -> assertThat(line).startsWith("Note: ").contains("registration"))
+                .anySatisfy(line -> assertThat(line).startsWith("Note: ").contains("writable again when it registers"))
                 .hasSize(4);
         assertThat(perms(first)).containsExactly(4);
         assertThat(perms(second)).containsExactly(4);

@@ -1,4 +1,4 @@
-package io.namesrv.server.cluster.compare;
+package io.namesrv.server.cluster.drain;
 
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.QueueData;
@@ -17,13 +17,13 @@ import java.util.Map;
 import java.util.Set;
 
 /** Collects the routes of a server for an impact analysis. Stores equal queues only once. Thread-safe. */
-public final class FetchedRoutes {
+final class FetchedRoutes {
     private final Map<QueueData, TopicQueueEntry> entries = new HashMap<>();
     private final Map<List<TopicQueueEntry>, List<TopicQueueEntry>> lists = new HashMap<>();
     private final List<RouteSnapshot.Topic> topics = new ArrayList<>();
     private boolean orderConfsApply;
 
-    public synchronized void add(String topic, RouteAnswer response) {
+    synchronized void add(String topic, RouteAnswer response) {
         if (response instanceof RouteAnswer.Found found) {
             List<TopicQueueEntry> queues = found.route().data().queueDatas().stream()
                     .sorted(Comparator.comparing(QueueData::brokerName))
@@ -36,7 +36,7 @@ public final class FetchedRoutes {
     }
 
     /** Calculates what clients lose if all brokers of a group stop. */
-    public synchronized Impact impact(String group, ClusterInfo clusters, Map<String, String> orderConfs) {
+    synchronized Impact impact(String group, ClusterInfo clusters, Map<String, String> orderConfs) {
         // The permissions in routes already include the changes of operators.
         ClusterLayout layout = new ClusterLayout(clusters.brokerAddrTable(), topics, Set.of(), orderConfs, Set.of());
         return new ImpactAnalysis(layout, (name, id) -> name.equals(group), orderConfsApply).run(Impact.DEFAULT_LIMIT);

@@ -19,38 +19,38 @@ import org.jspecify.annotations.Nullable;
  * missing brokers. This list is separate from the event log, because the restart of a large cluster can produce more
  * events than the log can store. It does not contain brokers that were removed before the server started.
  */
-final class DepartedBrokers {
+final class RemovedBrokers {
     private static final Duration RETENTION = Duration.ofDays(1);
     private static final int RESULTS_MAX = 1000;
     private static final int BROKERS_MAX = 2000;
 
-    private static final Set<EventType> DEPARTURE_TYPES =
+    private static final Set<EventType> REMOVAL_TYPES =
             Set.of(EventType.BROKER_EVICTED, EventType.BROKER_CONNECTION_CLOSED, EventType.BROKER_UNREGISTERED);
 
     private final Clock clock;
 
     /** The removal event of each removed broker, oldest first. */
-    private final Map<Member, Event> departures = new LinkedHashMap<>();
+    private final Map<Member, Event> removals = new LinkedHashMap<>();
 
-    DepartedBrokers(EventLog eventLog, Clock clock) {
+    RemovedBrokers(EventLog eventLog, Clock clock) {
         this.clock = clock;
         eventLog.addListener(EventType.BROKER_REGISTERED, this::update);
-        DEPARTURE_TYPES.forEach(type -> eventLog.addListener(type, this::update));
+        REMOVAL_TYPES.forEach(type -> eventLog.addListener(type, this::update));
     }
 
     private record Member(@Nullable String broker, @Nullable Long id) {}
 
     private synchronized void update(Event event) {
         Member member = new Member(event.details().broker(), event.details().id());
-        if (departures.getOrDefault(member, event).seq() > event.seq()) {
+        if (removals.getOrDefault(member, event).seq() > event.seq()) {
             return; // another thread has already reported a later removal
         }
-        departures.remove(member);
+        removals.remove(member);
         if (event.details().kind() != EventType.BROKER_REGISTERED) {
-            departures.put(member, event);
+            removals.put(member, event);
         }
-        if (departures.size() > BROKERS_MAX) {
-            departures.remove(departures.keySet().iterator().next());
+        if (removals.size() > BROKERS_MAX) {
+            removals.remove(removals.keySet().iterator().next());
         }
     }
 
@@ -60,10 +60,11 @@ final class DepartedBrokers {
      */
     synchronized List<Event> findMissing(List<BrokerLiveInfo> present) {
         Instant oldest = clock.instant().minus(RETENTION);
-        departures.values().removeIf(event -> event.at().isBefore(oldest));
-        Map<Member, Event> missing = new LinkedHashMap<>(departures);
-        present.forEach(row -> missing.remove(new Member(row.brokerName(), row.brokerId())));
+
+        Map<Member, Event> missing = new LinkedHashMap<>(removals);
+        present.forEach(broker -> missing.remove(new Member(broker.brokerName(), broker.brokerId())));
         return missing.values().stream()
+                .filter(event -> !event.at().isBefore(oldest))
                 .sorted(Comparator.comparingLong(Event::seq).reversed())
                 .limit(RESULTS_MAX)
                 .toList();

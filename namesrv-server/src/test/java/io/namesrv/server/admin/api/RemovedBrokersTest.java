@@ -9,7 +9,7 @@ import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class DepartedBrokersTest {
+class RemovedBrokersTest {
     private final EventLog eventLog = new EventLog(1, Clock.systemUTC());
 
     private void record(EventType type) {
@@ -19,7 +19,7 @@ class DepartedBrokersTest {
     @Test
     void registration_that_is_reported_late_does_not_hide_the_following_removal() {
         eventLog.addListener(EventType.BROKER_REGISTERED, event -> record(EventType.BROKER_EVICTED));
-        DepartedBrokers departed = new DepartedBrokers(eventLog, Clock.systemUTC());
+        RemovedBrokers departed = new RemovedBrokers(eventLog, Clock.systemUTC());
 
         record(EventType.BROKER_REGISTERED);
 
