@@ -1,9 +1,7 @@
 /**
  * Compares the clusters, brokers, topics, routes and key/value settings of name servers over the network. The servers
- * can be name servers of this project and of Apache RocketMQ. All effects of one cause are reported as one {@link
- * io.namesrv.server.cluster.compare.Difference}. For example, a broker that is missing at one server is reported once, not once
- * per topic. {@link io.namesrv.server.cluster.drain.BrokerDrain} removes or restores the write permission of a broker at all
- * servers.
+ * can be name servers of this project and of Apache RocketMQ. All effects of one cause are reported as one {@code
+ * Difference}. For example, a broker that is missing at one server is reported once, not once per topic.
  *
  * <p>{@link io.namesrv.server.cluster.compare.ServerComparator} sends the requests. {@code BrokerComparator}, {@code
  * KVComparator} and {@code RouteComparator} compare the responses without network access.

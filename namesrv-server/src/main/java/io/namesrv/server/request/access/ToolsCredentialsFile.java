@@ -1,9 +1,9 @@
 package io.namesrv.server.request.access;
 
 import io.namesrv.remoting.protocol.Credentials;
+import io.namesrv.server.config.YamlMap;
+import io.namesrv.server.config.YamlMap.BadYamlException;
 import io.namesrv.server.file.TextFile;
-import io.namesrv.server.file.YamlMap;
-import io.namesrv.server.file.YamlMap.BadYamlException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.namesrv.server.route.view;
 
 import io.namesrv.core.data.MasterAddress;
-import io.namesrv.server.file.YamlMap;
-import io.namesrv.server.file.YamlMap.BadYamlException;
+import io.namesrv.server.config.YamlMap;
+import io.namesrv.server.config.YamlMap.BadYamlException;
 import io.namesrv.server.route.view.AddressMapping.Target;
 import java.util.HashMap;
 import java.util.Locale;

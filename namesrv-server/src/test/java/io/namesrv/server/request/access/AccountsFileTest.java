@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.namesrv.remoting.protocol.RequestSignature;
-import io.namesrv.server.file.Yaml11Number;
+import io.namesrv.server.config.Yaml11Number;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -166,7 +166,7 @@ class AccountsFileTest {
                 "accounts: [{accessKey: a, secretKey: made-up, namesrvPrem: DENY}] > line 1: namesrvPrem: unknown",
                 "trusted: [{address: 10.0.0.5, certficate: ops}] > line 1: certficate: unknown (did you mean certificate?)",
                 "Accounts: [{accessKey: a, secretKey: made-up}] > line 1: Accounts: unknown (did you mean accounts?)",
-                "trust: [{address: 10.0.0.5}] > line 1: trust: unknown (did you mean trusted?)",
+                "trustd: [{address: 10.0.0.5}] > line 1: trustd: unknown (did you mean trusted?)",
                 "dataVersion: [] > contains no accounts, so the server would deny all requests"
             })
     void invalid_file_is_rejected_with_the_reason(String text, String reason) {
@@ -179,7 +179,8 @@ class AccountsFileTest {
     @Test
     void line_of_an_unknown_key_is_named() {
         assertThatThrownBy(() -> parse("globalWhiteRemoteAddresses: []\ntrust:\n- address: 10.0.0.5\n"))
-                .hasMessage("aclFile: plain_acl.yml: line 2: trust: unknown (did you mean trusted?)");
+                .hasMessage("aclFile: plain_acl.yml: line 2: trust: unknown"
+                        + " (expected: accounts, dataVersion, globalWhiteRemoteAddresses, trusted)");
     }
 
     @Test

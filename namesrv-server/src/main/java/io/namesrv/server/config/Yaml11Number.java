@@ -1,4 +1,4 @@
-package io.namesrv.server.file;
+package io.namesrv.server.config;
 
 import java.math.BigInteger;
 import java.util.regex.Matcher;

@@ -1,9 +1,8 @@
-package io.namesrv.server.file;
+package io.namesrv.server.config;
 
 import io.namesrv.remoting.protocol.UntrustedText;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,9 +38,6 @@ public final class YamlMap {
     /** The YAML features that Apache's programs support, such as {@code ~} for null and {@code <<} for merging maps. */
     private static final LoadSettings SETTINGS =
             LoadSettings.builder().setSchema(new CoreSchema()).build();
-
-    /** The number of leading letters that an unknown key must share with a known key to count as a misspelling. */
-    private static final int MIN_COMMON_START = 4;
 
     private static final Pattern INDENTATION_WITH_TAB = Pattern.compile(" *\t");
 
@@ -171,23 +167,12 @@ public final class YamlMap {
     public void rejectUnknownKeys(Set<String> keys) throws BadYamlException {
         for (String key : values.keySet()) {
             if (!keys.contains(key)) {
-                String hint = keys.stream()
-                        .filter(known -> commonStart(known, key) >= MIN_COMMON_START)
-                        .max(Comparator.comparingInt(known -> commonStart(known, key)))
+                String hint = SpellingSuggestion.among(new TreeSet<>(keys), key)
                         .map(known -> "did you mean " + known + "?")
                         .orElse("expected: " + String.join(", ", new TreeSet<>(keys)));
                 throw invalidValue(key, "unknown (" + hint + ")");
             }
         }
-    }
-
-    /** Returns the number of letters at the start that are the same, ignoring case. */
-    private static int commonStart(String first, String second) {
-        int length = 0;
-        while (first.regionMatches(true, 0, second, 0, length + 1)) {
-            length++;
-        }
-        return length;
     }
 
     /**

@@ -1,4 +1,4 @@
-package io.namesrv.server.file;
+package io.namesrv.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
