@@ -31,26 +31,33 @@ import org.junit.jupiter.api.Test;
 /** Tests slow, idle and numerous connections against a server with short timeouts. */
 class AdminHttpServerTest {
     private static final int BIG = 6 << 20;
+    private static final AdminLimits SHORT =
+            new AdminLimits(8, Duration.ofMillis(1500), Duration.ofMillis(700), 2 * BIG);
+    private static final AdminLimits LONG =
+            new AdminLimits(SHORT.connections(), Duration.ofMinutes(1), Duration.ofMinutes(1), SHORT.unsentBytes());
     private static final String HEADERS = "Host: localhost\r\n\r\n";
 
     private final List<Integer> statuses = new ArrayList<>();
     private final CompletableFuture<AdminResponse> pendingResponse = new CompletableFuture<>();
     private final BlockingQueue<ChannelHandlerContext> streams = new LinkedBlockingQueue<>();
-    private final AdminLimits limits = new AdminLimits(8, Duration.ofMillis(1500), Duration.ofMillis(700), 2 * BIG);
-    private final AdminHttpServer server = new AdminHttpServer(
-            new AdminHandler(
-                    new Router()
-                            .add("/small", request -> AdminResponse.text(HttpResponseStatus.OK, "ok"))
-                            .add("/big", request -> AdminResponse.of("text/plain", new byte[BIG]))
-                            .addAsync("/later", request -> pendingResponse)
-                            .add("/stream", request -> AdminResponse.stream("text/plain", streams::add)),
-                    AdminAuthorizer.UNRESTRICTED,
-                    new EventLog(1, Clock.systemUTC()),
-                    limits.unsentBytes(),
-                    this::recordStatus),
-            limits,
-            "admin-test");
+    private AdminHttpServer server = newServer(SHORT);
     private InetSocketAddress address;
+
+    private AdminHttpServer newServer(AdminLimits limits) {
+        return new AdminHttpServer(
+                new AdminHandler(
+                        new Router()
+                                .add("/small", request -> AdminResponse.text(HttpResponseStatus.OK, "ok"))
+                                .add("/big", request -> AdminResponse.of("text/plain", new byte[BIG]))
+                                .addAsync("/later", request -> pendingResponse)
+                                .add("/stream", request -> AdminResponse.stream("text/plain", streams::add)),
+                        AdminAuthorizer.UNRESTRICTED,
+                        new EventLog(1, Clock.systemUTC()),
+                        limits.unsentBytes(),
+                        this::recordStatus),
+                limits,
+                "admin-test");
+    }
 
     private synchronized void recordStatus(int status) {
         statuses.add(status);
@@ -68,6 +75,12 @@ class AdminHttpServerTest {
     @AfterEach
     void close() {
         server.close();
+    }
+
+    private void restartWithLongTimeouts() throws IOException {
+        server.close();
+        server = newServer(LONG);
+        start();
     }
 
     private Socket open() throws IOException {
@@ -159,7 +172,7 @@ class AdminHttpServerTest {
         try (Socket socket = open()) {
             InputStream in = socket.getInputStream();
             long deadline =
-                    System.nanoTime() + limits.requestTimeout().multipliedBy(2).toNanos();
+                    System.nanoTime() + SHORT.requestTimeout().multipliedBy(2).toNanos();
             while (System.nanoTime() < deadline) {
                 write(socket, "GET /small HTTP/1.1\r\n" + HEADERS);
                 String text = "";
@@ -243,28 +256,15 @@ class AdminHttpServerTest {
     }
 
     @Test
-    @MostlyWaits
-    void unread_responses_are_limited_and_time_out() throws Exception {
+    void unread_responses_are_limited() throws Exception {
+        restartWithLongTimeouts();
         List<Socket> silentReaders = new ArrayList<>();
         try {
             for (int i = 0; i < 5; i++) {
-                silentReaders.add(open());
-                write(silentReaders.get(i), "GET /big HTTP/1.1\r\n" + HEADERS);
-                int expected = i + 1;
-                await().until(() -> statuses().size() == expected);
+                silentReaders.add(requestBigResponse());
             }
             assertThat(statuses()).containsExactly(200, 200, 503, 503, 503);
-            try (Socket socket = open()) {
-                write(socket, "GET /small HTTP/1.1\r\nConnection: close\r\n" + HEADERS);
-                assertThat(readAll(socket)).startsWith("HTTP/1.1 503 ").contains("\"busy\"");
-            }
-            await().untilAsserted(() -> {
-                try (Socket socket = open()) {
-                    write(socket, "GET /big HTTP/1.1\r\nConnection: close\r\n" + HEADERS);
-                    assertThat(readAll(socket)).startsWith("HTTP/1.1 200 ").hasSizeGreaterThan(BIG);
-                }
-            });
-            assertThat(readAll(silentReaders.get(0)).length()).isLessThan(BIG);
+            assertThat(get("/small")).startsWith("HTTP/1.1 503 ").contains("\"busy\"");
         } finally {
             for (Socket socket : silentReaders) {
                 socket.close();
@@ -273,12 +273,40 @@ class AdminHttpServerTest {
     }
 
     @Test
+    @MostlyWaits
+    void unread_responses_time_out_and_release_their_share_of_the_limit() throws Exception {
+        try (Socket first = requestBigResponse();
+                Socket second = requestBigResponse()) {
+            await().untilAsserted(() ->
+                    assertThat(get("/big")).startsWith("HTTP/1.1 200 ").hasSizeGreaterThan(BIG));
+            assertThat(List.of(readAll(first).length(), readAll(second).length()))
+                    .anyMatch(length -> length < BIG);
+        }
+    }
+
+    /** Returns a connection whose request the server has handled, and does not read the response. */
+    private Socket requestBigResponse() throws IOException {
+        int handled = statuses().size();
+        Socket socket = open();
+        write(socket, "GET /big HTTP/1.1\r\n" + HEADERS);
+        await().until(() -> statuses().size() > handled);
+        return socket;
+    }
+
+    private String get(String path) throws IOException {
+        try (Socket socket = open()) {
+            write(socket, "GET " + path + " HTTP/1.1\r\nConnection: close\r\n" + HEADERS);
+            return readAll(socket);
+        }
+    }
+
+    @Test
     void connection_above_limit_gets_503_even_after_sending_a_request() throws Exception {
+        restartWithLongTimeouts();
         List<Socket> sockets = new ArrayList<>();
         try {
-            for (int i = 0; i < limits.connections(); i++) {
+            for (int i = 0; i < LONG.connections(); i++) {
                 sockets.add(open());
-                write(sockets.get(i), "GET /later HTTP/1.1\r\n" + HEADERS); // so that it never becomes idle
             }
             for (int i = 0; i < 20; i++) {
                 try (Socket socket = open()) {
@@ -292,11 +320,6 @@ class AdminHttpServerTest {
                 socket.close();
             }
         }
-        await().untilAsserted(() -> {
-            try (Socket socket = open()) {
-                write(socket, "GET /small HTTP/1.1\r\nConnection: close\r\n" + HEADERS);
-                assertThat(readAll(socket)).startsWith("HTTP/1.1 200 ");
-            }
-        });
+        await().untilAsserted(() -> assertThat(get("/small")).startsWith("HTTP/1.1 200 "));
     }
 }

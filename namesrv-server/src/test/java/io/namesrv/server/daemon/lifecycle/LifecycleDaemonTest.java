@@ -34,6 +34,9 @@ final class LifecycleDaemonTest {
     private static final Request PUT =
             Request.of(PUT_KV_CONFIG).with("namespace", "ns").with("key", "k").with("value", "v");
 
+    /** The threads that earlier tests in this JVM have left. Initialized before the daemon starts. */
+    private final Set<String> otherThreads = threads();
+
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon();
 
@@ -91,7 +94,7 @@ final class LifecycleDaemonTest {
         daemon.stop();
 
         assertThatThrownBy(daemon::connect).isInstanceOf(ConnectException.class);
-        await().untilAsserted(() -> assertThat(threads()).isEmpty());
+        await().untilAsserted(() -> assertThat(otherThreads).containsAll(threads()));
     }
 
     @Test

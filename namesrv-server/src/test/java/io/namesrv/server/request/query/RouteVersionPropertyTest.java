@@ -75,6 +75,7 @@ class RouteVersionPropertyTest {
                 String description = "seed " + seed + ", step " + step + ": " + run.performStep();
                 run.check(description);
             }
+            run.watchers.close();
             assertThat(run.versionChanges).as("version changes").isGreaterThan(STEPS / 4);
         }
     }
