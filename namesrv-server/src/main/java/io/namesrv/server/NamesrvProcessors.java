@@ -97,6 +97,8 @@ final class NamesrvProcessors {
                 inboundQuota,
                 context.requestStats().measuredHandOver(executors.registrations()));
         var broker = new BrokerProcessor(state.routes(), bodies, routeModule.changePublisher(), keepAlive);
+        // Ordered requests start on the liveness executor. Only large changed bodies continue on the one for
+        // registrations.
         table.orderedAsync(RequestCode.REGISTER_BROKER, registration)
                 .bodyPool(
                         RequestCode.REGISTER_BROKER,

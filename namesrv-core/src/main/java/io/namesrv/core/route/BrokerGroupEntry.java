@@ -9,9 +9,9 @@ import java.util.Optional;
  * An entry of {@code brokerAddrTable}, with everything that a route needs to know about the group. Immutable.
  *
  * @param data the group with all members
- * @param visible the group without the members that are hidden from clients; empty if all members are hidden. If
+ * @param forClients the group without the members that are hidden from clients; empty if all members are hidden. If
  *     clients may see all members, this is the same object as {@code data}.
- * @param available the group with the members that its own brokers see
+ * @param forBrokers the group with the members that its own brokers see
  * @param filterServers address → filter servers, for the members that have any
  * @param stickyDrain whether clients see the topics of the group without the write bit
  * @param version the version that the tables had after the last change of the group. Each change of a group affects the
@@ -19,8 +19,8 @@ import java.util.Optional;
  */
 record BrokerGroupEntry(
         BrokerData data,
-        Optional<BrokerData> visible,
-        Optional<BrokerData> available,
+        Optional<BrokerData> forClients,
+        Optional<BrokerData> forBrokers,
         Map<String, List<String>> filterServers,
         boolean stickyDrain,
         long version) {}

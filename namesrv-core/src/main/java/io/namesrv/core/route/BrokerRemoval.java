@@ -46,7 +46,7 @@ final class BrokerRemoval {
      */
     static ScanResult scan(RouteTables tables, PauseAwareClock.Reading now, int evictionMisses) {
         RouteTransaction transaction = new RouteTransaction(tables);
-        List<BrokerLiveInfo> expired = new ArrayList<>();
+        List<BrokerLiveInfo> notYetEvicted = new ArrayList<>();
         List<BrokerLiveInfo> evicted = new ArrayList<>();
         for (BrokerLiveInfo live : List.copyOf(tables.brokerLiveTable.values())) {
             int misses = live.misses() + 1;
@@ -61,7 +61,7 @@ final class BrokerRemoval {
                 BrokerLiveInfo marked =
                         live.withState(evictedNext ? BrokerState.NOT_AVAILABLE : BrokerState.SUSPECT, misses);
                 transaction.putBroker(marked);
-                expired.add(marked);
+                notYetEvicted.add(marked);
             }
         }
         transaction.removeAndRegroup(evicted);
@@ -69,7 +69,7 @@ final class BrokerRemoval {
             removeUnconfirmedQueues(tables, transaction);
         }
         return new ScanResult(
-                commit(tables, transaction, evicted, Cause.EXPIRED, Optional.empty()), List.copyOf(expired));
+                commit(tables, transaction, evicted, Cause.EXPIRED, Optional.empty()), List.copyOf(notYetEvicted));
     }
 
     static ExpiredBrokerCount countExpired(Collection<BrokerLiveInfo> brokers, PauseAwareClock.Reading now) {

@@ -256,26 +256,31 @@ final class RegisterBrokerOperation {
             // A 4.x slave adds no topics, but consumers can still read the restored topics that it has.
             cache.remove(broker);
             if (tables.topicQueueTable.restored() > 0) {
-                topics.write(transaction, Existing.CONFIRM);
+                topics.write(transaction, Existing.CONFIRM_ONLY);
             }
         } else if (!preceding.isEmpty() || !broker.hasRole()) {
-            conflicts.addAll(topics.write(transaction, Existing.KEEP));
+            conflicts.addAll(topics.write(transaction, Existing.ADD_MISSING));
             cache.markIncomplete(broker);
         } else {
-            if (deleteMissing && registration.table().mappings().isEmpty()) {
-                topics.missingTopics().forEach(entry -> transaction.removeTopic(entry.topic(), broker.brokerName()));
-            }
-            if (tables.restoredPermOverrides.remove(broker.brokerName())) {
-                // The broker may have restarted while this server was down. A restart ends a drain at the other
-                // servers, and does not change the data version.
-                TopicOperations.resetPerm(tables, transaction, broker.brokerName());
-            }
-            boolean repeated = cache.recordPart(registration, sameVersion);
-            Existing existing = repeated ? Existing.KEEP_TOPICS : sameVersion ? Existing.UPDATE : Existing.REPLACE;
-            conflicts.addAll(topics.write(transaction, existing));
-            if (topics.skipped().isPresent()) {
-                cache.markIncomplete(broker);
-            }
+            writeTopicsOfFirstMember(topics, sameVersion, deleteMissing);
+        }
+    }
+
+    /** The usual case: the broker is the master, or the slave that stands in for it. */
+    private void writeTopicsOfFirstMember(RegistrationTopicWriter topics, boolean sameVersion, boolean deleteMissing) {
+        if (deleteMissing && registration.table().mappings().isEmpty()) {
+            topics.missingTopics().forEach(entry -> transaction.removeTopic(entry.topic(), broker.brokerName()));
+        }
+        if (tables.restoredPermOverrides.remove(broker.brokerName())) {
+            // The broker may have restarted while this server was down. A restart ends a drain at the other
+            // servers, and does not change the data version.
+            TopicOperations.resetPerm(tables, transaction, broker.brokerName());
+        }
+        Existing existing = sameVersion ? Existing.UPDATE : Existing.REPLACE;
+        boolean alreadyWritten = tables.registrationCache.recordPart(registration, sameVersion);
+        conflicts.addAll(topics.write(transaction, alreadyWritten ? Existing.UPDATE_MAPPINGS : existing));
+        if (topics.skipped().isPresent()) {
+            tables.registrationCache.markIncomplete(broker);
         }
     }
 

@@ -33,11 +33,11 @@ final class RegistrationTopicWriter {
     /** Determines what a registration does with the entries that its broker already has. */
     enum Existing {
         /** Existing entries stay as they are, and no entries are added. */
-        CONFIRM,
+        CONFIRM_ONLY,
         /** Existing entries stay as they are. */
-        KEEP,
+        ADD_MISSING,
         /** Existing topics stay as they are, and mappings get the registered values. */
-        KEEP_TOPICS,
+        UPDATE_MAPPINGS,
         /** Entries get the registered values, and permission changes by operators stay. */
         UPDATE,
         /** Entries get the registered values, and permission changes by operators are discarded. */
@@ -122,7 +122,7 @@ final class RegistrationTopicWriter {
     List<RegistrationConflict> write(RouteTransaction transaction, Existing existing) {
         nearLimit = !quota.fitsIfAllIsNew(brokerName, topics);
         writeTopics(transaction, existing);
-        return existing == Existing.CONFIRM ? List.of() : writeMappings(transaction, existing);
+        return existing == Existing.CONFIRM_ONLY ? List.of() : writeMappings(transaction, existing);
     }
 
     /** Returns what {@link #write} has skipped because of a limit. */
@@ -155,7 +155,7 @@ final class RegistrationTopicWriter {
         IntStream.Builder unknown = IntStream.builder();
         for (int index = 0; index < hashes.length; index++) {
             boolean isDifferent = !compared || different.get(hashes[index] & FILTER_MASK);
-            if (isDifferent && !updateIfPresent(transaction, index, existing) && existing != Existing.CONFIRM) {
+            if (isDifferent && !updateIfPresent(transaction, index, existing) && existing != Existing.CONFIRM_ONLY) {
                 (hadRoute.test(hashes[index]) ? returning : unknown).add(index);
             }
         }
@@ -249,7 +249,7 @@ final class RegistrationTopicWriter {
                         mapping.topic(),
                         Long.toString(current.get().epoch()),
                         Long.toString(mapping.epoch())));
-            } else if ((current.isEmpty() || !(outdated || existing == Existing.KEEP))
+            } else if ((current.isEmpty() || !(outdated || existing == Existing.ADD_MISSING))
                     && admit(mapping.topic(), quota.checkMapping(mapping))) {
                 transaction.putMapping(mapping);
             }

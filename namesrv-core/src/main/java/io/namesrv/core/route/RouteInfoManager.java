@@ -242,7 +242,8 @@ public final class RouteInfoManager {
     // ---- route queries of I/O threads, which must not block
 
     /**
-     * Returns the layout of a topic after the last completed operation. Does not block. The result can be empty while a
+     * Returns the layout of a topic, its queues and mappings, after the last completed operation. Most route queries need
+     * only this, because topics with equal layouts share a cached response. Does not block. The result can be empty while a
      * write operation holds the lock, mainly for unknown topics and for the topics that the operation changes.
      *
      * <p><b>The optimistic read.</b> This method first reads without the lock, possibly during a transaction:
@@ -339,7 +340,7 @@ public final class RouteInfoManager {
     /** Returns the available members of a group with their registered ids. The cluster name is only copied. */
     public BrokerMemberGroup brokerMemberGroup(String cluster, String brokerName) {
         Optional<BrokerData> group =
-                read(() -> Optional.ofNullable(brokerAddrTable.get(brokerName))).flatMap(BrokerGroupEntry::available);
+                read(() -> Optional.ofNullable(brokerAddrTable.get(brokerName))).flatMap(BrokerGroupEntry::forBrokers);
         return new BrokerMemberGroup(
                 cluster, brokerName, group.map(BrokerData::brokerAddrs).orElseGet(Collections::emptySortedMap));
     }

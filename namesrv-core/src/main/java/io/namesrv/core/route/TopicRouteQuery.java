@@ -46,7 +46,7 @@ final class TopicRouteQuery {
             if (group == null || group.version() > layout.groupsVersion()) {
                 return Optional.empty();
             }
-            BrokerData data = (layout.forReplication() ? group.available() : group.visible()).orElse(null);
+            BrokerData data = (layout.forReplication() ? group.forBrokers() : group.forClients()).orElse(null);
             if (data == null) {
                 continue;
             }

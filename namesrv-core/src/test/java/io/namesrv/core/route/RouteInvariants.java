@@ -109,7 +109,7 @@ public final class RouteInvariants {
                     .isPresent();
             require(matchesSmallest, "flag and zone of a group differ from its member with the smallest id", group);
             require(
-                    row.visible()
+                    row.forClients()
                             .equals(tables.filterMembers(
                                     group, live -> live.state().isVisible())),
                     "visible members of a group are outdated",
