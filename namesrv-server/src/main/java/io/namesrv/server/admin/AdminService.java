@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the admin server on {@code adminPort} with all endpoints, and a second server on {@code metricsPort} with only
- * metrics, health checks and the list of name servers. Both servers are optional: brokers and clients do not depend on them.
+ * metrics, health checks and the list of name servers. Brokers and clients depend on neither server.
  */
 public final class AdminService implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AdminService.class);

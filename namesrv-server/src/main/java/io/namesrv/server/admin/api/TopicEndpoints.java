@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The endpoints for topics and their routes. */
 public final class TopicEndpoints {
@@ -112,11 +113,11 @@ public final class TopicEndpoints {
         }
         Optional<TopicKind> kind = request.choice("kind", List.of(TopicKind.values()), TopicKind::label);
         List<TopicListItem> matching = matching(request, copy.topics());
+        Map<TopicKind, Integer> counts = matching.stream()
+                .collect(Collectors.groupingBy(TopicListItem::kind, Collectors.summingInt(topic -> 1)));
         Map<String, Integer> kinds = new LinkedHashMap<>();
         for (TopicKind topicKind : TopicKind.values()) {
-            long count =
-                    matching.stream().filter(topic -> topic.kind() == topicKind).count();
-            kinds.put(topicKind.label(), (int) count);
+            kinds.put(topicKind.label(), counts.getOrDefault(topicKind, 0));
         }
         List<TopicListItem> selected = kind.isEmpty()
                 ? matching

@@ -1,6 +1,7 @@
 package io.namesrv.server.admin.api;
 
 import io.namesrv.core.data.TopicKind;
+import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicState;
 import java.util.Comparator;
 import java.util.Locale;
@@ -22,6 +23,11 @@ record TopicListItem(TopicState state, String lowerName, TopicKind kind) {
     }
 
     boolean isOn(String brokerName) {
-        return state.queues().stream().anyMatch(queue -> queue.brokerName().equals(brokerName));
+        for (TopicQueueEntry queue : state.queues()) {
+            if (queue.brokerName().equals(brokerName)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

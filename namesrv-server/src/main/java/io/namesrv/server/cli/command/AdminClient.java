@@ -178,8 +178,8 @@ final class AdminClient {
 
     /** Converts a connection or read error to an exception with a message for the user and an exit code. */
     private CliException toCliException(IOException failure) {
-        if (failure
-                instanceof ConnectException) { // HttpURLConnection reconnects once if the server closes the connection
+        // HttpURLConnection connects again if the server closes the connection without a response.
+        if (failure instanceof ConnectException) {
 
             return new CliException(ExitCode.UNREACHABLE, unreachableMessage(failure));
         }

@@ -31,8 +31,8 @@ public final class DrainResultPrinter {
 
     private static final String DRAIN_NOTE =
             "Note: At Apache's name servers, and at this project's without permWipeSticky, the broker becomes"
-                    + " writable again when it registers a new or changed topic, and when it registers after a restart or"
-                    + " a lost connection. If that happens, repeat the command.";
+                    + " writable again when it registers a new or changed topic, and when it registers after a restart"
+                    + " or a lost connection. If that happens, repeat the command.";
     private static final String UNDO_NOTE =
             "Note: Apache's name servers make all topics of a broker readable and writable (permission 6), even"
                     + " read-only topics. Restart the broker to correct this if one of these servers is Apache's: ";

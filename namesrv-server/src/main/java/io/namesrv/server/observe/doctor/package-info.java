@@ -1,6 +1,6 @@
 /**
  * The standing checks, which find risks in the cluster before they cause a failure. Each check implements {@code
- * StandingCheck}. {@link io.namesrv.server.observe.doctor.Inspector} runs the checks and impact analyses on its own thread.
+ * StandingCheck}. {@code Inspector} runs the checks and impact analyses on its own thread.
  */
 @NullMarked
 package io.namesrv.server.observe.doctor;
