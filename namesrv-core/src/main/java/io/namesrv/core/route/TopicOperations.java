@@ -58,7 +58,7 @@ final class TopicOperations {
         return entries.size();
     }
 
-    /** See {@link RouteInfoManager#setStickyDrainsPerm}. The set must be immutable. */
+    /** See {@link RouteInfoManager#withholdWritePerm}. The set must be immutable. */
     static RouteChange setStickyDrains(RouteTables tables, Set<String> brokerNames) {
         RouteTransaction transaction = new RouteTransaction(tables);
         SortedSet<String> ended = new TreeSet<>(tables.stickyDrains);

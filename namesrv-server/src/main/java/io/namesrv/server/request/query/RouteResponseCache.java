@@ -41,10 +41,15 @@ public final class RouteResponseCache implements FastPathHandler {
         ascii(QueryFields.ROUTE_VERSION), ascii(RouteWatchRequest.FIELD), ascii("__ZONE_MODE")
     };
 
-    /** A route with more broker groups would occupy the I/O thread for too long. */
+    /** A route with more broker groups or addresses, about 64 KiB, would occupy the I/O thread for too long. */
     private static final int FAST_PATH_GROUPS_MAX = 256;
 
-    private static final Object TOPIC_LIST_KEY = new Object();
+    private static final int FAST_PATH_ADDRESSES_MAX = 1024;
+
+    private static final int TOPIC_LIST_BYTES_MAX = 16 << 20;
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
+    private record TopicList(long version, byte[] body) {}
 
     private record ClusterInfoKey(int viewId, Dialect dialect) {}
 
@@ -53,6 +58,9 @@ public final class RouteResponseCache implements FastPathHandler {
     private final RouteQueryService queryService;
     private final AddressViews views;
     private final VersionedCache<Object, PreparedResponse> responses;
+
+    /** Has its own place, because it can be larger than an entry of the cache, and would displace many routes. */
+    private @Nullable TopicList topicList;
 
     /**
      * Creates an empty cache.
@@ -150,6 +158,7 @@ public final class RouteResponseCache implements FastPathHandler {
         if (stored == null
                 || route == null
                 || !route.filterServerTable().isEmpty()
+                || addressCount(route) > FAST_PATH_ADDRESSES_MAX
                 || !view.showsAnyBroker(route, stored.actingMasterIds())) {
             return null;
         }
@@ -161,6 +170,12 @@ public final class RouteResponseCache implements FastPathHandler {
                 PreparedResponse.success(body),
                 key.retainedBytes() + body.length);
         return PreparedResponse.uncached(body);
+    }
+
+    private static int addressCount(TopicRouteData route) {
+        return route.brokerDatas().stream()
+                .mapToInt(group -> group.brokerAddrs().size())
+                .sum();
     }
 
     // ---- on an executor
@@ -178,19 +193,24 @@ public final class RouteResponseCache implements FastPathHandler {
 
     /** Returns the body of the cluster information (106). */
     byte[] clusterInfo(AddressView view, Dialect dialect) {
+        // The version is read before the tables, so the body is never older than its version.
         return getOrEncode(
                 new ClusterInfoKey(view.id(), dialect),
+                0,
+                epoch.current(),
+                routes.publishedVersion(),
                 () -> ResponseBodyEncoder.clusterInfo(view.apply(routes.clusterInfo()), dialect));
     }
 
-    /** Returns the body of the list of all topics (206). The caller must not modify it. */
-    public byte[] allTopicList() {
-        return getOrEncode(TOPIC_LIST_KEY, () -> ResponseBodyEncoder.topicList(routes.allTopicList()));
-    }
-
-    /** Caches a body until the next change of the tables. The version is read first, so the body is never older. */
-    private byte[] getOrEncode(Object key, Supplier<byte[]> encoder) {
-        return getOrEncode(key, 0, epoch.current(), routes.publishedVersion(), encoder);
+    /** Returns the body of the list of all topics (206), encoded once per version. The caller must not modify it. */
+    public synchronized byte[] allTopicList() {
+        long version = routes.publishedVersion();
+        if (topicList != null && topicList.version() == version) {
+            return topicList.body();
+        }
+        byte[] body = ResponseBodyEncoder.topicList(routes.allTopicList());
+        topicList = body.length <= TOPIC_LIST_BYTES_MAX ? new TopicList(version, body) : null;
+        return body;
     }
 
     private byte[] getOrEncode(Object key, long keyBytes, String bodyEpoch, long version, Supplier<byte[]> encoder) {

@@ -362,6 +362,41 @@ class RouteResponseCacheTest {
     }
 
     @Test
+    void topic_list_that_is_larger_than_the_cache_is_encoded_once() {
+        register(
+                1,
+                4,
+                IntStream.range(0, 10_000)
+                        .mapToObj(topic -> "t".repeat(120) + topic)
+                        .toList());
+
+        assertThat(cache.allTopicList()).hasSizeGreaterThan((int) BYTES_MAX).isSameAs(cache.allTopicList());
+    }
+
+    @Test
+    void route_with_many_addresses_is_left_to_the_processor() {
+        TopicTable table = new TopicTable(
+                new DataVersion(0, 0, 1), 3, List.of(new TopicConfig("t1", 4, 4, 6, 0)), Set.of(), List.of());
+        for (int member = 0; member < 1025; member++) {
+            Registration.Broker broker = new Registration.Broker(
+                    "c1",
+                    "b" + member % 5,
+                    member / 5,
+                    "10.0.0.1:" + (member + 1),
+                    "",
+                    ActingMasterSupport.UNSPECIFIED,
+                    "",
+                    120_000);
+            routes.registerBroker(new Registration(broker, table, FilterServers.NONE), PEER, false);
+            if (member == 1023) {
+                assertThat(find("t1")).isNotNull();
+            }
+        }
+
+        assertThat(find("t1")).isNull();
+    }
+
+    @Test
     void large_route_is_left_to_the_processor_and_then_cached() {
         IntStream.range(0, 400).forEach(broker -> register(broker, 4, List.of("t1")));
 
