@@ -45,6 +45,9 @@
     <skipInterop>${skipITs}</skipInterop>
     <!-- -Pfull -DskipFastTests runs only the tests that a build without the profile omits. -->
     <skipFastTests>${skipTests}</skipFastTests>
+    <!-- The tests are short and often wait. Without the optimizing compiler, they need half of the CPU time. -->
+    <test.forks>3</test.forks>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
     <javac.lint>all,-processing,-serial</javac.lint>
     <nullaway.scope>OnlyNullMarked=true</nullaway.scope>
     <!-- If false, the fuzz tests only replay the inputs in src/test/resources, which takes seconds. The profile fuzz
@@ -263,7 +266,8 @@
           <version>${surefire.version}</version>
           <configuration>
             <!-- Mockito loads its agent at runtime. Without this option, JDK 21 and later print a warning. -->
-            <argLine>@{argLine} -XX:+EnableDynamicAgentLoading</argLine>
+            <argLine>-XX:+EnableDynamicAgentLoading ${test.jvm} @{argLine}</argLine>
+            <forkCount>${test.forks}</forkCount>
             <skipTests>${skipFastTests}</skipTests>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
@@ -516,8 +520,13 @@
       </build>
     </profile>
     <!-- Adds only the system tests. -->
-<profile><id>system</id><modules><module>namesrv-server/system-tests</module></modules></profile>
-<!-- -Dit.test=NAME runs only the selected system tests. -->
+    <profile>
+      <id>system</id>
+      <modules>
+        <module>namesrv-server/system-tests</module>
+      </modules>
+    </profile>
+    <!-- -Dit.test=NAME runs only the selected system tests. -->
     <profile>
       <id>selected-system-tests</id>
       <activation>
@@ -590,6 +599,8 @@
       <id>fuzz</id>
       <properties>
         <fuzz>true</fuzz>
+        <test.forks>1</test.forks>
+        <test.jvm></test.jvm>
 
         <!-- Jazzer applies JUnit's timeout to each input. JUnit must ignore it, or it would limit the whole run. -->
         <argLine>-Xmx1g -Djunit.jupiter.execution.timeout.default=60s -Djunit.jupiter.execution.timeout.mode=disabled</argLine>

@@ -40,8 +40,43 @@
     </dependency>
   </dependencies>
 
-<build><plugins>
-<!-- Programs that use the client must not receive the libraries of the server. -->
-<plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><executions><execution><id>few-dependencies</id><goals><goal>enforce</goal></goals><configuration><rules><bannedDependencies>
-<excludes><exclude>*:*:*:*:compile</exclude><exclude>*:*:*:*:runtime</exclude></excludes>
-<includes><include>io.namesrv</include><include>org.slf4j:slf4j-api</include><include>io.netty:netty-buffer</include><include>io.netty:netty-codec-base</include><include>io.netty:netty-common</include><include>io.netty:netty-handler</include><include>io.netty:netty-resolver</include><include>io.netty:netty-transport</include><include>io.netty:netty-transport-classes-epoll</include><include>io.netty:netty-transport-native-unix-common</include></includes></bannedDependencies></rules></configuration></execution></executions></plugin></plugins></build></project>
+  <build>
+    <plugins>
+      <!-- Programs that use the client must not receive the libraries of the server. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>few-dependencies</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <excludes>
+                    <exclude>*:*:*:*:compile</exclude>
+                    <exclude>*:*:*:*:runtime</exclude>
+                  </excludes>
+                  <includes>
+                    <include>io.namesrv</include>
+                    <include>org.slf4j:slf4j-api</include>
+                    <include>io.netty:netty-buffer</include>
+                    <include>io.netty:netty-codec-base</include>
+                    <include>io.netty:netty-common</include>
+                    <include>io.netty:netty-handler</include>
+                    <include>io.netty:netty-resolver</include>
+                    <include>io.netty:netty-transport</include>
+                    <include>io.netty:netty-transport-classes-epoll</include>
+                    <include>io.netty:netty-transport-native-unix-common</include>
+                  </includes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -150,10 +150,7 @@
 
               <properties>
                 <!-- The tests of several RocketMQ versions run in parallel, because they mostly wait for processes. -->
-                <configurationParameters>junit.jupiter.execution.parallel.enabled = true
-                  junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
-                  junit.jupiter.execution.parallel.config.strategy = fixed
-                  junit.jupiter.execution.parallel.config.fixed.parallelism = ${interopParallelism}</configurationParameters>
+                <configurationParameters>junit.jupiter.execution.parallel.config.fixed.parallelism = ${interopParallelism}</configurationParameters>
               </properties>
               <skipITs>${skipInterop}</skipITs>
             </configuration>
