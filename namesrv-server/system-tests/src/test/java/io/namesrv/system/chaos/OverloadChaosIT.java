@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests more route queries than the server can process. Heartbeats must succeed during the overload, and the response
- * time must recover after it.
+ * Tests more route queries than the server can process. Heartbeats must succeed during the overload, and queries after
+ * it. Only the long test checks response times, because it runs on an idle machine.
  */
 final class OverloadChaosIT {
     private static final Load STEADY = new Load(6, 2, 100, EnumSet.of(Action.UNREGISTER));
@@ -44,16 +44,29 @@ final class OverloadChaosIT {
 
     @Test
     void server_survives_a_short_flood_of_queries() throws Exception {
-        flood(Duration.ofSeconds(5));
+        flood(
+                Duration.ofSeconds(5),
+                (peer, normalLatency, floodLatency) ->
+                        await().until(() -> peer.request(ROUTE).code() == 0));
     }
 
     @Test
     @Tag("chaos")
     void server_survives_a_minute_of_flooding() throws Exception {
-        flood(Duration.ofSeconds(60));
+        flood(Duration.ofSeconds(60), (peer, normalLatency, floodLatency) -> {
+            assertThat(floodLatency).as("the queries overload the server").isGreaterThan(Duration.ofMillis(20));
+            Duration recovered = normalLatency.multipliedBy(3).plusMillis(5);
+            await().atMost(Duration.ofSeconds(5))
+                    .until(() -> ninetiethPercentile(peer, 200).compareTo(recovered) < 0);
+        });
     }
 
-    private void flood(Duration time) throws Exception {
+    @FunctionalInterface
+    private interface AfterFlood {
+        void check(DaemonConnection peer, Duration normalLatency, Duration floodLatency);
+    }
+
+    private void flood(Duration time, AfterFlood afterFlood) throws Exception {
         Scripts scripts = new Scripts(home).with("JAVA_OPT", "-Duser.home=" + home);
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv");
                 DaemonConnection honest = new DaemonConnection(daemon.awaitStarted())) {
@@ -87,11 +100,7 @@ final class OverloadChaosIT {
                         "90th percentile %s before the flood, %s in it; %d changes, %d responses, %d rejected queries%n",
                         normalLatency, floodLatency, history.changes(), history.responses(), traffic.rejectedQueries());
             }
-            assertThat(floodLatency).as("the queries overload the server").isGreaterThan(Duration.ofMillis(20));
-
-            Duration recovered = normalLatency.multipliedBy(3).plusMillis(5);
-            await().atMost(Duration.ofSeconds(5))
-                    .until(() -> ninetiethPercentile(honest, 200).compareTo(recovered) < 0);
+            afterFlood.check(honest, normalLatency, floodLatency);
         }
     }
 
