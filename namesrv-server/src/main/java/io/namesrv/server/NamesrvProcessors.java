@@ -30,6 +30,7 @@ import io.namesrv.server.request.registration.RegistrationBodyParser;
 import io.namesrv.server.request.registration.RegistrationDecoder;
 import io.namesrv.server.request.registration.RegistrationProcessor;
 import io.namesrv.server.request.registration.RegistrationResponder;
+import java.time.Clock;
 
 /** Creates the request processors and assigns them to the request codes. */
 final class NamesrvProcessors {
@@ -172,6 +173,7 @@ final class NamesrvProcessors {
                 state.kvConfig(),
                 rules,
                 context.eventLog(),
+                Clock.systemUTC(),
                 state.dataFileLock().whyReadOnly());
         var writePerm = new WritePermProcessor(
                 state.routes(), sticky, context.dynamicConfig(), routeModule.changePublisher(), access);

@@ -17,8 +17,8 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.protocol.NameValidator;
+import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -38,6 +38,7 @@ public final class StickyDrains {
     private final KVConfigManager kvConfig;
     private final NameValidator validator;
     private final EventLog eventLog;
+    private final Clock clock;
     private final Optional<String> readOnlyReason;
 
     /**
@@ -51,11 +52,13 @@ public final class StickyDrains {
             KVConfigManager kvConfig,
             NameValidator validator,
             EventLog eventLog,
+            Clock clock,
             Optional<String> readOnlyReason) {
         this.routes = routes;
         this.kvConfig = kvConfig;
         this.validator = validator;
         this.eventLog = eventLog;
+        this.clock = clock;
         this.readOnlyReason = readOnlyReason;
     }
 
@@ -70,7 +73,7 @@ public final class StickyDrains {
                     ResponseCode.SYSTEM_ERROR, "the custom field <brokerName> " + violation.get());
         }
         requireWritable();
-        String mark = "by=" + peer + " at=" + Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        String mark = "by=" + peer + " at=" + clock.instant().truncatedTo(ChronoUnit.SECONDS);
         return kvConfig.putKVConfig(NAMESPACE_WRITE_PERM_WIPED, brokerName, mark)
                 .handle((change, failure) -> respond(true, brokerName, change, failure, peer));
     }
