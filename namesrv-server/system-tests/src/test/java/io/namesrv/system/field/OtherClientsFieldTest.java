@@ -12,6 +12,7 @@ import io.namesrv.system.peers.Processes;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -45,8 +46,23 @@ final class OtherClientsFieldTest {
                 namesrv -> ApachePeers.spring(directory).run("spring", "SpringClient", namesrv, Clusters.TOPIC, "100"));
     }
 
+    @Test
+    void documented_spring_bean_watches_every_kind_of_client(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws Exception {
+        assertThat(run(
+                        NamesrvUnderTest.OURS,
+                        directory,
+                        namesrv -> ApachePeers.springWithRouteWatch(directory)
+                                .run("spring", "SpringWatchClient", namesrv, Clusters.TOPIC)))
+                .contains("watched: [consumer, ext_consumer, ext_producer, listener, producer]");
+    }
+
     private static void assertAllMessagesArrive(NamesrvUnderTest server, Path directory, Client client)
             throws Exception {
+        assertThat(run(server, directory, client)).contains("sent 100 of 100", "received 100 of 100");
+    }
+
+    private static String run(NamesrvUnderTest server, Path directory, Client client) throws Exception {
         BrokerSetup a = Clusters.master("field-a");
         try (Processes processes = new Processes()) {
             NamesrvProcess namesrv = processes.add(server.start(directory, Map.of()));
@@ -55,9 +71,10 @@ final class OtherClientsFieldTest {
             Clusters.awaitRegistered(namesrv, a);
             Clusters.createTopic(peers, a);
 
-            assertThat(client.sendAndReceive(namesrv.address())).contains("sent 100 of 100", "received 100 of 100");
+            String output = client.sendAndReceive(namesrv.address());
 
             server.stop(namesrv);
+            return output;
         }
     }
 }

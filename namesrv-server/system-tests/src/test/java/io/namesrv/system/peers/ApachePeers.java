@@ -86,6 +86,11 @@ public final class ApachePeers {
         return new ApachePeers(PeerJars.springClassPath(), directory, "", List.of());
     }
 
+    /** Returns Spring Boot with the route watch. */
+    public static ApachePeers springWithRouteWatch(Path directory) throws IOException, InterruptedException {
+        return new ApachePeers(PeerJars.springWatchClassPath(directory), directory, "", List.of());
+    }
+
     /** Returns a copy that passes these additional JVM options to every program. */
     public ApachePeers withJvmOptions(String... jvmOptions) {
         List<String> all = new ArrayList<>(commonOptions);

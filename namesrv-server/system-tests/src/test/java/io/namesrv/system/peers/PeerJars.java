@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -41,8 +42,8 @@ final class PeerJars {
                 version, "all", "pom.xml", List.of(profiles), List.of("PeerClient.java", "TrafficClient.java"));
     }
 
-    /** Returns the class path of a release with the route watch. Like its jar, the watch is compiled against 5.3.3. */
-    static synchronized String routeWatchClassPath(String version) throws IOException, InterruptedException {
+    /** Returns the classes of the route watch. Like its jar, the watch is compiled against 5.3.3. */
+    private static synchronized Path routeWatchClasses() throws IOException, InterruptedException {
         if (!routeWatchCompiled) {
             Path sources = BuildPaths.home().resolve("namesrv-server/route-watch/src/main/java/io/namesrv/watch");
             try (Stream<Path> files = Files.list(sources)) {
@@ -53,8 +54,12 @@ final class PeerJars {
             }
             routeWatchCompiled = true;
         }
-        String jars =
-                classPath(version) + File.pathSeparator + BuildPaths.peerCache().resolve("route-watch");
+        return BuildPaths.peerCache().resolve("route-watch");
+    }
+
+    /** Returns the class path of a release with the route watch. */
+    static synchronized String routeWatchClassPath(String version) throws IOException, InterruptedException {
+        String jars = classPath(version) + File.pathSeparator + routeWatchClasses();
         return jars
                 + File.pathSeparator
                 + compileClients(
@@ -71,6 +76,21 @@ final class PeerJars {
     /** Returns the class path of the client inside Spring Boot. */
     static String springClassPath() throws IOException, InterruptedException {
         return classPath("spring", "client", "spring.xml", List.of(), List.of("SpringClient.java"));
+    }
+
+    /** Returns the class path of a Spring Boot application that contains the bean of {@code docs/route-watch.md}. */
+    static String springWatchClassPath(Path directory) throws IOException, InterruptedException {
+        String bean = Files.readString(BuildPaths.home().resolve("docs/route-watch.md"))
+                .replaceFirst("(?s).*```java\n(@Bean.*?)```.*", "$1");
+        String name = "SpringWatchClient.java";
+        Path source = Files.writeString(
+                directory.resolve(name),
+                Files.readString(BuildPaths.peerSources().resolve(name))
+                        .replaceFirst("// The test inserts .*", Matcher.quoteReplacement(bean)));
+        String jars = springClassPath() + File.pathSeparator + routeWatchClasses();
+        return jars
+                + File.pathSeparator
+                + compileClients(List.of(source.toString()), jars, directory.resolve("classes"));
     }
 
     /**
