@@ -45,14 +45,14 @@ final class ArchitectureTest {
 
     /** The packages below {@link #SERVER}, from top to bottom. A layer uses only itself and the layers below it. */
     private static final List<List<String>> LAYERS = List.of(
-            List.of("", "cli", "preflight"),
+            List.of("", "cli", "preflight", "bench"),
             List.of("admin"),
             List.of("observe"),
             List.of("cluster"),
             List.of("request"),
             List.of("route"),
             List.of("protocol", "config", "event", "file", "json", "logging", "process"),
-            List.of("client", "bench"));
+            List.of("client"));
 
     @ArchTest
     static final ArchRule every_package_belongs_to_a_layer = classes()

@@ -1,15 +1,92 @@
 package io.namesrv.remoting.netty;
 
+import io.namesrv.remoting.UserText;
+import io.namesrv.remoting.protocol.UntrustedText;
 import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * Parses addresses of the form {@code host:port}, which brokers use in registrations. An IPv6 address may be enclosed
+ * Parses and compares addresses of the form {@code host:port}, which brokers register and people type. An IPv6 address may be enclosed
  * in brackets.
  */
 public final class HostPort {
+    private static final Pattern HOST_NAME = Pattern.compile("(?=.{1,254}$)(?:\\w[\\w-]*+\\.?)++");
+    private static final Pattern NUMERIC_HOST = Pattern.compile("[0-9.]+");
+
     private HostPort() {}
+
+    /**
+     * Reads an address that a person typed ({@link UserText#ascii}), and returns it as {@code host:port}. Stricter than
+     * {@link #parse}: the host must be an IP address or a host name.
+     *
+     * @throws IllegalArgumentException if the address is invalid; the message quotes it and names the cause
+     */
+    public static String read(String text) {
+        String address = UserText.ascii(text);
+        Optional<String> host = parse(address).map(InetSocketAddress::getHostString);
+        if (host.filter(HostPort::isHost).isPresent()) {
+            return address;
+        }
+        String cause;
+        if (host.isPresent()) {
+            cause = "invalid host in ";
+        } else if (parse(withDefaultPort(address, 1)).isPresent() || address.endsWith(":")) {
+            cause = "address without a port: ";
+        } else {
+            cause = "invalid address: ";
+        }
+        throw new IllegalArgumentException(cause + UntrustedText.sanitizeForLog(address)
+                + " (expected: HOST:PORT or [IPV6]:PORT, with a port of 1..65535)");
+    }
+
+    /**
+     * Reads a list of addresses that a person typed. Of addresses with the same {@linkplain #canonical value}, only the
+     * first remains.
+     *
+     * @throws IllegalArgumentException if an address is {@linkplain #read invalid}
+     */
+    public static List<String> readList(String list) {
+        Map<String, String> addresses = new LinkedHashMap<>();
+        for (String text : UserText.splitWords(list)) {
+            String address = read(text);
+            addresses.putIfAbsent(canonical(address), address);
+        }
+        return List.copyOf(addresses.values());
+    }
+
+    /** Returns whether the text is an IP address or has the form of a host name. Never resolves the name. */
+    public static boolean isHost(String host) {
+        return NetUtil.isValidIpV4Address(host)
+                || NetUtil.isValidIpV6Address(host)
+                || (HOST_NAME.matcher(host).matches()
+                        && !NUMERIC_HOST.matcher(host).matches());
+    }
+
+    /**
+     * Returns the form in which addresses are compared: a {@linkplain #canonicalHost canonical host} and the port. Returns
+     * any other text unchanged.
+     */
+    public static String canonical(String address) {
+        return parse(address)
+                .map(parsed -> NetUtil.toSocketAddressString(canonicalHost(parsed.getHostString()), parsed.getPort()))
+                .orElse(address);
+    }
+
+    /**
+     * Returns the shortest form of an IP address, without brackets and without a zone such as {@code %eth0}, or a host
+     * name in lower case.
+     */
+    public static String canonicalHost(String host) {
+        InetAddress address = NetUtil.createInetAddressFromIpAddressString(host.replaceFirst("%[^\\]]*", ""));
+        return address != null ? NetUtil.toAddressString(address) : host.toLowerCase(Locale.ROOT);
+    }
 
     /** Returns the address without resolving host names; empty if the text is invalid. */
     public static Optional<InetSocketAddress> parse(String text) {

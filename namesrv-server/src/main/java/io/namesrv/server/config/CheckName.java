@@ -1,8 +1,11 @@
 package io.namesrv.server.config;
 
+import io.namesrv.remoting.UserText;
+import io.namesrv.remoting.protocol.UntrustedText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The names of the standing checks. Settings, metrics and the HTTP API contain them, so they must not change. */
@@ -19,16 +22,48 @@ public enum CheckName {
     LIMIT_NEARLY_REACHED;
 
     /** The type of a list with entries of the form {@code CHECK} or {@code CHECK:OBJECT}. */
-    static final ValueType<List<String>> SILENCES = ValueType.knownNames(
+    static final ValueType<List<String>> SILENCES = new ValueType<>(
+            "string",
             "CHECK or CHECK:OBJECT, with a check that mqnamesrv doctor lists",
-            entry -> Optional.of(entry).filter(CheckName::isSilence));
+            text -> Optional.of(normalizeSilences(text)),
+            UserText::split);
+
+    private static final int OBJECT_MAX = 1024;
 
     /** Returns the name in lower case, as operators see it. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    private static boolean isSilence(String entry) {
-        return Stream.of(values()).anyMatch(check -> entry.matches(check.label() + "(:.{1,1024})?"));
+    private static String normalizeSilences(String text) {
+        // An object can contain blanks, so a blank separates entries only before the name of a check.
+        String entries = text.replaceAll("\\h*+[:\uFF1A]\\h*+", ":")
+                .replaceAll("(?i)\\h(?=(?:" + String.join("|", labels()) + ")\\b)", ",");
+        return UserText.split(entries).stream().map(CheckName::normalizeSilence).collect(Collectors.joining(","));
+    }
+
+    private static String normalizeSilence(String entry) {
+        String[] parts = entry.split(":", 2);
+        String check = UserText.ascii(parts[0]).toLowerCase(Locale.ROOT).replace('-', '_');
+        if (!labels().contains(check)) {
+            throw new IllegalArgumentException("unknown check " + UntrustedText.sanitizeForLog(parts[0])
+                    + SpellingSuggestion.among(labels(), check)
+                            .map(known -> " (did you mean " + known + "?)")
+                            .orElse(" (expected: CHECK or CHECK:OBJECT, with one of " + String.join(", ", labels())
+                                    + ")"));
+        }
+        if (parts.length == 1) {
+            return check;
+        }
+        String object = UserText.strip(parts[1]);
+        if (object.isEmpty() || object.length() > OBJECT_MAX) {
+            throw new IllegalArgumentException(
+                    "the object after " + check + ": must have 1.." + OBJECT_MAX + " characters");
+        }
+        return check + ":" + object;
+    }
+
+    private static List<String> labels() {
+        return Stream.of(values()).map(CheckName::label).toList();
     }
 }

@@ -126,6 +126,8 @@ public final class ConfigKey<T> {
             value = type.normalizer().apply(type.isPath() ? pathResolver.resolve(cleaned) : cleaned);
         } catch (ConfigException e) {
             throw new ConfigException(describe(text) + " (" + e.getMessage() + ")", e);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(describe(text) + ": " + e.getMessage(), e);
         }
         if (value.isEmpty()) {
             String hint = text.indexOf('#') < 0 ? "" : "; a comment needs a line of its own";

@@ -10,6 +10,7 @@ import static io.namesrv.server.config.ConfigSection.REQUESTS;
 import static io.namesrv.server.config.ConfigSection.ROUTES;
 import static io.namesrv.server.config.ConfigSection.SNAPSHOT;
 import static io.namesrv.server.config.ValueType.BOOL;
+import static io.namesrv.server.config.ValueType.HOST;
 import static io.namesrv.server.config.ValueType.NETS;
 import static io.namesrv.server.config.ValueType.NON_NEGATIVE;
 import static io.namesrv.server.config.ValueType.OPTIONAL_PATH;
@@ -31,6 +32,7 @@ import io.namesrv.core.data.BrokerIdentityPolicy;
 import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.CidrSet;
+import io.namesrv.remoting.UserText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,7 +68,10 @@ public final class ConfigKeys {
             .doc("File that stores the settings changed at run time. If the server is started with -c "
                     + "FILE, the default is that file.");
     public static final ConfigKey<Set<String>> CONFIG_BLACK_LIST = key(
-                    FILES, "configBlackList", names(";"), "configBlackList;configStorePath;kvConfigPath")
+                    FILES,
+                    "configBlackList",
+                    names(";", UserText::splitWords),
+                    "configBlackList;configStorePath;kvConfigPath")
             .doc("Settings that cannot be changed at run time, separated by ';'. rocketmqHome and the "
                     + "three settings in the default value are always protected, even if you remove them from "
                     + "this list.");
@@ -197,7 +202,7 @@ public final class ConfigKeys {
             .doc("Maximum time in seconds for loading from bootstrapPeers. 0: nothing is loaded from other name "
                     + "servers, and readiness does not depend on them.");
     public static final ConfigKey<Set<String>> BOOTSTRAP_NAMESPACES = key(
-                    SNAPSHOT, "bootstrapNamespaces", names(","), "")
+                    SNAPSHOT, "bootstrapNamespaces", names(",", UserText::split), "")
             .doc("Namespaces of key/value settings to load from Apache's name servers in addition to "
                     + "ORDER_TOPIC_CONFIG, separated by commas. This project's servers provide all their namespaces.");
 
@@ -233,7 +238,7 @@ public final class ConfigKeys {
                     + "response, it is logged as slow. 0: no request is logged as slow.");
 
     // Network
-    public static final ConfigKey<String> BIND_ADDRESS = key(NETWORK, "bindAddress", TEXT, "0.0.0.0")
+    public static final ConfigKey<String> BIND_ADDRESS = key(NETWORK, "bindAddress", HOST, "0.0.0.0")
             .doc("IP address on which the server accepts connections of brokers and clients.");
     public static final ConfigKey<Integer> LISTEN_PORT = key(NETWORK, "listenPort", PORT, 9876)
             .doc("TCP port for brokers and clients. 0: the system chooses a free port.");
@@ -312,9 +317,9 @@ public final class ConfigKeys {
     public static final ConfigKey<Integer> ADMIN_PORT = key(ADMIN, "adminPort", PORT, 19876)
             .doc("HTTP port of the admin server, which provides the console, the API and metrics, and "
                     + "which commands such as mqnamesrv status use. 0: no admin server. If you set the port and "
-                    + "it is in use, the startup fails. If the default port is in use, the name server starts "
+                    + "it is in use, the startup fails. If the default port is in use, also by listenPort or metricsPort, the name server starts "
                     + "without the admin server.");
-    public static final ConfigKey<String> ADMIN_BIND_ADDRESS = key(ADMIN, "adminBindAddress", TEXT, "127.0.0.1")
+    public static final ConfigKey<String> ADMIN_BIND_ADDRESS = key(ADMIN, "adminBindAddress", HOST, "127.0.0.1")
             .doc("IP address of the admin server. An address other than loopback requires an adminToken.");
     public static final ConfigKey<String> ADMIN_TOKEN = key(ADMIN, "adminToken", TEXT, "")
             .secret()
@@ -326,7 +331,10 @@ public final class ConfigKeys {
     public static final ConfigKey<Boolean> ADMIN_WRITE_ENABLE = key(ADMIN, "adminWriteEnable", BOOL, false)
             .doc("If true, requests to the admin server that contain the adminToken can also make changes.");
     public static final ConfigKey<Set<String>> ADMIN_HOSTS = key(
-                    ADMIN, "adminHosts", names(","), "localhost,127.0.0.1,[::1]")
+                    ADMIN,
+                    "adminHosts",
+                    names(",", text -> UserText.splitWords(UserText.ascii(text))),
+                    "localhost,127.0.0.1,[::1]")
             .doc("Host names that requests to the admin server can contain in the Host header, separated "
                     + "by commas. adminBindAddress is always allowed.");
     public static final ConfigKey<Integer> ADMIN_CONNECTIONS_MAX = key(
@@ -361,7 +369,7 @@ public final class ConfigKeys {
             .doc("Additional HTTP port for monitoring systems and probes. This port serves only /metrics, "
                     + "/livez, /readyz, /healthz and /rocketmq/nsaddr. 0: no additional port.");
     public static final ConfigKey<String> METRICS_BIND_ADDRESS =
-            key(ADMIN, "metricsBindAddress", TEXT, "127.0.0.1").doc("IP address of metricsPort.");
+            key(ADMIN, "metricsBindAddress", HOST, "127.0.0.1").doc("IP address of metricsPort.");
     public static final ConfigKey<Boolean> METRICS_PER_BROKER = key(ADMIN, "metricsPerBroker", BOOL, false)
             .doc("If true, the metrics contain the time since the last heartbeat of each broker, for up to "
                     + "1,000 brokers.");

@@ -99,15 +99,20 @@ public final class ConfigLoader {
         PropertiesFile content = file.isPresent() ? PropertiesFile.read(file.get()) : PropertiesFile.EMPTY;
         ConfigSource source = file.map(ConfigSource::file).orElse(ConfigSource.DEFAULT);
         files.putAll(content.entries(), source, key -> true);
-        commandLineFile.ifPresent(path ->
-                files.put(ConfigKeys.CONFIG_STORE_PATH, path.toString(), new ConfigSource(Kind.COMMAND_LINE, "-c")));
         pathVariables.setRocketmqHome(parse(ConfigKeys.ROCKETMQ_HOME).text());
+        if (commandLineFile.isPresent() && !namesStore(commandLineFile.get())) {
+            files.put(
+                    ConfigKeys.CONFIG_STORE_PATH,
+                    commandLineFile.get().toString(),
+                    new ConfigSource(Kind.COMMAND_LINE, "-c"));
+        }
+
         Path savedFile = parse(ConfigKeys.CONFIG_STORE_PATH).value();
         if (file.isEmpty() || !isSame(savedFile, file.get())) {
             readSavedChanges(savedFile, repairs);
         }
         deriveThreads();
-
+        yieldAdminPort();
         new EntryChecker(source, problems).check(content.entries());
         ConfigChecks.checkOverridden(variables, files, problems);
         UnknownKeys.reportVariables(systemProperties, environment, problems);
@@ -158,6 +163,50 @@ public final class ConfigLoader {
         String home = parse(ConfigKeys.ROCKETMQ_HOME).text();
         Path file = Path.of(home, DEFAULT_FILE);
         return !home.isBlank() && Files.exists(file) ? Optional.of(file) : Optional.empty();
+    }
+
+    /**
+     * Returns whether the file of {@code -c} names another file for the run-time changes. Apache's NameServer and
+     * {@code mqnamesrv -p} write {@code configStorePath} into every file. Their value is the default, or the original of
+     * a copied file. Such a value is ignored with a warning, because the other file would override this one.
+     */
+    private boolean namesStore(Path file) throws ConfigException {
+        ConfigKey<Path> key = ConfigKeys.CONFIG_STORE_PATH;
+        if (!files.contains(key) || variables.contains(key)) {
+            return false;
+        }
+        Path store = files.get(key);
+        if (isSame(store, file)) {
+            return false;
+        }
+        String reason;
+        if (store.equals(Path.of(pathVariables.resolve(key.defaultText()))) && Files.isWritable(file)) {
+            reason = "it is the default";
+        } else if (PropertiesFile.readSaved(store, false, new ConfigProblems())
+                .values()
+                .containsKey(key.name())) {
+            reason = "it is the settings file of a server";
+        } else {
+            return true;
+        }
+        problems.warning(
+                key.name() + ": " + store + " is ignored, because " + reason + "; changes are saved in " + file
+                        + " (remove the line, or set " + key.environmentName() + ")",
+                files.raw(key).source());
+        return false;
+    }
+
+    /** Disables the admin server if another setting uses its default port. Any other port could belong to a neighbour. */
+    private void yieldAdminPort() throws ConfigException {
+        ConfigValue<Integer> admin = parse(ConfigKeys.ADMIN_PORT);
+        for (ConfigKey<Integer> other : List.of(ConfigKeys.LISTEN_PORT, ConfigKeys.METRICS_PORT)) {
+            if (admin.source().kind() == Kind.DEFAULT && parse(other).value().equals(admin.value())) {
+                files.put(ConfigKeys.ADMIN_PORT, "0", new ConfigSource(Kind.DERIVED, other.name()));
+                problems.warning("adminPort: the admin server is disabled, because " + other.name()
+                        + " uses its default port " + admin.value()
+                        + "; for the console and for commands such as status, set adminPort to a free port");
+            }
+        }
     }
 
     private void readSavedChanges(Path file, boolean repairs) throws ConfigException {

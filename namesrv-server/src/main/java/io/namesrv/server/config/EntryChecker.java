@@ -51,7 +51,9 @@ final class EntryChecker {
 
     private static boolean isText(Entry entry, boolean inXmlComment) {
         boolean hasSeparator = entry.line().matches("(?s).*[=:\uFF1D\uFF1A].*");
-        return (inXmlComment || !hasSeparator) && !UnknownKeys.isMisspelt(entry.key());
+        // A blank also separates a key from its value, as in "clientAllowList 10.0.0.0/8".
+        boolean isRestriction = entry.key().matches("[a-z]+[A-Z]\\w*") && UnknownKeys.isRestriction(entry.key());
+        return (inXmlComment || !(hasSeparator || isRestriction)) && !UnknownKeys.isMisspelt(entry.key());
     }
 
     private void checkRepetition(Optional<Entry> previous, Entry entry) {

@@ -1,5 +1,6 @@
 package io.namesrv.server.config;
 
+import io.namesrv.remoting.UserText;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -56,7 +57,7 @@ final class PathVariables {
     private String value(Matcher variable) throws ConfigException {
         for (int group = 1; group <= variable.groupCount(); group++) {
             String name = variable.group(group);
-            String value = name == null ? "" : ValueText.strip(values.getOrDefault(name, ""));
+            String value = name == null ? "" : UserText.strip(values.getOrDefault(name, ""));
             if (!value.isEmpty()) {
                 return value;
             }

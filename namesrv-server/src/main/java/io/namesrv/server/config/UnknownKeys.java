@@ -1,5 +1,6 @@
 package io.namesrv.server.config;
 
+import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigSource.Kind;
 import java.util.List;
@@ -76,9 +77,10 @@ final class UnknownKeys {
     /** Matches the separator between a key and its value, including the full-width forms of Chinese keyboards. */
     private static final Pattern SEPARATOR = Pattern.compile("\\s*([=:\uFF1D\uFF1A])\\s*");
 
-    /** Matches only at the start of a word, so that {@code compressLevel} does not count as SSL. */
+    /** Short words match only at the start of a word, so that {@code compressLevel} does not count as SSL. */
     private static final Pattern RESTRICTION = Pattern.compile("(?:(?<![A-Za-z])|(?=[A-Z]))"
-            + "(?i:acl|allow|deny|token|black|white|tls|ssl|auth|cidr|identity|proxyprotocol|access(?!key|message))");
+            + "(?i:acl|allow|deny|token|black|white|tls|ssl|auth|cidr|identity|proxyprotocol|access(?!key|message))"
+            + "|(?i:(?:allow|deny|black|block|white)_?list|cidr)");
 
     private static final Set<String> OFF = Set.of("", "false", "off", "no", "none", "disabled", "permissive", "0");
 
@@ -96,7 +98,7 @@ final class UnknownKeys {
         return FOREIGN_KEYS.contains(name)
                 || lower.startsWith("controller")
                 || lower.startsWith("jraft")
-                || (lower.startsWith("client") && suggest(name).isEmpty());
+                || (lower.startsWith("client") && suggest(name).isEmpty() && !isRestriction(name));
     }
 
     /** Reports an unknown key of a file. The startup fails if the key looks like a restriction of access. */
@@ -146,7 +148,7 @@ final class UnknownKeys {
 
     private static void report(String name, String value, String message, ConfigProblems problems) {
         String meant = suggest(name).orElse(name);
-        if (isRestriction(meant) && !isHarmless(meant, ValueText.strip(value))) {
+        if (isRestriction(meant) && !isHarmless(meant, UserText.strip(value))) {
             problems.error(message + "; correct or remove it, because access would not be restricted as intended");
         } else {
             problems.warning(message);

@@ -1,5 +1,7 @@
 package io.namesrv.server.config;
 
+import static io.namesrv.remoting.UserText.strip;
+
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -36,23 +38,6 @@ final class ValueText {
                     "a comment needs a line of its own; if this is not a comment, put the value in double quotes");
         }
         return strip(unquote(strip(value.substring(0, comment.start()))));
-    }
-
-    /** Removes surrounding blanks and invisible characters, which editors, templates and copied text add. */
-    static String strip(String text) {
-        int start = 0;
-        int end = text.length();
-        while (start < end && isInvisible(text.charAt(start))) {
-            start++;
-        }
-        while (start < end && isInvisible(text.charAt(end - 1))) {
-            end--;
-        }
-        return text.substring(start, end);
-    }
-
-    private static boolean isInvisible(char c) {
-        return Character.isWhitespace(c) || Character.isSpaceChar(c) || c == '\u200B' || c == '\uFEFF';
     }
 
     private static String unquote(String value) {

@@ -1,10 +1,10 @@
 package io.namesrv.server.config;
 
 import io.namesrv.remoting.CidrSet;
+import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.netty.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,20 +18,12 @@ import java.util.stream.Stream;
  *
  * @param name the name in the documentation
  * @param range the allowed values, for the documentation and error messages; empty if there is no restriction
- * @param normalizer returns the form in which a text is shown and saved; empty if the text is invalid
+ * @param normalizer returns the form in which a text is shown and saved. If the text is invalid, the result is
+ *     empty, or an {@link IllegalArgumentException} names the cause
  * @param converter converts a normalized text
  */
 record ValueType<T>(
         String name, String range, Function<String, Optional<String>> normalizer, Function<String, T> converter) {
-    /**
-     * The separators of a list, including the full-width forms of Chinese keyboards. Users confuse separators, because
-     * some settings of RocketMQ use commas and others semicolons.
-     */
-    private static final Pattern SEPARATOR = Pattern.compile("[,;\uFF0C\uFF1B\u3001]");
-
-    /** The separators of a list whose elements contain no blanks. */
-    private static final Pattern SEPARATOR_OR_BLANKS = Pattern.compile("[\\s,;\uFF0C\uFF1B\u3001]+");
-
     private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,19}");
 
     private static final int TEXT_MAX = 1024;
@@ -52,6 +44,9 @@ record ValueType<T>(
             "up to " + TEXT_MAX + " characters",
             text -> text.length() <= TEXT_MAX ? Optional.of(text) : Optional.empty(),
             text -> text);
+    /** An IP address or a host name. It is checked when a port is opened. */
+    static final ValueType<String> HOST = TEXT.map(UserText::ascii);
+
     static final ValueType<Path> PATH = new ValueType<>(
             "path", "", text -> text.isBlank() ? Optional.empty() : ifAccepted(text, Path::of), Path::of);
     static final ValueType<Path> PATH_OR_EMPTY =
@@ -63,7 +58,8 @@ record ValueType<T>(
     static final ValueType<CidrSet> NETS = new ValueType<>(
             "nets",
             "addresses with or without a prefix, as 10.0.0.0/8",
-            text -> ifAccepted(SEPARATOR_OR_BLANKS.matcher(text).replaceAll(","), CidrSet::parse),
+            text -> ifAccepted(join(",", UserText.splitWords(text), UserText::ascii), CidrSet::parse)
+                    .filter(nets -> nets.isEmpty() == text.isEmpty()),
             CidrSet::parse);
 
     static ValueType<Integer> intIn(int min, int max) {
@@ -105,13 +101,18 @@ record ValueType<T>(
         return oneOf(words).map(word -> Enum.valueOf(type, word.toUpperCase(Locale.ROOT)));
     }
 
-    /** Returns the type of a list of names. The normalized text has the given separator. */
-    static ValueType<Set<String>> names(String separator) {
+    /**
+     * Returns the type of a list of names.
+     *
+     * @param separator the separator of the normalized text
+     * @param splitter splits the normalized text
+     */
+    static ValueType<Set<String>> names(String separator, Function<String, List<String>> splitter) {
         return new ValueType<>(
                 TEXT.name,
                 TEXT.range,
-                text -> TEXT.normalizer.apply(SEPARATOR.matcher(text).replaceAll(separator)),
-                text -> Set.copyOf(split(text)));
+                text -> TEXT.normalizer.apply(String.join(separator, UserText.split(text))),
+                splitter.andThen(Set::copyOf));
     }
 
     /**
@@ -120,13 +121,13 @@ record ValueType<T>(
      * @param find returns the usual form of a name, or an empty result if the name is unknown
      */
     static ValueType<List<String>> knownNames(String range, Function<String, Optional<String>> find) {
-        return new ValueType<>("string", range, text -> findAll(split(text), find), ValueType::split);
+        return new ValueType<>("string", range, text -> findAll(UserText.splitWords(text), find), UserText::split);
     }
 
     /** Returns the type of a list of name servers. The list has no duplicates and may be empty. */
     static ValueType<List<String>> serversUpTo(int maximum) {
         return new ValueType<>(
-                "servers", "host:port;host:port, up to " + maximum, text -> servers(text, maximum), ValueType::split);
+                "servers", "host:port;host:port, up to " + maximum, text -> servers(text, maximum), UserText::split);
     }
 
     /** Returns a type that accepts the same texts, and converts their values further. */
@@ -169,19 +170,15 @@ record ValueType<T>(
     }
 
     private static Optional<String> servers(String text, int maximum) {
-        Set<String> addresses =
-                new LinkedHashSet<>(split(SEPARATOR_OR_BLANKS.matcher(text).replaceAll(";")));
-        boolean valid = addresses.size() <= maximum
-                && addresses.stream().map(HostPort::parse).allMatch(Optional::isPresent);
-        return valid ? Optional.of(String.join(";", addresses)) : Optional.empty();
+        List<String> addresses = HostPort.readList(text);
+        if (addresses.size() > maximum) {
+            throw new IllegalArgumentException(addresses.size() + " addresses, expected up to " + maximum);
+        }
+        return Optional.of(String.join(";", addresses));
     }
 
-    private static List<String> split(String list) {
-        return SEPARATOR
-                .splitAsStream(list)
-                .map(String::strip)
-                .filter(element -> !element.isEmpty())
-                .toList();
+    private static String join(String separator, List<String> elements, Function<String, String> mapper) {
+        return String.join(separator, elements.stream().map(mapper).toList());
     }
 
     /** Returns the text, unless the parser rejects it with an {@link IllegalArgumentException}. */

@@ -1,10 +1,12 @@
 package io.namesrv.server.config;
 
+import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.protocol.UntrustedText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,19 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** A map in a YAML file that a user wrote. Errors name the line and the key. */
 public final class YamlMap {
@@ -35,14 +31,11 @@ public final class YamlMap {
         }
     }
 
-    /** The YAML features that Apache's programs support, such as {@code ~} for null and {@code <<} for merging maps. */
-    private static final LoadSettings SETTINGS =
-            LoadSettings.builder().setSchema(new CoreSchema()).build();
-
-    private static final Pattern INDENTATION_WITH_TAB = Pattern.compile(" *\t");
-
-    private static final Pattern FULL_WIDTH_COLON_AFTER_KEY = Pattern.compile("(?:^|[{,])[\\s-]*+[\\w.:-]++\\s*+：");
-    private static final Pattern CURLY_QUOTE = Pattern.compile("[“”‘’]");
+    /** Converts a map to what the file describes. */
+    @FunctionalInterface
+    public interface Reader<T> {
+        T read(YamlMap map) throws BadYamlException;
+    }
 
     /** A text in a list, with its line number. */
     public record Item(String text, int line) {}
@@ -57,49 +50,33 @@ public final class YamlMap {
         this.lines = lines;
     }
 
-    /** Parses a text that contains a map. Returns an empty map if the text is empty. */
-    public static YamlMap parse(String text) throws BadYamlException {
-        try {
-            Optional<Node> root = new Compose(SETTINGS).composeString(text);
-            if (root.isPresent() && root.get() instanceof ScalarNode) {
-                rejectWrongPunctuation(text.lines().toList());
+    /**
+     * Reads a text that contains a map or nothing. Text that was copied from a web page has unusual blanks, which YAML
+     * does not accept as indentation. They are replaced only if the text is invalid, because a secret can contain them.
+     */
+    public static <T> T read(String text, Reader<T> reader) throws BadYamlException {
+        String visible = text.replaceAll("[\\p{Cf}\\x1A]", "").replaceAll("[\\x85\\u2028\\u2029]", "\n");
+        String asBlanks = visible.replace("\u3000", "  ").replaceAll("\\p{Zs}", " ");
+        String withoutExtraBlanks =
+                visible.replaceAll("(?<= )[\\p{Zs}&&[^ ]]++", "").replaceAll("\\p{Zs}", " ");
+        for (String variant : new LinkedHashSet<>(List.of(text, asBlanks, withoutExtraBlanks))) {
+            try {
+                return reader.read(parse(variant));
+            } catch (BadYamlException ignored) {
+                // The error of the text with ordinary blanks is the one that its author can see.
             }
-            return root.isPresent() ? of(root.get()) : new YamlMap(1, Map.of(), Map.of());
-        } catch (MarkedYamlEngineException e) {
-            // Do not use the message: it quotes the file, which can contain secrets.
-            int problemLine = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
-            rejectWrongPunctuation(text.lines().limit(problemLine).toList());
-            boolean hasTab = text.lines().skip(Math.max(0, problemLine - 1)).findFirst().stream()
-                    .anyMatch(problem -> INDENTATION_WITH_TAB.matcher(problem).lookingAt());
-            throw new BadYamlException("line " + problemLine + ": invalid YAML ("
-                    + (hasTab
-                            ? "tabs are not allowed at the start of a line: replace them by blanks"
-                            : "a text with special characters needs quotes")
-                    + ")");
-        } catch (YamlEngineException ignored) {
-            throw new BadYamlException("invalid YAML");
-        } catch (StackOverflowError ignored) {
-            // The parser is recursive and has no limit for the depth.
-            throw new BadYamlException("invalid YAML (nested too deeply)");
         }
+        return reader.read(parse(asBlanks));
     }
 
-    /**
-     * Rejects the punctuation that input methods and word processors insert. YAML reads it as a part of a text, so the
-     * parser fails in a later line or not at all. {@link #parse} calls this method only for an invalid file, because a
-     * secret can contain any character.
-     */
-    public static void rejectWrongPunctuation(List<String> lines) throws BadYamlException {
-        for (int i = 0; i < lines.size(); i++) {
-            String content = lines.get(i).split("#", 2)[0];
-            if (FULL_WIDTH_COLON_AFTER_KEY.matcher(content).find()) {
-                throw new BadYamlException(
-                        "line " + (i + 1) + ": full-width colon (expected: an ASCII colon and a blank)");
-            }
-            if (CURLY_QUOTE.matcher(content).find()) {
-                throw new BadYamlException("line " + (i + 1) + ": curly quote (expected: straight ASCII quotes)");
-            }
-        }
+    private static YamlMap parse(String text) throws BadYamlException {
+        Optional<Node> root = new YamlSyntax(text).parse();
+        return root.isPresent() ? of(root.get()) : new YamlMap(1, Map.of(), Map.of());
+    }
+
+    /** Rejects curly quotes, and full-width colons after keys. Only for files without secrets. */
+    public static void rejectWrongPunctuation(String text) throws BadYamlException {
+        new YamlSyntax(text).rejectWrongPunctuation(Integer.MAX_VALUE);
     }
 
     private static YamlMap of(Node node) throws BadYamlException {
@@ -113,16 +90,17 @@ public final class YamlMap {
             if (!(entry.getKeyNode() instanceof ScalarNode key)) {
                 throw new BadYamlException("line " + line(entry.getKeyNode()) + ": invalid key");
             }
-            if (values.put(key.getValue(), entry.getValueNode()) != null) {
+            String name = UserText.strip(key.getValue());
+            if (values.put(name, entry.getValueNode()) != null) {
                 throw new BadYamlException(
-                        "line " + line(key) + ": " + UntrustedText.sanitizeForLog(key.getValue()) + ": duplicate key");
+                        "line " + line(key) + ": " + UntrustedText.sanitizeForLog(name) + ": duplicate key");
             }
-            lines.put(key.getValue(), line(key));
+            lines.put(name, line(key));
         }
         return new YamlMap(line(node), values, lines);
     }
 
-    private static int line(Node node) {
+    static int line(Node node) {
         return node.getStartMark().map(mark -> mark.getLine() + 1).orElse(0);
     }
 
@@ -201,7 +179,7 @@ public final class YamlMap {
     /** Returns the text of a value. Fails if the value is missing or blank. */
     public String required(String key) throws BadYamlException {
         String text = text(key);
-        if (text.isBlank()) {
+        if (UserText.strip(text).isEmpty()) {
             throw invalidValue(key, "missing");
         }
         return text;
@@ -209,7 +187,7 @@ public final class YamlMap {
 
     /** Returns the value as a boolean, or false if it is missing. */
     public boolean isTrue(String key) throws BadYamlException {
-        return switch (text(key).strip().toLowerCase(Locale.ROOT)) {
+        return switch (UserText.ascii(text(key)).toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> true;
             case "false", "no", "off", "" -> false;
             default -> throw invalidValue(key, "expected true or false");

@@ -1,7 +1,12 @@
 package io.namesrv.server.file;
 
+import io.namesrv.core.MonotonicClock;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -9,17 +14,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The parsed content of a file that can change while the server runs. If the changed file is invalid or unreadable, the
- * previous value stays in effect. A changed file is parsed only after two successive checks have found the same
- * content, because another program may still be writing it.
+ * previous value stays in effect.
+ *
+ * <p>Another program may still be writing a changed file, and a part of a file can be valid. The file is therefore
+ * parsed only after two successive checks have found the same content. If it {@linkplain #looksTruncated looks
+ * truncated}, the content must stay the same for 10 seconds.
  */
 public final class ReloadingFile<T> {
     private static final Logger log = LoggerFactory.getLogger(ReloadingFile.class);
 
-    /** Reads the file. */
-    @FunctionalInterface
-    public interface Source {
-        byte[] read() throws IOException;
-    }
+    private static final long TRUNCATED_WAIT_MILLIS = 10_000;
 
     /** Converts the content of the file. The message of an exception must name the file and the cause. */
     @FunctionalInterface
@@ -27,15 +31,50 @@ public final class ReloadingFile<T> {
         T parse(byte[] content) throws IOException;
     }
 
-    private final String subject;
+    /**
+     * A file that a setting names.
+     *
+     * @param subject what the file contains, in the plural, for the log
+     * @param partsDoHarm whether a part of the file does more harm than a delay. The removal of an account or of a
+     *     server must not be delayed.
+     */
+    public record Source(String setting, String subject, Path path, int maxBytes, boolean partsDoHarm) {
+        /** Reads the file. The message of an exception names the setting, the file and the cause. */
+        public byte[] read() throws IOException {
+            try {
+                return TextFile.readBytes(path, maxBytes);
+            } catch (IOException e) {
+                throw new IOException(setting + ": " + e.getMessage(), e);
+            }
+        }
+
+        /** Returns an object that changes when another file gets this name, if the file system has one. */
+        Optional<Object> identity() {
+            try {
+                return Optional.ofNullable(
+                        Files.readAttributes(path, BasicFileAttributes.class).fileKey());
+            } catch (IOException ignored) {
+                return Optional.empty(); // the next read reports the cause
+            }
+        }
+    }
+
     private final Source source;
     private final Parser<T> parser;
+    private final MonotonicClock clock;
 
     /** The content that was parsed last, which can be invalid; null if the file was unreadable since then. */
     private byte @Nullable [] parsedContent;
 
-    /** The content at the last check. */
+    /** The content at the last check, and the time of the first check that found it. */
     private byte[] lastContent;
+
+    private long lastContentSince;
+
+    /** The content and the identity of the file that is in effect. */
+    private byte[] currentContent;
+
+    private Optional<Object> currentIdentity;
 
     private volatile T current;
     private volatile @Nullable String error;
@@ -43,15 +82,20 @@ public final class ReloadingFile<T> {
     /**
      * Reads the file.
      *
-     * @param subject what the file contains, in the plural, for the log
      * @throws IOException if the file cannot be read or is invalid
      */
-    public ReloadingFile(String subject, Source source, Parser<T> parser) throws IOException {
-        this.subject = subject;
+    public ReloadingFile(Source source, Parser<T> parser) throws IOException {
+        this(source, parser, MonotonicClock.system());
+    }
+
+    ReloadingFile(Source source, Parser<T> parser, MonotonicClock clock) throws IOException {
         this.source = source;
         this.parser = parser;
+        this.clock = clock;
         lastContent = source.read();
         parsedContent = lastContent;
+        currentContent = lastContent;
+        currentIdentity = source.identity();
         current = parser.parse(lastContent);
     }
 
@@ -70,21 +114,44 @@ public final class ReloadingFile<T> {
         boolean changed = false;
         try {
             byte[] content = read();
-            boolean stable = Arrays.equals(content, lastContent);
-            lastContent = content;
-            if (stable && !Arrays.equals(content, parsedContent)) {
+            if (!Arrays.equals(content, lastContent)) {
+                lastContent = content;
+                lastContentSince = clock.millis();
+            } else if (!Arrays.equals(content, parsedContent)
+                    && (clock.millis() - lastContentSince >= TRUNCATED_WAIT_MILLIS || !looksTruncated(content))) {
                 parsedContent = content;
                 changed = true;
                 current = parser.parse(content);
+                currentContent = content;
+                currentIdentity = source.identity();
                 error = null;
             }
         } catch (IOException e) {
             String message = String.valueOf(e.getMessage());
             if (changed || !message.equals(error)) {
-                log.error("cannot reload {}, the previous ones stay in effect: {}", subject, message);
+                log.error("cannot reload {}, the previous ones stay in effect: {}", source.subject(), message);
             }
             error = message;
         }
+    }
+
+    /**
+     * Returns whether the file was overwritten, and now ends where its previous version continued: within a value, or
+     * after a line that was not the last one. A file that was renamed to this name is complete.
+     */
+    private boolean looksTruncated(byte[] content) {
+        String previous = TextFile.decode(currentContent).text();
+        String text = TextFile.decode(content).text();
+        if (!source.partsDoHarm() || text.isBlank() || !source.identity().equals(currentIdentity)) {
+            return false; // an empty file is invalid, and is reported
+        }
+        if (previous.endsWith("\n") && "\n]}\"".indexOf(text.charAt(text.length() - 1)) < 0) {
+            return true;
+        }
+        List<String> previousLines = previous.strip().lines().toList();
+        String lastLine = text.strip().lines().reduce("", (first, second) -> second);
+        int index = previousLines.lastIndexOf(lastLine);
+        return (previous.startsWith(text) || index >= 0) && index != previousLines.size() - 1;
     }
 
     private byte[] read() throws IOException {

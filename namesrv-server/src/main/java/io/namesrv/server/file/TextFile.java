@@ -8,10 +8,11 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 
 /**
  * The text of a file that a user wrote, in whatever character set the user's editor saved it: UTF-8, UTF-16, GB18030
- * (which includes GBK) or ISO 8859-1, with or without a byte order mark.
+ * (which includes GBK), Windows-1252 or ISO 8859-1, with or without a byte order mark.
  *
  * @param text the text without a byte order mark
  * @param charset the character set of the file
@@ -23,6 +24,9 @@ public record TextFile(String text, Charset charset, boolean hasByteOrderMark) {
     /** The character set of Chinese systems that do not use UTF-8. A reduced Java runtime may lack it. */
     private static final Charset CHINESE =
             Charset.isSupported("GB18030") ? Charset.forName("GB18030") : StandardCharsets.ISO_8859_1;
+
+    /** What Windows calls ANSI: ISO 8859-1 with dashes, curly quotes and other signs instead of control characters. */
+    private static final Charset WESTERN = Charset.forName("windows-1252");
 
     /**
      * Reads a file.
@@ -54,7 +58,7 @@ public record TextFile(String text, Charset charset, boolean hasByteOrderMark) {
     }
 
     /**
-     * Like {@link #decode(byte[])}, but prefers a character set to GB18030 and ISO 8859-1.
+     * Like {@link #decode(byte[])}, but prefers a character set to all except Unicode.
      *
      * @param preferred the character set of the program that has probably written the file
      */
@@ -86,7 +90,11 @@ public record TextFile(String text, Charset charset, boolean hasByteOrderMark) {
         if (isValid(content, preferred)) {
             return preferred;
         }
-        return isValid(content, CHINESE) && hasCommonChineseCharacters(content) ? CHINESE : StandardCharsets.ISO_8859_1;
+        if (isValid(content, CHINESE) && hasCommonChineseCharacters(content)) {
+            return CHINESE;
+        }
+        boolean hasControls = IntStream.range(0, content.length).anyMatch(i -> content[i] < (byte) 0xA0);
+        return hasControls && isValid(content, WESTERN) ? WESTERN : StandardCharsets.ISO_8859_1;
     }
 
     /**
@@ -113,9 +121,9 @@ public record TextFile(String text, Charset charset, boolean hasByteOrderMark) {
     }
 
     /**
-     * Returns whether most of the two-byte characters are among the 3,755 common Chinese characters, whose first byte
-     * is B0 to D7. In ISO 8859-1, these bytes are capital letters and signs, so European text hardly ever contains such
-     * pairs.
+     * Returns whether most of the two-byte characters are punctuation, or are among the 3,755 common Chinese characters,
+     * whose first byte is B0 to D7. In ISO 8859-1, these bytes are capital letters and signs, so European text hardly
+     * ever contains such pairs.
      */
     private static boolean hasCommonChineseCharacters(byte[] content) {
         int common = 0;
@@ -123,9 +131,10 @@ public record TextFile(String text, Charset charset, boolean hasByteOrderMark) {
         for (int i = 0; i + 1 < content.length; i++) {
             if (content[i] < 0) {
                 int first = content[i] & 0xFF;
-                if (first >= 0xB0 && first <= 0xD7 && content[i + 1] < 0) {
+                boolean punctuation = (first == 0xA1 || first == 0xA3) && (content[i + 1] & 0xFF) >= 0xA1;
+                if (punctuation || (first >= 0xB0 && first <= 0xD7 && content[i + 1] < 0)) {
                     common++;
-                } else {
+                } else if (content[i + 1] < '0' || content[i + 1] > '9') { // not half of a character with four bytes
                     others++;
                 }
                 i++;

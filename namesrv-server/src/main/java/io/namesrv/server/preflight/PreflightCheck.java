@@ -1,13 +1,10 @@
 package io.namesrv.server.preflight;
 
 import io.namesrv.core.kv.KVConfigManager;
-import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.admin.AdminService;
-import io.namesrv.server.client.NamesrvClient;
-import io.namesrv.server.client.NamesrvClientOptions;
 import io.namesrv.server.cluster.discovery.NameServerList;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigLoader;
@@ -23,14 +20,8 @@ import io.namesrv.server.route.kv.KVConfigFile;
 import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.route.view.AddressViewsFile;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,11 +32,7 @@ import java.util.Optional;
  * for a moment and writes no files.
  */
 public final class PreflightCheck {
-    private static final String LISTEN_PORT = "listenPort";
-    private static final String VIEWS_FILE = "addressViewsFile";
     private static final String LOG_DIR = "NAMESRV_LOG_DIR";
-
-    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Map<String, String> properties;
     private final Map<String, String> environment;
@@ -61,6 +48,16 @@ public final class PreflightCheck {
     /** Returns everything that would prevent a start of this process with these settings. */
     public static List<String> errors(Optional<Path> configFile) {
         return errors(check(ConfigLoader.systemProperties(), System.getenv(), configFile));
+    }
+
+    /** Returns why {@code listenPort} cannot be opened, if the cause is the admin server of another name server. */
+    public static List<String> listenPortErrors(NamesrvConfig config) {
+        return PortCheck.otherAdminServer(
+                        ConfigKeys.LISTEN_PORT.name(),
+                        config.get(ConfigKeys.BIND_ADDRESS),
+                        config.get(ConfigKeys.LISTEN_PORT))
+                .stream()
+                .toList();
     }
 
     /** Returns the texts of the errors among the findings. */
@@ -202,45 +199,25 @@ public final class PreflightCheck {
     // ---- ports
 
     private void checkPorts() {
-        // All sockets stay open until the end, to detect two settings with the same port.
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            checkPort(
-                    sockets,
-                    LISTEN_PORT,
-                    config.get(ConfigKeys.BIND_ADDRESS),
-                    config.get(ConfigKeys.LISTEN_PORT),
-                    Level.ERROR);
+        try (PortCheck ports = new PortCheck(config, findings::add)) {
+            ports.checkRemoting(ConfigKeys.LISTEN_PORT.name(), config.get(ConfigKeys.LISTEN_PORT));
             if (config.get(ConfigKeys.ADMIN_PORT) > 0) {
-                Level level = config.isSet(ConfigKeys.ADMIN_PORT) ? Level.ERROR : Level.WARNING;
-                checkPort(
-                        sockets,
-                        "adminPort",
-                        config.get(ConfigKeys.ADMIN_BIND_ADDRESS),
-                        config.get(ConfigKeys.ADMIN_PORT),
-                        level);
+                ports.checkHttp(ConfigKeys.ADMIN_PORT, ConfigKeys.ADMIN_BIND_ADDRESS);
                 checkToken();
             }
             if (config.get(ConfigKeys.METRICS_PORT) > 0) {
-                checkPort(
-                        sockets,
-                        "metricsPort",
-                        config.get(ConfigKeys.METRICS_BIND_ADDRESS),
-                        config.get(ConfigKeys.METRICS_PORT),
-                        Level.ERROR);
+                ports.checkHttp(ConfigKeys.METRICS_PORT, ConfigKeys.METRICS_BIND_ADDRESS);
             }
-            config.get(ConfigKeys.ADDRESS_VIEWS_FILE).ifPresent(file -> checkViews(file, sockets));
-        } finally {
-            sockets.forEach(PreflightCheck::close);
+            config.get(ConfigKeys.ADDRESS_VIEWS_FILE).ifPresent(file -> checkViews(file, ports));
         }
     }
 
-    private void checkViews(Path file, List<ServerSocket> sockets) {
+    private void checkViews(Path file, PortCheck ports) {
         try {
-            for (AddressView view : AddressViewsFile.read(file, config)) {
-                view.port()
-                        .ifPresent(port ->
-                                checkPort(sockets, VIEWS_FILE, config.get(ConfigKeys.BIND_ADDRESS), port, Level.ERROR));
+            List<AddressView> views = AddressViewsFile.read(file, config);
+            AddressViewsFile.warnings(file, views).forEach(this::warning);
+            for (AddressView view : views) {
+                view.port().ifPresent(port -> ports.checkRemoting(ConfigKeys.ADDRESS_VIEWS_FILE.name(), port));
             }
         } catch (IOException e) {
             error(String.valueOf(e.getMessage()));
@@ -256,105 +233,6 @@ public final class PreflightCheck {
             }
         } catch (IOException e) {
             error(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void checkPort(List<ServerSocket> sockets, String key, String address, int port, Level level) {
-        try {
-            ServerSocket socket = new ServerSocket();
-            sockets.add(socket);
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(address, port));
-        } catch (IOException | IllegalArgumentException e) {
-            String problem = key + ": cannot listen on " + address + ":" + port;
-            Optional<String> occupant = isLocalAddress(address) ? findOccupant(key, address, port) : Optional.empty();
-            findings.add(occupant.map(running -> new Finding(
-                            Level.WARNING,
-                            problem + " while " + running
-                                    + " (expected if you are about to replace or restart that server)"))
-                    .orElseGet(() -> new Finding(level, problem + ": " + e.getMessage())));
-        }
-    }
-
-    /**
-     * Describes the name server that uses a port; empty if another program uses the port. Operators usually check
-     * settings while the old name server is still running. The ports that it uses are therefore reported as warnings,
-     * not as errors.
-     */
-    private Optional<String> findOccupant(String key, String address, int port) {
-        Optional<String> daemon = runningDaemon().map(process -> "the process in pidFile is running, pid " + process);
-        if (daemon.isPresent()) {
-            return daemon;
-        }
-        String local = HostPort.ofLocalServer(address, port);
-        boolean responds =
-                (key.equals(LISTEN_PORT) || key.equals(VIEWS_FILE)) ? isNameServer(local) : isAdminServer(local);
-        return responds ? Optional.of("a name server responds there") : Optional.empty();
-    }
-
-    /**
-     * Returns whether the address belongs to this machine. Binding to an address of another machine always fails,
-     * regardless of which ports are in use.
-     */
-    private static boolean isLocalAddress(String address) {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(address, 0));
-            return true;
-        } catch (IOException ignored) {
-            return false;
-        }
-    }
-
-    /** Returns the process id in {@code pidFile} if that process is running. */
-    private Optional<Long> runningDaemon() {
-        return config.get(ConfigKeys.PID_FILE).filter(Files::isReadable).flatMap(PreflightCheck::readRunningPid);
-    }
-
-    private static Optional<Long> readRunningPid(Path pidFile) {
-        try {
-            return Optional.of(Long.parseLong(Files.readString(pidFile).strip()))
-                    .filter(pid -> ProcessHandle.of(pid).isPresent());
-        } catch (IOException | NumberFormatException ignored) {
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * Returns whether a name server responds at the address. This also finds Apache's name server, which writes no pid
-     * file.
-     */
-    private static boolean isNameServer(String address) {
-        NamesrvClientOptions options = NamesrvClientOptions.DEFAULT.withRequestTimeout(PROBE_TIMEOUT);
-        try (NamesrvClient client = new NamesrvClient(address, options, Optional::empty)) {
-            return client.askEachForRoute("check-config")
-                    .handle((answers, thrown) -> answers != null && answers.complete())
-                    .join();
-        }
-    }
-
-    /** Returns whether the admin server or the metrics server of a name server responds at the address. */
-    private static boolean isAdminServer(String address) {
-        try {
-            HttpURLConnection connection = (HttpURLConnection)
-                    URI.create("http://" + address + "/livez").toURL().openConnection(Proxy.NO_PROXY);
-            connection.setConnectTimeout((int) PROBE_TIMEOUT.toMillis());
-            connection.setReadTimeout((int) PROBE_TIMEOUT.toMillis());
-            connection.setInstanceFollowRedirects(false);
-            try {
-                return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
-            } finally {
-                connection.disconnect();
-            }
-        } catch (IOException | IllegalArgumentException ignored) {
-            return false;
-        }
-    }
-
-    private static void close(ServerSocket socket) {
-        try {
-            socket.close();
-        } catch (IOException ignored) {
-            // the process ends soon and releases the port
         }
     }
 

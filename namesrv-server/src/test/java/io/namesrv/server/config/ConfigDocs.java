@@ -204,6 +204,9 @@ final class ConfigDocs {
 
             - **An invalid value stops the startup.** The error message contains the key, the value, its source, and the
               values that are allowed.
+            - **Lists** can be separated by commas or semicolons, also full-width ones. Blanks separate addresses and
+              networks too. Invisible characters are removed. The host in an address must be an IP address or a host
+              name. The same rules apply to files and command line arguments.
             - **An empty value** means the default, or the next source in the list above.
             - **An unknown key** causes a warning that suggests a similar known key, if there is one. If the key looks
               like a misspelt restriction of access, the startup fails. Keys of Apache's clients and controller are
@@ -232,7 +235,9 @@ final class ConfigDocs {
             `-c`, or `~/namesrv/namesrv.properties` if you start the server without `-c`. Other lines and comments in
             the file remain. The previous version of the file is saved with the ending `.prev`. If `configStorePath`
             names another file than the properties file (source 4 above), the server reads from this other file only the
-            settings that can change at run time.
+            settings that can change at run time. `mqnamesrv -p` and Apache's NameServer write `configStorePath` into
+            every file. The server therefore ignores the key in a `-c` file, with a warning, if it names the settings file of
+            another server, or if it names the default and the `-c` file is writable.
 
             ## Files
 

@@ -30,17 +30,6 @@ class ConfigLoaderFilesTest {
     }
 
     @Test
-    void changes_are_saved_in_the_command_line_file_even_if_it_sets_another_path() throws Exception {
-        Path file = file(home, "given.properties", "configStorePath=/elsewhere", "kvConfigPath=${user.home}/kv.json");
-
-        LoadedConfig loaded = loader(home).load(file);
-
-        assertThat(loaded.config().get(ConfigKeys.CONFIG_STORE_PATH)).isEqualTo(file);
-        assertThat(loaded.config().get(ConfigKeys.KV_CONFIG_PATH)).isEqualTo(home.resolve("kv.json"));
-        assertThat(loaded.config().source(ConfigKeys.CONFIG_STORE_PATH)).hasToString("command line -c");
-    }
-
-    @Test
     void system_property_sets_the_path_for_changes_despite_a_command_line_file() throws Exception {
         Path file = file(home, "given.properties", "orderMessageEnable=false");
         Path store = file(home, "store.properties", "orderMessageEnable=true");

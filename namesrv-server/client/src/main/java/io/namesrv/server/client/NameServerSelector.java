@@ -1,11 +1,11 @@
 package io.namesrv.server.client;
 
 import io.namesrv.core.MonotonicClock;
+import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.RequestCode;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -41,10 +41,7 @@ final class NameServerSelector {
      */
     NameServerSelector(
             String list, RemotingClient client, NamesrvClientOptions options, MonotonicClock monotonicClock) {
-        servers = Arrays.stream(list.split(";", -1))
-                .map(String::strip)
-                .filter(address -> !address.isEmpty())
-                .distinct()
+        servers = HostPort.readList(list).stream()
                 .map(address -> new NameServerNode(client.connection(address), monotonicClock, options))
                 .toList();
         if (servers.isEmpty()) {

@@ -2,11 +2,10 @@ package io.namesrv.server.cluster.discovery;
 
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.netty.HostPort;
-import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
-import io.namesrv.server.file.FileOperations;
 import io.namesrv.server.file.ReloadingFile;
+import io.namesrv.server.file.ReloadingFile.Source;
 import io.namesrv.server.file.TextFile;
 import io.namesrv.server.process.JobScheduler;
 import io.netty.util.NetUtil;
@@ -17,13 +16,12 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +39,6 @@ public final class NameServerList implements AutoCloseable {
 
     private static final int SERVERS_MAX = 64;
     private static final int FILE_BYTES_MAX = 64 << 10;
-    private static final Pattern SEPARATOR = Pattern.compile("[;,\\s]+");
 
     /** Returns the addresses of a host, like {@link InetAddress#getAllByName}. */
     @FunctionalInterface
@@ -71,34 +68,27 @@ public final class NameServerList implements AutoCloseable {
 
     /** Reads a file with addresses. The message of an exception names the file and the cause. */
     public static ReloadingFile<List<String>> open(Path path) throws IOException {
-        return new ReloadingFile<>("name server addresses", () -> read(path), content -> parse(path, content));
-    }
-
-    private static byte[] read(Path path) throws IOException {
-        try {
-            return TextFile.readBytes(path, FILE_BYTES_MAX);
-        } catch (IOException e) {
-            throw new IOException("nsaddrFile: cannot read " + path + ": " + FileOperations.reason(e), e);
-        }
+        return new ReloadingFile<>(
+                new Source("nsaddrFile", "name server addresses", path, FILE_BYTES_MAX, false),
+                content -> parse(path, content));
     }
 
     private static List<String> parse(Path path, byte[] content) throws IOException {
-        Set<String> servers = new LinkedHashSet<>();
-        List<String> lines = TextFile.decode(content).text().lines().toList();
-        for (int i = 0; i < lines.size(); i++) {
-            for (String server : SEPARATOR.split(lines.get(i).replaceFirst("#.*", ""), -1)) {
-                if (HostPort.parse(server).isPresent()) {
-                    servers.add(server);
-                } else if (!server.isEmpty()) {
-                    throw new IOException(UntrustedText.sanitizeForLog(server) + " in " + path + ":" + (i + 1)
-                            + ": expected host:port");
-                }
+        List<String> addresses = new ArrayList<>();
+        String[] lines = TextFile.decode(content).text().split("\\r*\\n|[\\r\\u2028\\u2029]", -1);
+        for (int i = 0; i < lines.length; i++) {
+            try {
+                addresses.addAll(HostPort.readList(lines[i].replaceFirst("(?s)[#\uFF03].*", "")));
+            } catch (IllegalArgumentException e) {
+                throw new IOException("nsaddrFile: " + path + ":" + (i + 1) + ": " + e.getMessage(), e);
             }
         }
+        List<String> servers = HostPort.readList(String.join(";", addresses));
         if (servers.isEmpty() || servers.size() > SERVERS_MAX) {
-            throw new IOException(servers.size() + " name servers in " + path + ": expected 1.." + SERVERS_MAX);
+            throw new IOException(
+                    "nsaddrFile: " + servers.size() + " name servers in " + path + ": expected 1.." + SERVERS_MAX);
         }
-        return List.copyOf(servers);
+        return servers;
     }
 
     /** Starts to poll the file or DNS. Uses a separate thread, because a DNS query can take seconds. */
@@ -115,15 +105,27 @@ public final class NameServerList implements AutoCloseable {
         if (!configured.isEmpty()) {
             return configured;
         }
+        return file != null ? file.current() : resolved().limit(SERVERS_MAX).toList();
+    }
+
+    /** Returns why the list differs from its file or from DNS; empty if it does not. */
+    public Optional<String> problem() {
+        if (file != null) {
+            return file.error();
+        }
+        long count = resolved().count();
+        return count <= SERVERS_MAX
+                ? Optional.empty()
+                : Optional.of(
+                        "nsaddrDns: " + count + " addresses, of which only the first " + SERVERS_MAX + " are served");
+    }
+
+    private Stream<String> resolved() {
         // DNS rotates its records. Sorting prevents that clients see a new list at each poll.
-        return file != null
-                ? file.current()
-                : addressesByName.values().stream()
-                        .flatMap(List::stream)
-                        .distinct()
-                        .sorted()
-                        .limit(SERVERS_MAX)
-                        .toList();
+        return addressesByName.values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .sorted();
     }
 
     void refresh() {
@@ -137,6 +139,7 @@ public final class NameServerList implements AutoCloseable {
             file.reload();
         } else {
             config.get(ConfigKeys.NSADDR_DNS).forEach(this::resolve);
+            problem().ifPresent(problem -> dnsWarnings.warn(log, "name server list is incomplete reason={}", problem));
         }
         if (!current().equals(previous)) {
             log.info("name server list changed servers={}", String.join(";", current()));

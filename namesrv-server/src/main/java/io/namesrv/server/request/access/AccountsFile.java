@@ -1,8 +1,10 @@
 package io.namesrv.server.request.access;
 
+import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.protocol.RequestSignature;
 import io.namesrv.server.config.YamlMap;
 import io.namesrv.server.config.YamlMap.BadYamlException;
+import io.namesrv.server.file.ReloadingFile.Source;
 import io.namesrv.server.file.TextFile;
 import io.namesrv.server.request.access.Accounts.Account;
 import io.namesrv.server.request.access.Accounts.Trusted;
@@ -72,7 +74,7 @@ public final class AccountsFile {
     private static final String PERM = "namesrvPerm";
 
     /** The setting that contains the path, for error messages. */
-    private static final String SETTING = "aclFile: ";
+    private static final String SETTING = "aclFile";
 
     /**
      * The warning about an accounts file that all users of the machine can read. Callers put the path of the file
@@ -89,7 +91,7 @@ public final class AccountsFile {
      * @throws IOException if the file cannot be read or is invalid
      */
     public static void check(Path file) throws IOException {
-        Accounts ignored = parse(file, content(file));
+        Accounts ignored = parse(file, source(file).read());
     }
 
     /** Returns whether all users of this machine can read the file. */
@@ -102,19 +104,15 @@ public final class AccountsFile {
         }
     }
 
-    static byte[] content(Path file) throws IOException {
-        try {
-            return TextFile.readBytes(file, BYTES_MAX);
-        } catch (IOException e) {
-            throw new IOException(SETTING + e.getMessage(), e);
-        }
+    static Source source(Path file) {
+        return new Source(SETTING, "accounts", file, BYTES_MAX, false);
     }
 
     static Accounts parse(Path file, byte[] content) throws IOException {
         try {
-            return accounts(YamlMap.parse(TextFile.decode(content).text()));
+            return YamlMap.read(TextFile.decode(content).text(), AccountsFile::accounts);
         } catch (BadYamlException e) {
-            throw new IOException(SETTING + file + ": " + e.getMessage(), e);
+            throw new IOException(SETTING + ": " + file + ": " + e.getMessage(), e);
         }
     }
 
@@ -146,12 +144,17 @@ public final class AccountsFile {
 
     /**
      * Returns the value of a key as written in the file. For an unquoted number, also returns the form in which brokers
-     * and {@code mqadmin} read the number. Clients can use either form.
+     * and {@code mqadmin} read the number, and for a pasted value the form that its author sees. Clients can use each form.
      */
     private static List<String> variants(YamlMap entry, String key) throws BadYamlException {
-        return Stream.of(entry.required(key), entry.normalizedText(key))
+        return Stream.of(entry.required(key), entry.normalizedText(key), withoutInvisibleEnds(entry.text(key)))
                 .distinct()
                 .toList();
+    }
+
+    /** Ordinary blanks can only be inside of quotes, so they are intended and stay. */
+    private static String withoutInvisibleEnds(String text) {
+        return text.equals(text.strip()) || !text.contains(" ") ? UserText.strip(text) : text;
     }
 
     private static Trusted trusted(YamlMap entry) throws BadYamlException {
@@ -163,7 +166,7 @@ public final class AccountsFile {
         }
         return new Trusted(
                 entry.parsed("address", address.isBlank() ? "*" : address, AddressPattern::parse),
-                certificate.strip(),
+                UserText.strip(certificate),
                 permissions(entry));
     }
 

@@ -1,5 +1,6 @@
 package io.namesrv.server.request.access;
 
+import io.namesrv.remoting.UserText;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ final class AddressPattern {
      */
     static List<AddressPattern> parse(String text) {
         List<AddressPattern> patterns = new ArrayList<>();
-        for (String pattern : text.split("[,;](?![^{]*})", -1)) {
+        for (String pattern : UserText.ascii(text).split("[,;\u3001\\s](?![^{]*})", -1)) {
             if (pattern.strip().equals(WILDCARD)) {
                 patterns.add(parseSingle("*.*.*.*"));
                 patterns.add(parseSingle("*:*:*:*:*:*:*:*"));

@@ -23,7 +23,7 @@ final class ReloadingAccounts {
     ReloadingAccounts(Path file, boolean certificatesVerified) throws IOException {
         this.file = file;
         this.certificatesVerified = certificatesVerified;
-        this.reloadingFile = new ReloadingFile<>("accounts", () -> AccountsFile.content(file), this::parse);
+        this.reloadingFile = new ReloadingFile<>(AccountsFile.source(file), this::parse);
     }
 
     Accounts current() {

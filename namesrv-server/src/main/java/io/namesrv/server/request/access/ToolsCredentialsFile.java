@@ -41,18 +41,21 @@ public final class ToolsCredentialsFile {
      */
     public static Optional<Credentials> read(Path file) throws IOException {
         try {
-            YamlMap map = YamlMap.parse(TextFile.read(file, BYTES_MAX).text());
-            map.rejectUnknownKeys(KEYS);
-            if (map.text(ACCESS_KEY).isBlank() && map.text(SECRET_KEY).isBlank()) {
-                return Optional.empty();
-            }
-            map.required(ACCESS_KEY);
-            map.required(SECRET_KEY);
-            return Optional.of(Credentials.of(
-                    map.normalizedText(ACCESS_KEY).strip(),
-                    map.normalizedText(SECRET_KEY).strip()));
+            return YamlMap.read(TextFile.read(file, BYTES_MAX).text(), ToolsCredentialsFile::credentials);
         } catch (BadYamlException e) {
             throw new IOException(file + ": " + e.getMessage(), e);
         }
+    }
+
+    private static Optional<Credentials> credentials(YamlMap map) throws BadYamlException {
+        map.rejectUnknownKeys(KEYS);
+        if (map.text(ACCESS_KEY).isBlank() && map.text(SECRET_KEY).isBlank()) {
+            return Optional.empty();
+        }
+        map.required(ACCESS_KEY);
+        map.required(SECRET_KEY);
+        return Optional.of(Credentials.of(
+                map.normalizedText(ACCESS_KEY).strip(),
+                map.normalizedText(SECRET_KEY).strip()));
     }
 }

@@ -1,5 +1,6 @@
 package io.namesrv.server.route.view;
 
+import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.protocol.UntrustedText;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,15 +15,17 @@ import java.util.stream.IntStream;
  * The rules that give a broker its address in one view. Rules by address are tried first, then rules by name, then the
  * template.
  *
- * @param byAddress the targets by {@linkplain BrokerAddresses#canonical canonical} registered address
+ * @param byAddress the targets by {@linkplain HostPort#canonical canonical} registered address
  * @param byName the targets by broker name and ID
  * @param omitUnmapped whether a broker without a rule is omitted instead of keeping its address
+ * @param warnings the probable mistakes in the rules, each with its line
  */
 record AddressMapping(
         Map<String, Target> byAddress,
         Map<String, Map<Long, Target>> byName,
         Optional<AddressTemplate> pattern,
-        boolean omitUnmapped) {
+        boolean omitUnmapped,
+        List<String> warnings) {
     /** An address for clients, with the line of its rule in the file. */
     record Target(String address, int line) {}
 
@@ -52,7 +55,7 @@ record AddressMapping(
     private Optional<Target> findByAddress(String registered) {
         return byAddress.isEmpty()
                 ? Optional.empty()
-                : Optional.ofNullable(byAddress.get(BrokerAddresses.canonical(registered)));
+                : Optional.ofNullable(byAddress.get(HostPort.canonical(registered)));
     }
 
     /** Returns a description of the conflict for each broker that gets an invalid address or shares its address. */
@@ -68,7 +71,7 @@ record AddressMapping(
                                 + UntrustedText.sanitizeForLog(pattern.get().expand(broker)));
             }
             Broker owner = orUnmapped(target, broker.address())
-                    .map(address -> owners.putIfAbsent(BrokerAddresses.canonical(address), broker))
+                    .map(address -> owners.putIfAbsent(HostPort.canonical(address), broker))
                     .orElse(null);
             if (owner != null && !owner.canonicalAddress().equals(broker.canonicalAddress())) {
                 Target rule = target.or(() -> find(owner)).orElseThrow();

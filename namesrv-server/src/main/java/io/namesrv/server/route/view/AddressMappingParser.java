@@ -1,10 +1,14 @@
 package io.namesrv.server.route.view;
 
 import io.namesrv.core.data.MasterAddress;
+import io.namesrv.remoting.UserText;
+import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.config.YamlMap;
 import io.namesrv.server.config.YamlMap.BadYamlException;
 import io.namesrv.server.route.view.AddressMapping.Target;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -22,18 +26,39 @@ final class AddressMappingParser {
                 parser.byAddress(view.map("addresses")),
                 parser.byName(view.map("brokers")),
                 pattern(view),
-                omitUnmapped(view));
+                omitUnmapped(view),
+                warnings(view));
         if (mapping.omitUnmapped() && mapping.pattern().isEmpty() && parser.targetLines.isEmpty()) {
             throw view.invalidValue("unmapped", "omits all brokers (expected: addresses, brokers or pattern)");
         }
         return mapping;
     }
 
+    private static List<String> warnings(YamlMap view) throws BadYamlException {
+        List<String> warnings = new ArrayList<>();
+        for (String key : List.of("addresses", "brokers")) {
+            if (view.keys().contains(key) && !view.isMap(key)) {
+                warnings.add("line " + view.line(key) + ": " + key + ": has no rules");
+            }
+        }
+        if (view.keys().contains("pattern") && view.text("pattern").isBlank()) {
+            warnings.add("line " + view.line("pattern") + ": pattern: is empty");
+        }
+        YamlMap brokers = view.map("brokers");
+        for (String name : brokers.keys()) {
+            if (BrokerAddresses.isValid(name)) {
+                warnings.add("line " + brokers.line(name) + ": " + name
+                        + " is an address, not a broker name (move the rule to addresses)");
+            }
+        }
+        return List.copyOf(warnings);
+    }
+
     private Map<String, Target> byAddress(YamlMap addresses) throws BadYamlException {
         Map<String, Target> targets = new HashMap<>();
         for (String key : addresses.keys()) {
             String registered =
-                    addresses.parsed(key, BrokerAddresses.canonical(key.strip()), BrokerAddresses::requireValid);
+                    addresses.parsed(key, HostPort.canonical(UserText.ascii(key)), BrokerAddresses::requireValid);
             if (targets.put(registered, target(addresses, key)) != null) {
                 throw addresses.invalidValue(key, "duplicate key");
             }
@@ -63,8 +88,8 @@ final class AddressMappingParser {
     }
 
     private Target target(YamlMap map, String key) throws BadYamlException {
-        String address = map.parsed(key, map.required(key).strip(), BrokerAddresses::requireValid);
-        Integer otherLine = targetLines.putIfAbsent(BrokerAddresses.canonical(address), map.line(key));
+        String address = map.parsed(key, UserText.ascii(map.required(key)), BrokerAddresses::requireValid);
+        Integer otherLine = targetLines.putIfAbsent(HostPort.canonical(address), map.line(key));
         if (otherLine != null) {
             throw map.invalidValue(key, address + " is already the address of the broker in line " + otherLine);
         }
@@ -72,7 +97,7 @@ final class AddressMappingParser {
     }
 
     private static Optional<AddressTemplate> pattern(YamlMap view) throws BadYamlException {
-        String pattern = view.text("pattern").strip();
+        String pattern = UserText.ascii(view.text("pattern"));
         return pattern.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -80,7 +105,7 @@ final class AddressMappingParser {
     }
 
     private static boolean omitUnmapped(YamlMap view) throws BadYamlException {
-        return switch (view.text("unmapped").strip().toLowerCase(Locale.ROOT)) {
+        return switch (UserText.ascii(view.text("unmapped")).toLowerCase(Locale.ROOT)) {
             case "", "keep" -> false;
             case "omit" -> true;
             default -> throw view.invalidValue("unmapped", "expected keep or omit");

@@ -26,7 +26,7 @@ public final class AddressView {
             0,
             "none",
             new ClientMatcher(List.of(), List.of(), OptionalInt.empty(), 0),
-            new AddressMapping(Map.of(), Map.of(), Optional.empty(), false));
+            new AddressMapping(Map.of(), Map.of(), Optional.empty(), false, List.of()));
 
     private final int id;
     private final String name;

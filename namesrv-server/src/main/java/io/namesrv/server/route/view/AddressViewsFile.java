@@ -1,11 +1,13 @@
 package io.namesrv.server.route.view;
 
+import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.YamlMap;
 import io.namesrv.server.config.YamlMap.BadYamlException;
+import io.namesrv.server.file.ReloadingFile.Source;
 import io.namesrv.server.file.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,9 +31,9 @@ public final class AddressViewsFile {
      */
     private static final int NETWORKS_MAX = 1024;
 
-    private static final String SETTING = "addressViewsFile: ";
+    private static final String SETTING = "addressViewsFile";
     private static final Pattern NAME = Pattern.compile("[\\w.-]{1,64}");
-    private static final Pattern NETWORK_SEPARATOR = Pattern.compile("[,;\\s]+");
+
     private static final Set<String> VIEW_KEYS =
             Set.of("name", "networks", "except", "port", "addresses", "brokers", "pattern", "unmapped");
 
@@ -66,30 +68,35 @@ public final class AddressViewsFile {
      * @throws IOException if the file cannot be read or is invalid; the message names the file, the line and the cause
      */
     public static List<AddressView> read(Path file, NamesrvConfig config) throws IOException {
-        return parse(file, content(file), config);
+        return parse(file, source(file).read(), config);
     }
 
-    static byte[] content(Path file) throws IOException {
-        try {
-            return TextFile.readBytes(file, BYTES_MAX);
-        } catch (IOException e) {
-            throw new IOException(SETTING + e.getMessage(), e);
-        }
+    static Source source(Path file) {
+        return new Source(SETTING, "address views", file, BYTES_MAX, true);
     }
 
     static List<AddressView> parse(Path file, byte[] content, NamesrvConfig config) throws IOException {
         try {
             String text = TextFile.decode(content).text();
-            YamlMap.rejectWrongPunctuation(text.lines().toList());
-            return new AddressViewsFile(config).views(YamlMap.parse(text));
+            YamlMap.rejectWrongPunctuation(text);
+            return YamlMap.read(text, map -> new AddressViewsFile(config).views(map));
         } catch (BadYamlException e) {
             throw new IOException(describe(file, String.valueOf(e.getMessage())), e);
         }
     }
 
+    /** Returns the probable mistakes in the rules of valid views, each with the file and the line. */
+    public static List<String> warnings(Path file, List<AddressView> views) {
+        return views.stream()
+                .flatMap(view -> view.mapping().warnings().stream())
+                .distinct()
+                .map(warning -> describe(file, warning))
+                .toList();
+    }
+
     /** Returns an error message with the name of the setting, the path of the file, and the problem. */
     static String describe(Path file, String problem) {
-        return SETTING + file + ": " + problem;
+        return SETTING + ": " + file + ": " + problem;
     }
 
     private List<AddressView> views(YamlMap file) throws BadYamlException {
@@ -113,7 +120,7 @@ public final class AddressViewsFile {
     }
 
     private String name(YamlMap view) throws BadYamlException {
-        String name = view.required("name").strip();
+        String name = UserText.ascii(view.required("name"));
         if (!NAME.matcher(name).matches()) {
             throw view.invalidValue("name", "expected up to 64 characters of A-Z a-z 0-9 . _ -");
         }
@@ -152,17 +159,13 @@ public final class AddressViewsFile {
 
     private List<Network> networks(String key, YamlMap.Item item) throws BadYamlException {
         String location = "line " + item.line() + ": " + key + ": ";
-        List<String> texts = NETWORK_SEPARATOR
-                .splitAsStream(item.text())
-                .filter(text -> !text.isBlank())
-                .map(String::strip)
-                .toList();
+        List<String> texts = UserText.splitWords(item.text());
         networkCount += texts.size();
         if (networkCount > NETWORKS_MAX) {
             throw new BadYamlException(location + "more than " + NETWORKS_MAX + " networks in the file");
         }
         try {
-            return texts.stream().map(Network::new).toList();
+            return texts.stream().map(UserText::ascii).map(Network::new).toList();
         } catch (IllegalArgumentException e) {
             throw new BadYamlException(location + e.getMessage());
         }
@@ -180,7 +183,7 @@ public final class AddressViewsFile {
     }
 
     private OptionalInt port(YamlMap view, String name) throws BadYamlException {
-        String text = view.text("port").strip();
+        String text = UserText.ascii(view.text("port"));
         if (text.isEmpty()) {
             return OptionalInt.empty();
         }

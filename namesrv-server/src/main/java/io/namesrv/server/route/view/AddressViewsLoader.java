@@ -49,9 +49,7 @@ public final class AddressViewsLoader {
             throws IOException {
         this.path = path;
         this.file = new ReloadingFile<>(
-                "address views",
-                () -> AddressViewsFile.content(path),
-                content -> AddressViewsFile.parse(path, content, config));
+                AddressViewsFile.source(path), content -> AddressViewsFile.parse(path, content, config));
         this.views = views;
         this.ports = new ViewPorts(server, config.get(ConfigKeys.BIND_ADDRESS));
         this.routes = routes;
@@ -138,6 +136,9 @@ public final class AddressViewsLoader {
     }
 
     private void logLoaded() {
+        AddressViewsFile.warnings(path, views.all()).stream()
+                .limit(LOGGED_LINES_MAX)
+                .forEach(warning -> log.warn("probable mistake in address views: {}", warning));
         log.info(
                 "address views loaded file={} views={} ports={}",
                 path,

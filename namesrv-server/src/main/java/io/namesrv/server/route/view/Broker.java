@@ -3,6 +3,7 @@ package io.namesrv.server.route.view;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.protocol.UntrustedText;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ record Broker(String cluster, String name, long id, String address) {
     }
 
     String canonicalAddress() {
-        return BrokerAddresses.canonical(address);
+        return HostPort.canonical(address);
     }
 
     @Override

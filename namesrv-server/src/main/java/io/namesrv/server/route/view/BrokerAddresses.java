@@ -2,15 +2,12 @@ package io.namesrv.server.route.view;
 
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.protocol.UntrustedText;
-import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Validates and compares addresses of the form {@code host:port}. Never resolves a host name. */
+/** Validates the addresses that a view gives to clients: {@code host:port}. Never resolves a host name. */
 final class BrokerAddresses {
     private static final Pattern SYNTAX = Pattern.compile("(?:[\\w.-]{1,253}|\\[[\\p{XDigit}:.]{2,45}]):[0-9]{1,5}");
-    private static final Pattern NUMERIC_HOST = Pattern.compile("[0-9.]+");
 
     private BrokerAddresses() {}
 
@@ -19,8 +16,7 @@ final class BrokerAddresses {
         return SYNTAX.matcher(address).matches()
                 && HostPort.parse(address)
                         .map(InetSocketAddress::getHostString)
-                        .filter(host -> NetUtil.isValidIpV4Address(host)
-                                || !NUMERIC_HOST.matcher(host).matches())
+                        .filter(HostPort::isHost)
                         .isPresent();
     }
 
@@ -37,18 +33,5 @@ final class BrokerAddresses {
         return new IllegalArgumentException(
                 (lacksPort ? "address without a port: " : "invalid address: ") + UntrustedText.sanitizeForLog(address)
                         + " (expected: HOST:PORT or [IPV6]:PORT, with a port of 1..65535)");
-    }
-
-    /** Returns the canonical form of an address. If the text is not an address, it is returned unchanged. */
-    static String canonical(String address) {
-        return HostPort.parse(address)
-                .map(parsed -> canonicalHost(parsed.getHostString()) + ":" + parsed.getPort())
-                .orElse(address);
-    }
-
-    private static String canonicalHost(String host) {
-        return host.indexOf(':') < 0
-                ? host.toLowerCase(Locale.ROOT)
-                : "[" + NetUtil.bytesToIpAddress(NetUtil.createByteArrayFromIpAddressString(host)) + "]";
     }
 }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import com.sun.net.httpserver.HttpServer;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the findings and exit codes of {@code check-config}. */
@@ -172,7 +176,46 @@ final class CheckConfigCommandTest {
     }
 
     @Test
-    @MostlyWaits
+    void ports_of_the_running_daemon_do_not_hide_two_settings_with_the_same_port() throws Exception {
+        Path pidFile =
+                Files.writeString(home.resolve("pid"), ProcessHandle.current().pid() + "\n");
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            int port = socket.getLocalPort();
+
+            Result end = invocation()
+                    .with("adminPort", port)
+                    .with("metricsPort", port)
+                    .with("pidFile", pidFile)
+                    .run("check-config");
+
+            assertThat(errors(end))
+                    .containsExactly(
+                            "metricsPort: cannot listen on 127.0.0.1:" + port + ": adminPort has the same port");
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void port_of_another_program_is_an_error_while_the_daemon_is_running() throws Exception {
+        Path pidFile = Files.writeString(
+                home.resolve("pid"),
+                ProcessHandle.current().parent().orElseThrow().pid() + "\n");
+        HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        other.createContext("/", exchange -> exchange.sendResponseHeaders(200, -1));
+        other.start();
+        try {
+            Result end = invocation()
+                    .with("adminPort", other.getAddress().getPort())
+                    .with("pidFile", pidFile)
+                    .run("check-config");
+
+            assertThat(errors(end)).singleElement().asString().startsWith("adminPort: cannot listen on");
+        } finally {
+            other.stop(0);
+        }
+    }
+
+    @Test
     void same_port_for_two_settings_is_an_error() throws Exception {
         int port = FreePorts.forServer();
 

@@ -9,13 +9,17 @@ import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NameServerListTest {
     private final Map<String, List<String>> dns = new HashMap<>();
@@ -75,9 +79,11 @@ class NameServerListTest {
     @Test
     void invalid_file_prevents_the_start() throws Exception {
         Path file = write("a:1\nb\n");
-        assertThatThrownBy(() -> list("nsaddrFile", file)).hasMessage("b in " + file + ":2: expected host:port");
+        assertThatThrownBy(() -> list("nsaddrFile", file))
+                .hasMessageStartingWith("nsaddrFile: " + file + ":2: address without a port: b");
         write("# none");
-        assertThatThrownBy(() -> list("nsaddrFile", file)).hasMessage("0 name servers in " + file + ": expected 1..64");
+        assertThatThrownBy(() -> list("nsaddrFile", file))
+                .hasMessage("nsaddrFile: 0 name servers in " + file + ": expected 1..64");
     }
 
     @Test
@@ -92,6 +98,30 @@ class NameServerListTest {
             dns.put("east.test", List.of("10.0.0.3"));
             dns.remove("west.test");
             assertThat(refreshed(list)).containsExactly("10.0.0.3:9876", "[fd00::9]:9877");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "GB18030", "windows-1252"})
+    void file_is_read_in_every_encoding_and_with_every_line_end(String charset) throws Exception {
+        for (String end : List.of("\n", "\r\n", "\r", "\r\r\n")) {
+            Path file = Files.write(
+                    home.resolve("nsaddr"),
+                    "# 生产环境 –\na:1 # one\nb:2\n".replace("\n", end).getBytes(Charset.forName(charset)));
+            try (NameServerList list = list("nsaddrFile", file)) {
+                assertThat(list.current()).containsExactly("a:1", "b:2");
+            }
+        }
+    }
+
+    @Test
+    void more_than_64_dns_records_are_reported() throws Exception {
+        dns.put(
+                "all.test",
+                IntStream.rangeClosed(1, 65).mapToObj(host -> "10.0.0." + host).toList());
+        try (NameServerList list = list("nsaddrDns", "all.test:9876")) {
+            assertThat(refreshed(list)).hasSize(64);
+            assertThat(list.problem()).contains("nsaddrDns: 65 addresses, of which only the first 64 are served");
         }
     }
 }

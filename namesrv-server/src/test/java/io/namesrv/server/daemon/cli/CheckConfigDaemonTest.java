@@ -31,4 +31,17 @@ final class CheckConfigDaemonTest {
                         + running.controller().adminPort() + " while a name server responds there" + hint);
         assertThat(end.exitCode()).isZero();
     }
+
+    @Test
+    void listen_port_that_the_admin_server_of_another_name_server_uses_is_explained(@TempDir Path home) {
+        int port = running.controller().adminPort();
+
+        CliInvocation.Result end = new CliInvocation(home)
+                .with("bindAddress", "127.0.0.1")
+                .with("listenPort", port)
+                .run("check-config");
+
+        assertThat(end.out())
+                .contains("error: listenPort: port " + port + " is used by the admin server of another name server");
+    }
 }

@@ -7,6 +7,7 @@ import io.namesrv.remoting.protocol.RequestSignature;
 import io.namesrv.server.config.Yaml11Number;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -226,5 +227,18 @@ class AccountsFileTest {
         assertThatThrownBy(() -> parse("accounts:\n- accessKey: a\n  secretKey: " + secret))
                 .isInstanceOf(IOException.class)
                 .hasMessageNotContaining("made-up");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "GB18030", "windows-1252"})
+    void pasted_file_is_read_in_every_encoding_and_with_every_line_end(String charset) throws IOException {
+        String text =
+                "# 生产环境 – the staff’s keys\naccounts:\n\u00A0 - accessKey: ops\u00A0\n\u00A0 \u00A0 secretKey: 1234567a\n---\n";
+        for (String end : List.of("\n", "\r\n", "\r", "\r\r\n")) {
+            byte[] content = text.replace("\n", end).getBytes(Charset.forName(charset));
+
+            assertThat(AccountsFile.parse(Path.of("acl.yml"), content).byAccessKey())
+                    .containsKey("ops");
+        }
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.namesrv.server.config.TestConfig;
 import io.netty.util.NetUtil;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -200,5 +201,41 @@ final class AddressViewsFileTest {
         assertThat(examples)
                 .isNotEmpty()
                 .allSatisfy(example -> assertThat(parse(example)).isNotEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "b1: a.example.com\uFF1A1",
+                "\u00A0b1: a.example.com:1\u00A0",
+                "b1\u200B:\u3000a\u3002example.com:1",
+                "b1: a.example.com:1\u00A0# note"
+            })
+    void pasted_rule_is_read_like_a_clean_one(String rule) throws IOException {
+        assertThat(mapping("networks: [10.0.0.0/8\uFF0C\u00A0::1]\nbrokers:\n  b0: b:1\n  " + rule)
+                        .addressOf(MASTER))
+                .contains("a.example.com:1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "GB18030", "Big5", "Shift_JIS", "windows-1252"})
+    void file_is_read_in_every_encoding_and_with_every_line_end(String charset) throws IOException {
+        for (String end : List.of("\n", "\r\n", "\r", "\r\r\n")) {
+            String text = "# 北京 – the staff’s laptops\n" + VIEW + "  brokers:\n    b1: a:1 # 上海\n";
+
+            assertThat(parse(text.replace("\n", end).getBytes(Charset.forName(charset)))
+                            .get(0)
+                            .mapping()
+                            .addressOf(MASTER))
+                    .contains("a:1");
+        }
+    }
+
+    @Test
+    void section_without_rules_and_address_as_a_name_are_warnings() throws IOException {
+        assertThat(mapping("addresses:\nbrokers:\n  10.0.0.1:10911: a:1").warnings())
+                .containsExactly(
+                        "line 4: addresses: has no rules",
+                        "line 6: 10.0.0.1:10911 is an address, not a broker name (move the rule to addresses)");
     }
 }

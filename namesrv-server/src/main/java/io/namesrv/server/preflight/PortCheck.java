@@ -1,0 +1,195 @@
+package io.namesrv.server.preflight;
+
+import io.namesrv.remoting.netty.HostPort;
+import io.namesrv.server.client.NamesrvClient;
+import io.namesrv.server.client.NamesrvClientOptions;
+import io.namesrv.server.config.ConfigKey;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.ConfigValidator.Finding;
+import io.namesrv.server.config.ConfigValidator.Level;
+import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.process.ListeningSockets;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Opens the ports of the settings until {@link #close}, and finds out who uses a port that cannot be opened. Operators
+ * usually check settings while the old name server is still running, so its ports are only warnings.
+ */
+final class PortCheck implements AutoCloseable {
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+
+    private record Port(String key, InetSocketAddress address) {
+        boolean collidesWith(Port other) {
+            InetAddress first = address.getAddress();
+            InetAddress second = other.address.getAddress();
+            return address.getPort() == other.address.getPort()
+                    && address.getPort() != 0
+                    && first != null
+                    && second != null
+                    && (first.equals(second) || first.isAnyLocalAddress() || second.isAnyLocalAddress());
+        }
+    }
+
+    private final NamesrvConfig config;
+    private final Consumer<Finding> findings;
+    private final List<Port> ports = new ArrayList<>();
+    private final List<ServerSocket> sockets = new ArrayList<>();
+
+    PortCheck(NamesrvConfig config, Consumer<Finding> findings) {
+        this.config = config;
+        this.findings = findings;
+    }
+
+    /** Checks a port for RocketMQ's protocol. */
+    void checkRemoting(String key, int port) {
+        check(key, config.get(ConfigKeys.BIND_ADDRESS), port, Level.ERROR, false);
+    }
+
+    /** Checks an HTTP port. The server starts without the admin server if its default port is in use. */
+    void checkHttp(ConfigKey<Integer> port, ConfigKey<String> bindAddress) {
+        boolean optional = port.equals(ConfigKeys.ADMIN_PORT) && !config.isSet(port);
+        check(port.name(), config.get(bindAddress), config.get(port), optional ? Level.WARNING : Level.ERROR, true);
+    }
+
+    private void check(String key, String address, int number, Level level, boolean http) {
+        String problem = key + ": cannot listen on " + address + ":" + number;
+        Port port = new Port(key, new InetSocketAddress(address, number));
+        Optional<Port> earlier = ports.stream().filter(port::collidesWith).findFirst();
+        ports.add(port);
+        if (earlier.isPresent()) {
+            findings.accept(new Finding(level, problem + ": " + earlier.get().key() + " has the same port"));
+            return;
+        }
+        try {
+            ServerSocket socket = new ServerSocket();
+            sockets.add(socket);
+            socket.setReuseAddress(true);
+            socket.bind(port.address());
+        } catch (IOException e) {
+            Optional<String> oldServer =
+                    isLocalAddress(address) ? findOldServer(address, number, http) : Optional.empty();
+            if (oldServer.isPresent()) {
+                findings.accept(new Finding(
+                        Level.WARNING,
+                        problem + " while " + oldServer.get()
+                                + " (expected if you are about to replace or restart that server)"));
+            } else {
+                Optional<String> neighbour = http ? Optional.empty() : otherAdminServer(key, address, number);
+                findings.accept(new Finding(level, neighbour.orElse(problem + ": " + e.getMessage())));
+            }
+        }
+    }
+
+    /** Returns an error message if the admin server of a name server uses the port. */
+    static Optional<String> otherAdminServer(String key, String address, int port) {
+        return port != 0 && isLocalAddress(address) && isAdminServer(HostPort.ofLocalServer(address, port))
+                ? Optional.of(
+                        key + ": port " + port
+                                + " is used by the admin server of another name server; set adminPort or metricsPort of that server to another port, and restart it")
+                : Optional.empty();
+    }
+
+    /** Describes the name server that uses a port; empty if another program uses the port. */
+    private Optional<String> findOldServer(String address, int port, boolean http) {
+        Optional<ProcessHandle> daemon = config.get(ConfigKeys.PID_FILE)
+                .flatMap(PortCheck::runningProcess)
+                .filter(process -> mayListenOn(process, port));
+        if (daemon.isPresent()) {
+            return Optional.of(
+                    "the process in pidFile is running, pid " + daemon.get().pid());
+        }
+        String local = HostPort.ofLocalServer(address, port);
+        return (http ? isAdminServer(local) : isNameServer(local))
+                ? Optional.of("a name server responds there")
+                : Optional.empty();
+    }
+
+    private static Optional<ProcessHandle> runningProcess(Path pidFile) {
+        try {
+            return ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip()));
+        } catch (IOException | NumberFormatException ignored) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns false only if the operating system shows that the process does not listen on the port. */
+    private static boolean mayListenOn(ProcessHandle process, int port) {
+        try {
+            return !ListeningSockets.isVisible(process)
+                    || ListeningSockets.onPort(port).stream()
+                            .anyMatch(socket -> ListeningSockets.hasOpen(process, socket));
+        } catch (IOException ignored) {
+            return true;
+        }
+    }
+
+    /**
+     * Returns whether the address belongs to this machine. Binding to an address of another machine always fails,
+     * regardless of which ports are in use.
+     */
+    private static boolean isLocalAddress(String address) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(address, 0));
+            return true;
+        } catch (IOException ignored) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns whether a name server responds at the address. This also finds Apache's name server, which writes no pid
+     * file.
+     */
+    private static boolean isNameServer(String address) {
+        NamesrvClientOptions options = NamesrvClientOptions.DEFAULT.withRequestTimeout(PROBE_TIMEOUT);
+        try (NamesrvClient client = new NamesrvClient(address, options, Optional::empty)) {
+            return client.askEachForRoute("check-config")
+                    .handle((answers, thrown) -> answers != null && answers.complete())
+                    .join();
+        }
+    }
+
+    /** Returns whether the admin server or the metrics server of a name server responds at the address. */
+    private static boolean isAdminServer(String address) {
+        try {
+            HttpURLConnection connection = (HttpURLConnection)
+                    URI.create("http://" + address + "/livez").toURL().openConnection(Proxy.NO_PROXY);
+            connection.setConnectTimeout((int) PROBE_TIMEOUT.toMillis());
+            connection.setReadTimeout((int) PROBE_TIMEOUT.toMillis());
+            connection.setInstanceFollowRedirects(false);
+            try {
+                // Many programs respond to /livez, but few send these headers with it.
+                return connection.getHeaderField("Content-Security-Policy") != null
+                        && "same-origin".equals(connection.getHeaderField("Referrer-Policy"));
+            } finally {
+                connection.disconnect();
+            }
+        } catch (IOException | IllegalArgumentException ignored) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        for (ServerSocket socket : sockets) {
+            try {
+                socket.close();
+            } catch (IOException ignored) {
+                // the process ends soon and releases the port
+            }
+        }
+    }
+}
