@@ -397,6 +397,14 @@ final class NamesrvClientTest {
     }
 
     @Test
+    void servers_do_not_agree_without_any_response() throws IOException {
+        FakeNamesrv denying = open(responding(RemotingCommand.error(16, "access denied")));
+
+        assertThat(client(denying.address()).askAllForRoute("t1").join().agreed())
+                .isFalse();
+    }
+
+    @Test
     void topic_lists_of_all_servers_are_merged() throws IOException {
         FakeNamesrv one = open(responding(body("{\"topicList\":[\"t1\",\"t2\"]}")));
         FakeNamesrv other = open(responding(body("{\"topicList\":[\"t2\",\"t3\"]}")));

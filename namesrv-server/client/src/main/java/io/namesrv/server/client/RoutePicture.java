@@ -83,11 +83,12 @@ public record RoutePicture(
 
     /**
      * Returns whether all servers that responded returned the same route. Servers that did not respond are ignored;
-     * {@link Answers#failures()} contains them.
+     * {@link Answers#failures()} contains them. Returns false if no server responded.
      */
     public boolean agreed() {
         Set<String> all = answers.given().keySet();
-        return members.disputedAmong(all).claimants().isEmpty()
+        return !all.isEmpty()
+                && members.disputedAmong(all).claimants().isEmpty()
                 && queues.disputedAmong(all).claimants().isEmpty()
                 && mappings.disputedAmong(all).claimants().isEmpty()
                 && orderTopicConfs.disputedAmong(all).claimants().isEmpty();

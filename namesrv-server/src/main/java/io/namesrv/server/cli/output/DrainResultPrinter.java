@@ -8,6 +8,7 @@ import io.namesrv.server.cluster.drain.DrainResult.Change;
 import io.namesrv.server.cluster.drain.DrainResult.Outcome;
 import io.namesrv.server.cluster.impact.Names;
 import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.process.ShellQuoting;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -77,8 +78,7 @@ public final class DrainResultPrinter {
         if (!storing.isEmpty()) {
             lines.add("The name " + broker
                     + " is stored (permWipeSticky): if a broker with this name registers, producers"
-                    + " cannot use it. To remove the name, run: mqnamesrv drain " + broker + " --undo --on \"" + storing
-                    + "\"");
+                    + " cannot use it. To remove the name, run: " + undoCommand(broker, storing));
         }
         if (!result.known()) {
             return lines;
@@ -100,6 +100,12 @@ public final class DrainResultPrinter {
             }
         });
         return lines;
+    }
+
+    private static String undoCommand(String broker, String servers) {
+        String name = ShellQuoting.quote(broker);
+        String options = "--undo --on " + ShellQuoting.quote(servers);
+        return "mqnamesrv drain " + (broker.startsWith("-") ? options + " -- " + name : name + " " + options);
     }
 
     private static String addresses(DrainResult result, Predicate<Outcome> condition) {

@@ -4,6 +4,7 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.process.ShellQuoting;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +23,6 @@ record Mqadmin(String ownAddress, String allAddresses, boolean served) {
     private static final int UNIT_FLAG = 1;
     private static final int UNIT_SUB_FLAG = 2;
 
-    private static final Pattern PLAIN = Pattern.compile("[\\w.:-]+");
     private static final Pattern SAFE_IN_QUOTES = Pattern.compile("(?!-)[\\p{L}\\w.:%|;\\[\\]-]+");
 
     static Mqadmin of(NamesrvConfig config, int port, List<String> servedList) {
@@ -61,9 +61,8 @@ record Mqadmin(String ownAddress, String allAddresses, boolean served) {
     record Command(String line, boolean safe) {
         Command with(String option, Object value) {
             String text = value.toString();
-            String quoted = PLAIN.matcher(text).matches() ? text : "'" + text + "'";
             return new Command(
-                    line + " " + option + " " + quoted,
+                    line + " " + option + " " + ShellQuoting.quote(text),
                     safe && SAFE_IN_QUOTES.matcher(text).matches());
         }
 

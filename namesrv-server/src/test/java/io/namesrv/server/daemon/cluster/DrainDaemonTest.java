@@ -189,14 +189,13 @@ class DrainDaemonTest {
         first.register(master());
         second.register(master());
 
-        CommandResult drainResult = CommandResult.run("drain", "typo", "--on", bothAddresses());
+        CommandResult drainResult = CommandResult.run("drain", "a|b", "--on", bothAddresses());
 
         assertThat(drainResult.lines())
-                .contains("The name typo is stored (permWipeSticky): if a broker with this name registers, producers"
-                        + " cannot use it. To remove the name, run: mqnamesrv drain typo --undo --on \""
-                        + address(first)
-                        + "\"");
-        CommandResult.run("drain", "typo", "--undo", "--on", address(first));
+                .contains("The name a|b is stored (permWipeSticky): if a broker with this name registers, producers"
+                        + " cannot use it. To remove the name, run: mqnamesrv drain 'a|b' --undo --on "
+                        + address(first));
+        CommandResult.run("drain", "a|b", "--undo", "--on", address(first));
         assertThat(first.controller().kvConfig().getKVListByNamespace("WRITE_PERM_WIPED"))
                 .isEmpty();
     }
