@@ -340,7 +340,7 @@ public final class ConfigKeys {
     public static final ConfigKey<Integer> ADMIN_CONNECTIONS_MAX = key(
                     ADMIN, "adminConnectionsMax", intIn(1, 10_000), 64)
             .doc("Maximum number of open connections to adminPort. The same limit applies separately to "
-                    + "metricsPort. Further connections get the HTTP status 503.");
+                    + "metricsPort. A further connection replaces an idle one, or gets the HTTP status 503.");
     public static final ConfigKey<Integer> ADMIN_STREAMS_MAX = key(ADMIN, "adminStreamsMax", intIn(0, 10_000), 16)
             .doc("Maximum number of clients that read the event stream /api/v1/stream. Further clients get "
                     + "the HTTP status 503.");

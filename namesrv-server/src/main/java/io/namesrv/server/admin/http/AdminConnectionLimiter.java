@@ -9,14 +9,17 @@ import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the number of connections to a port, and closes idle connections. A connection above the limit gets status
- * 503. A connection that waits for a response or reads a stream does not count as idle. Not thread-safe: used only on
- * the event loop of the port.
+ * Limits the number of connections to a port, and closes idle connections. At the limit, a new connection replaces the
+ * one that has been idle for the longest time, so that clients which keep their connections open cannot lock out a
+ * probe. If no connection is idle, the new one gets status 503. A connection that waits for a response, receives one or
+ * reads a stream is not idle. Not thread-safe: used only on the event loop of the port.
  *
  * <p>A rejected connection stays open for one second after the response, because the operating system could otherwise
  * discard the response. If more than 16 rejected connections are open, further rejected connections are closed
@@ -33,7 +36,10 @@ final class AdminConnectionLimiter {
                     .getBytes(StandardCharsets.US_ASCII);
 
     private final int max;
-    private int accepted;
+
+    /** The accepted connections, in the order in which they last received data. */
+    private final Set<ChannelHandlerContext> accepted = new LinkedHashSet<>();
+
     private int lingering;
 
     AdminConnectionLimiter(int max) {
@@ -45,6 +51,18 @@ final class AdminConnectionLimiter {
         return new Handler();
     }
 
+    /** The handler does not read from a connection while it sends a response. */
+    private void closeLongestIdle() {
+        accepted.stream()
+                .filter(ctx ->
+                        !AdminHandler.isBusy(ctx) && ctx.channel().config().isAutoRead())
+                .findFirst()
+                .ifPresent(ctx -> {
+                    accepted.remove(ctx);
+                    close(ctx);
+                });
+    }
+
     private static void close(ChannelHandlerContext ctx) {
         ChannelFuture ignored = ctx.close();
     }
@@ -54,9 +72,12 @@ final class AdminConnectionLimiter {
 
         @Override
         public void channelActive(ChannelHandlerContext ctx) {
-            if (accepted < max) {
-                accepted++;
-                ctx.channel().closeFuture().addListener(closed -> accepted--);
+            if (accepted.size() >= max) {
+                closeLongestIdle();
+            }
+            if (accepted.size() < max) {
+                accepted.add(ctx);
+                ctx.channel().closeFuture().addListener(closed -> accepted.remove(ctx));
                 ctx.fireChannelActive();
                 return;
             }
@@ -83,9 +104,12 @@ final class AdminConnectionLimiter {
         public void channelRead(ChannelHandlerContext ctx, Object msg) {
             if (rejected) {
                 ReferenceCountUtil.release(msg);
-            } else {
-                ctx.fireChannelRead(msg);
+                return;
             }
+            if (accepted.remove(ctx)) {
+                accepted.add(ctx);
+            }
+            ctx.fireChannelRead(msg);
         }
 
         @Override

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * The resource limits for the connections of a port.
  *
- * @param connections the maximum number of connections; further connections get status 503
+ * @param connections the maximum number of connections. A further connection replaces an idle one, or gets status 503.
  * @param idleTimeout the time without received data after which a connection is closed. It is also the maximum time
  *     that the peer can take to read a response.
  * @param requestTimeout the maximum time from the first to the last byte of a request

@@ -5,6 +5,7 @@ import io.namesrv.server.route.liveness.ExpiredBrokerScanner;
 import io.namesrv.server.route.snapshot.LoadProgress;
 import io.namesrv.server.route.view.AddressViewsLoader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,11 +13,10 @@ import java.util.stream.Collectors;
 
 /** Evaluates the health checks of this server. The checks of {@code doctor} inspect the cluster instead. */
 public final class HealthChecks {
-    /**
-     * The health check fails if no scan for expired brokers has completed for this number of milliseconds. The
-     * Prometheus alert rules use the same limit.
-     */
+    /** The scan for expired brokers is late after this time and this number of intervals, as in the alert rules. */
     private static final long SCAN_LATE_MILLIS = 30_000;
+
+    private static final int SCAN_LATE_INTERVALS = 3;
 
     /** The severity of a failed check, most severe first. */
     public enum Severity {
@@ -62,7 +62,7 @@ public final class HealthChecks {
     /** Evaluates all checks without blocking. */
     public List<HealthCheck> evaluate() {
         List<HealthCheck> checks = new ArrayList<>(List.of(
-                scanner(scanner.ageMillis()),
+                scanner(scanner.ageMillis(), scanner.interval()),
                 port(phase.stage()),
                 serviceWait(phase.startupGate().remainingMillis()),
                 eviction(scanner.isSuppressed()),
@@ -85,8 +85,8 @@ public final class HealthChecks {
         return checks.stream().allMatch(check -> check.ok() || check.severity().compareTo(severity) > 0);
     }
 
-    private static HealthCheck scanner(long ageMillis) {
-        boolean ok = ageMillis < SCAN_LATE_MILLIS;
+    private static HealthCheck scanner(long ageMillis, Duration interval) {
+        boolean ok = ageMillis < Math.max(SCAN_LATE_MILLIS, SCAN_LATE_INTERVALS * interval.toMillis());
         return new HealthCheck("scanner", Severity.LIVENESS, ok, "last " + ageMillis / 1000 + " s ago");
     }
 

@@ -84,6 +84,11 @@ public final class ExpiredBrokerScanner implements AutoCloseable {
         });
     }
 
+    /** Returns the time between two scans. */
+    public Duration interval() {
+        return interval;
+    }
+
     /** Returns the milliseconds since the last complete scan or the start. */
     public long ageMillis() {
         return clock.millis() - lastProgress;

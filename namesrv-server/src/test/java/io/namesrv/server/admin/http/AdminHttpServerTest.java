@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -300,13 +301,44 @@ class AdminHttpServerTest {
         }
     }
 
+    private Socket openStream() throws Exception {
+        Socket socket = open();
+        write(socket, "GET /stream HTTP/1.1\r\n" + HEADERS);
+        assertThat(streams.poll(10, TimeUnit.SECONDS)).isNotNull();
+        return socket;
+    }
+
     @Test
-    void connection_above_limit_gets_503_even_after_sending_a_request() throws Exception {
+    void connection_above_limit_replaces_the_longest_idle_one() throws Exception {
+        restartWithLongTimeouts();
+        List<Socket> sockets = new ArrayList<>(List.of(open(), open()));
+        try {
+            while (sockets.size() < LONG.connections()) {
+                sockets.add(openStream());
+            }
+            write(sockets.get(0), "GET /small HTTP/1.1\r\n" + HEADERS);
+            assertThat(sockets.get(0).getInputStream().read()).isEqualTo('H');
+
+            assertThat(get("/small")).startsWith("HTTP/1.1 200 ");
+
+            assertThat(readAll(sockets.get(1))).isEmpty();
+            write(sockets.get(0), "GET /small HTTP/1.1\r\nConnection: close\r\n" + HEADERS);
+            assertThat(readAll(sockets.get(0))).contains("HTTP/1.1 200 ");
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void connection_above_limit_gets_503_if_none_is_idle_even_after_sending_a_request() throws Exception {
         restartWithLongTimeouts();
         List<Socket> sockets = new ArrayList<>();
         try {
-            for (int i = 0; i < LONG.connections(); i++) {
-                sockets.add(open());
+            sockets.add(requestBigResponse());
+            while (sockets.size() < LONG.connections()) {
+                sockets.add(openStream());
             }
             for (int i = 0; i < 20; i++) {
                 try (Socket socket = open()) {
@@ -314,7 +346,7 @@ class AdminHttpServerTest {
                     assertThat(readAll(socket)).startsWith("HTTP/1.1 503 ").doesNotContain("200");
                 }
             }
-            assertThat(statuses()).isEmpty();
+            assertThat(statuses()).hasSize(LONG.connections());
         } finally {
             for (Socket socket : sockets) {
                 socket.close();

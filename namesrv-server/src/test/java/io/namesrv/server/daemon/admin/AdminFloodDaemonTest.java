@@ -46,21 +46,18 @@ class AdminFloodDaemonTest {
     }
 
     @Test
-    void connections_above_the_limit_are_rejected_while_routes_are_served() throws Exception {
+    void connections_above_the_limit_are_closed_while_probes_and_routes_are_served() throws Exception {
         daemon.register(master());
         List<Socket> sockets = new ArrayList<>();
         RouteQueryLoop queryLoop = new RouteQueryLoop(daemon, "t1");
         try {
-            for (int i = 0; i < MAX_CONNECTIONS; i++) {
-                sockets.add(open());
-            }
             for (int i = 0; i < 300; i++) {
                 sockets.add(open());
             }
-            for (Socket rejected : sockets.subList(MAX_CONNECTIONS, sockets.size())) {
-                assertThat(new String(rejected.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
-                        .startsWith("HTTP/1.1 503 ");
+            for (Socket replaced : sockets.subList(0, sockets.size() - MAX_CONNECTIONS)) {
+                assertThat(replaced.getInputStream().readAllBytes()).isEmpty();
             }
+            assertThat(http.get("/livez").statusCode()).isEqualTo(200);
             daemon.register(master().name("b2").addr("10.0.0.9:10911"));
         } finally {
             closeAll(sockets);

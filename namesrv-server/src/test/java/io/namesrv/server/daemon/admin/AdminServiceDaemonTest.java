@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,15 +65,14 @@ class AdminServiceDaemonTest {
     }
 
     @Test
-    @SuppressWarnings("try") // the first three connections only use up the limit
-    void connection_above_the_limit_gets_503() throws Exception {
+    @SuppressWarnings("try") // the later connections only use up the limit
+    void connection_above_the_limit_replaces_an_idle_one() throws Exception {
         try (Socket first = open();
                 Socket second = open();
                 Socket third = open();
                 Socket fourth = open()) {
-            fourth.setSoTimeout(10_000);
-            assertThat(new String(fourth.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
-                    .startsWith("HTTP/1.1 503 ");
+            first.setSoTimeout(10_000);
+            assertThat(first.getInputStream().readAllBytes()).isEmpty();
         }
     }
 

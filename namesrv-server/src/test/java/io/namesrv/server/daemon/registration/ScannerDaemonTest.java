@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
 import java.time.Duration;
@@ -70,6 +72,21 @@ final class ScannerDaemonTest {
 
         assertThat(daemon.fatalErrors()).containsExactly("expired broker scanner");
         assertThat(daemon.internals().scanAgeMillis()).isGreaterThan(10_000);
+    }
+
+    @Test
+    void liveness_allows_three_intervals_without_a_scan() throws Exception {
+        int port = FreePorts.forServer();
+        daemon.with("scanNotActiveBrokerInterval", 60_000)
+                .with("adminPort", port)
+                .restart();
+        connectClock();
+
+        ticker.advance(179_000);
+        assertThat(new Http(port).get("/livez").statusCode()).isEqualTo(200);
+
+        ticker.advance(2_000);
+        assertThat(new Http(port).get("/livez").body()).isEqualTo("[-]scanner last 181 s ago\nfailed\n");
     }
 
     @Test
