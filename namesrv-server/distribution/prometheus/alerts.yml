@@ -10,6 +10,34 @@ groups:
         annotations:
           summary: 'Name server {{ $labels.instance }} is down'
           description: 'Prometheus cannot scrape this name server, or no name server is configured. Running clients keep their routes, and brokers stay registered with the other name servers.'
+      # A deleted pod is no target any more. The pods of a StatefulSet are identified by name, because their addresses change.
+      - alert: NamesrvMissing
+        expr: |-
+          max by (namespace, pod) (max_over_time(rocketmq_namesrv_up{pod=~".+-[0-9]+"}[1h]))
+            unless on (namespace, pod) (rocketmq_namesrv_up or up{job="namesrv"})
+          or max_over_time(rocketmq_namesrv_up{pod=""}[1h]) unless on (instance) (rocketmq_namesrv_up or up{job="namesrv"})
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Name server {{ $labels.pod }}{{ $labels.instance }} has disappeared'
+          description: 'Prometheus has scraped this name server in the last hour, but no longer finds it. Its pod may be deleted or pending.'
+      - alert: NamesrvPeerUnreachable
+        expr: time() - rocketmq_namesrv_compare_last_success_seconds > 300 and increase(rocketmq_namesrv_compare_failures_total[5m]) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} cannot compare its routes with {{ $labels.peer }}'
+          description: 'This name server in comparePeers does not exist, is down, or denies access.'
+      - alert: NamesrvNoBrokers
+        expr: rocketmq_namesrv_broker_count == 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'No broker is registered at {{ $labels.instance }}'
+          description: 'Clients of this name server get no routes. The brokers are down, cannot reach it, or lack it in namesrvAddr.'
       - alert: NamesrvBrokersLost
         expr: rocketmq_namesrv_broker_count < rocketmq_namesrv_broker_count offset 10m
         for: 2m
@@ -41,12 +69,12 @@ groups:
           summary: '{{ $labels.instance }} rejects requests in its queue {{ $labels.lane }}'
           description: 'The queue was full, requests waited too long, or memory was low.'
       - alert: NamesrvScanLate
-        expr: rocketmq_namesrv_scan_age_seconds > 30
+        expr: rocketmq_namesrv_scan_age_seconds > 30 unless rocketmq_namesrv_scan_age_seconds < 3 * rocketmq_namesrv_scan_interval_seconds
         labels:
           severity: warning
         annotations:
           summary: '{{ $labels.instance }} has not checked for expired brokers for {{ $value | humanizeDuration }}'
-          description: 'Until the next check, brokers that failed without closing their connections stay in the routes. Raise the threshold if scanNotActiveBrokerInterval is more than 10 seconds.'
+          description: 'Until the next check, brokers that failed without closing their connections stay in the routes.'
       - alert: NamesrvSnapshotOld
         expr: time() - rocketmq_namesrv_snapshot_last_success_seconds > 1800 and rocketmq_namesrv_snapshot_enabled == 1
         for: 1m
@@ -63,6 +91,32 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptors'
           description: 'Each connection uses one. Raise the limit (LimitNOFILE), or find out which clients open so many connections.'
+      - alert: NamesrvCpuHigh
+        expr: rate(process_cpu_seconds_total[5m]) / rocketmq_namesrv_processors > 0.7
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its processors'
+          description: 'Responses get slower. The remaining capacity may not suffice if another name server fails.'
+      - alert: NamesrvMemoryHigh
+        expr: |-
+          process_resident_memory_bytes / rocketmq_namesrv_memory_limit_bytes > 0.8
+          or (jvm_memory_used_bytes{area="heap"} / ignoring (area) jvm_memory_max_bytes{area="heap"} > 0.8 and rocketmq_namesrv_up == 1)
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory limit or heap'
+          description: 'With a full heap, requests are rejected. At the memory limit, the process is killed.'
+      - alert: NamesrvTrafficHigh
+        expr: rate(rocketmq_namesrv_bytes_total[5m]) > 50 * 1000 * 1000
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} transfers {{ $value | humanize }}B/s in the direction {{ $labels.direction }}'
+          description: 'Clients query large responses too often, or brokers register very many topics.'
       - alert: NamesrvRegistrationsRefused
         expr: increase(rocketmq_namesrv_register_refused_total[5m]) > 0
         labels:

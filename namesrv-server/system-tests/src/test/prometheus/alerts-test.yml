@@ -195,6 +195,26 @@ tests:
       - {eval_time: 9m, alertname: NamesrvRejecting, exp_alerts: []}
 
   # NamesrvScanLate
+  - name: the scan has a long interval
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_scan_age_seconds{instance="a"}
+        values: 59
+      - series: rocketmq_namesrv_scan_interval_seconds{instance="a"}
+        values: 60
+    alert_rule_test:
+      - {eval_time: 0m, alertname: NamesrvScanLate, exp_alerts: []}
+  - name: the scan has missed three long intervals
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_scan_age_seconds{instance="a"}
+        values: 181
+      - series: rocketmq_namesrv_scan_interval_seconds{instance="a"}
+        values: 60
+    promql_expr_test:
+      - eval_time: 0m
+        expr: count(ALERTS{alertname="NamesrvScanLate",alertstate="firing"})
+        exp_samples: [{value: 1}]
   - name: the last scan of one server is 31 s old
     interval: 1m
     input_series:
@@ -485,3 +505,164 @@ tests:
         values: 0 2+0x4
     alert_rule_test:
       - {eval_time: 5m, alertname: NamesrvDiffers, exp_alerts: []}
+
+  # NamesrvMissing
+  - name: a pod is deleted, and another namespace has a pod of its name
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_up{instance="a",namespace="mq",pod="ns-0"}
+        values: 1 stale
+      - series: rocketmq_namesrv_up{instance="b",namespace="test",pod="ns-0"}
+        values: 1+0x50
+    promql_expr_test:
+      - eval_time: 50m
+        expr: count(ALERTS{alertname="NamesrvMissing",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: a target without a pod disappears
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_up{instance="a"}
+        values: 1 stale
+      - series: rocketmq_namesrv_up{instance="b"}
+        values: 1+0x10
+    promql_expr_test:
+      - eval_time: 10m
+        expr: count(ALERTS{alertname="NamesrvMissing",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: pods are replaced, and a server that is down has its own alert
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_up{instance="a",namespace="mq",pod="ns-0"}
+        values: 1 stale
+      - series: rocketmq_namesrv_up{instance="b",namespace="mq",pod="ns-0"}
+        values: _ _ 1+0x10
+      - series: rocketmq_namesrv_up{instance="c",namespace="mq",pod="ns-7d4b9c-x2x7k"}
+        values: 1 stale
+      - series: rocketmq_namesrv_up{instance="d",job="namesrv"}
+        values: 1 stale
+      - series: up{instance="d",job="namesrv"}
+        values: 1 0+0x10
+    alert_rule_test:
+      - {eval_time: 10m, alertname: NamesrvMissing, exp_alerts: []}
+
+  # NamesrvPeerUnreachable
+  - name: a peer has never responded
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_compare_last_success_seconds{instance="a",peer="b"}
+        values: 0+0x15
+      - series: rocketmq_namesrv_compare_failures_total{instance="a",peer="b"}
+        values: 0+1x15
+    promql_expr_test:
+      - eval_time: 15m
+        expr: count(ALERTS{alertname="NamesrvPeerUnreachable",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: a peer responds again after a restart
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_compare_last_success_seconds{instance="a",peer="b"}
+        values: 0 0 0 180+60x12
+      - series: rocketmq_namesrv_compare_failures_total{instance="a",peer="b"}
+        values: 0 1 2+0x13
+    alert_rule_test:
+      - {eval_time: 15m, alertname: NamesrvPeerUnreachable, exp_alerts: []}
+
+  # NamesrvNoBrokers
+  - name: one server has never had a broker
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_broker_count{instance="a"}
+        values: 0+0x6
+      - series: rocketmq_namesrv_broker_count{instance="b"}
+        values: 2+0x6
+    promql_expr_test:
+      - eval_time: 6m
+        expr: count(ALERTS{alertname="NamesrvNoBrokers",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: the brokers register after a start
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_broker_count{instance="a"}
+        values: 0 0 2+0x4
+    alert_rule_test:
+      - {eval_time: 6m, alertname: NamesrvNoBrokers, exp_alerts: []}
+
+  # NamesrvCpuHigh
+  - name: a server uses 1.5 of 2 processors
+    interval: 1m
+    input_series:
+      - series: process_cpu_seconds_total{instance="a"}
+        values: 0+90x20
+      - series: rocketmq_namesrv_processors{instance="a"}
+        values: 2+0x20
+    promql_expr_test:
+      - eval_time: 20m
+        expr: count(ALERTS{alertname="NamesrvCpuHigh",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: a server uses 1.3 of 2 processors, and another program more
+    interval: 1m
+    input_series:
+      - series: process_cpu_seconds_total{instance="a"}
+        values: 0+78x20
+      - series: rocketmq_namesrv_processors{instance="a"}
+        values: 2+0x20
+      - series: process_cpu_seconds_total{instance="b"}
+        values: 0+600x20
+    alert_rule_test:
+      - {eval_time: 20m, alertname: NamesrvCpuHigh, exp_alerts: []}
+
+  # NamesrvMemoryHigh
+  - name: one server is near its memory limit, and another has a full heap
+    interval: 1m
+    input_series:
+      - series: process_resident_memory_bytes{instance="a"}
+        values: 81+0x15
+      - series: rocketmq_namesrv_memory_limit_bytes{instance="a"}
+        values: 100+0x15
+      - series: rocketmq_namesrv_up{instance="b"}
+        values: 1+0x15
+      - series: jvm_memory_used_bytes{instance="b",area="heap"}
+        values: 81+0x15
+      - series: jvm_memory_max_bytes{instance="b",area="heap"}
+        values: 100+0x15
+    promql_expr_test:
+      - eval_time: 15m
+        expr: count(ALERTS{alertname="NamesrvMemoryHigh",alertstate="firing"})
+        exp_samples: [{value: 2}]
+  - name: the garbage collector frees the heap, and another program has a full one
+    interval: 1m
+    input_series:
+      - series: process_resident_memory_bytes{instance="a"}
+        values: 79+0x15
+      - series: rocketmq_namesrv_memory_limit_bytes{instance="a"}
+        values: 100+0x15
+      - series: rocketmq_namesrv_up{instance="a"}
+        values: 1+0x15
+      - series: jvm_memory_used_bytes{instance="a",area="heap"}
+        values: 90+0x7 20 90+0x6
+      - series: jvm_memory_max_bytes{instance="a",area="heap"}
+        values: 100+0x15
+      - series: jvm_memory_used_bytes{instance="b",area="heap"}
+        values: 90+0x15
+      - series: jvm_memory_max_bytes{instance="b",area="heap"}
+        values: 100+0x15
+    alert_rule_test:
+      - {eval_time: 15m, alertname: NamesrvMemoryHigh, exp_alerts: []}
+
+  # NamesrvTrafficHigh
+  - name: a server sends 51 MB per second
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_bytes_total{instance="a",direction="out"}
+        values: 0+3060000000x20
+    promql_expr_test:
+      - eval_time: 20m
+        expr: count(ALERTS{alertname="NamesrvTrafficHigh",alertstate="firing"})
+        exp_samples: [{value: 1}]
+  - name: a server sends 49 MB per second
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_bytes_total{instance="a",direction="out"}
+        values: 0+2940000000x20
+    alert_rule_test:
+      - {eval_time: 20m, alertname: NamesrvTrafficHigh, exp_alerts: []}

@@ -119,7 +119,7 @@ final class AdminModule {
 
     private void registerMetrics(RouteTableStatsCache tableStats, BackgroundMonitors monitors) {
         NamesrvMetrics metrics = context.metrics();
-        ServerMetrics.registerProcess(metrics, context.readinessState(), monitors.scanner());
+        ServerMetrics.registerProcess(metrics, health, monitors.scanner());
         ServerMetrics.registerSnapshots(metrics, state.snapshots());
         RequestMetrics.register(metrics, context.requestStats());
         ConnectionMetrics.register(metrics, remoting.server(), connections, remoting.inboundQuota());

@@ -4,14 +4,17 @@ import static io.namesrv.server.observe.metrics.NamesrvMetrics.MILLIS_PER_SECOND
 import static io.namesrv.server.observe.metrics.NamesrvMetrics.NANOS_PER_SECOND;
 import static io.namesrv.server.observe.metrics.NamesrvMetrics.PREFIX;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.namesrv.server.cluster.compare.PeerComparisonJob;
 import io.namesrv.server.cluster.compare.PeerComparisonJob.Peer;
 import io.namesrv.server.logging.DroppedLogEvents;
-import io.namesrv.server.observe.status.ReadinessState;
+import io.namesrv.server.observe.status.HealthChecks;
+import io.namesrv.server.observe.status.HealthChecks.Severity;
 import io.namesrv.server.process.BuildInfo;
 import io.namesrv.server.route.liveness.ExpiredBrokerScanner;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.prometheus.metrics.core.metrics.Info;
+import java.lang.management.ManagementFactory;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
@@ -23,7 +26,7 @@ import java.util.function.Function;
 public final class ServerMetrics {
     private ServerMetrics() {}
 
-    public static void registerProcess(NamesrvMetrics metrics, ReadinessState readiness, ExpiredBrokerScanner scanner) {
+    public static void registerProcess(NamesrvMetrics metrics, HealthChecks health, ExpiredBrokerScanner scanner) {
         Map<String, String> build = BuildInfo.properties();
         Info.builder()
                 .name(PREFIX + "build_info")
@@ -35,11 +38,23 @@ public final class ServerMetrics {
         metrics.gauge("up", "Always 1", () -> 1);
         metrics.gauge("start_time_seconds", "Unix time of the start", () -> startMillis / MILLIS_PER_SECOND);
         metrics.gauge(
-                "ready", "1 if the port is open and the server is not stopping", () -> readiness.isReady() ? 1 : 0);
+                "ready",
+                "1 if /readyz succeeds",
+                () -> HealthChecks.isHealthy(health.evaluate(), Severity.READINESS) ? 1 : 0);
         metrics.gauge(
                 "scan_age_seconds",
                 "Time since the last scan for expired brokers",
                 () -> scanner.ageMillis() / MILLIS_PER_SECOND);
+        metrics.gauge(
+                "scan_interval_seconds",
+                "Time between two scans for expired brokers",
+                () -> scanner.interval().toMillis() / MILLIS_PER_SECOND);
+        metrics.gauge("processors", "Processors that the process can use", Runtime.getRuntime()::availableProcessors);
+        metrics.gauge(
+                "memory_limit_bytes",
+                "Memory limit of the container, or the memory of the machine",
+                () -> ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                        .getTotalMemorySize());
         metrics.counter(
                 "log_events_dropped_total",
                 "Log events below WARN that were dropped because the disk was too slow",

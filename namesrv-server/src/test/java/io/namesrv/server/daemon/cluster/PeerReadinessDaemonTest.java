@@ -53,6 +53,7 @@ final class PeerReadinessDaemonTest {
                 .isEqualTo("[-]brokers no broker is registered here, but some are at 127.0.0.1:" + peer.port()
                         + "; add this server to namesrvAddr of the brokers\nfailed\n");
         assertThat(status("/livez")).isEqualTo(200);
+        assertThat(http.get("/metrics").body()).contains("\nrocketmq_namesrv_ready 0.0\n");
 
         daemon.register(master());
         assertThat(status("/readyz")).isEqualTo(200);

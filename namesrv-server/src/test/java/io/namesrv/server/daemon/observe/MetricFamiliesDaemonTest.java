@@ -63,7 +63,9 @@ class MetricFamiliesDaemonTest {
             "group_count gauge []",
             "job_failures_total counter [job]",
             "log_events_dropped_total counter []",
+            "memory_limit_bytes gauge []",
             "outbound_pending_bytes gauge []",
+            "processors gauge []",
             "queue_capacity gauge [lane]",
             "queue_rejected_total counter [lane]",
             "queue_size gauge [lane]",
@@ -76,6 +78,7 @@ class MetricFamiliesDaemonTest {
             "route_waiters gauge []",
             "rt_total counter [type]",
             "scan_age_seconds gauge []",
+            "scan_interval_seconds gauge []",
             "snapshot_bytes gauge []",
             "snapshot_enabled gauge []",
             "snapshot_errors_total counter []",
@@ -177,7 +180,9 @@ class MetricFamiliesDaemonTest {
         Set<String> names = MetricsPage.samples(scrape()).keySet().stream()
                 .map(series -> series.split("\\{", 2)[0])
                 .collect(Collectors.toCollection(TreeSet::new));
-        names.add("rocketmq_namesrv_compare_differences"); // exists only with peers, see PeerComparisonDaemonTest
+        // These exist only with peers, see PeerComparisonDaemonTest.
+        List.of("differences", "last_success_seconds", "failures_total")
+                .forEach(name -> names.add(PREFIX + "compare_" + name));
 
         assertThat(names).containsAll(AlertRules.seriesNames()).containsAll(GrafanaBoard.seriesNames());
         assertThat(GrafanaBoard.seriesNames())

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 final class Expressions {
     /** The parts of an expression that contain no metric names: strings, label lists, ranges and offsets. */
     private static final Pattern OTHER_PARTS =
-            Pattern.compile("\"[^\"]*\"|\\{[^}]*}|\\[[^]]*]|\\b(?:by|on) \\([^)]*\\)|\\boffset \\w+");
+            Pattern.compile("\"[^\"]*\"|\\{[^}]*}|\\[[^]]*]|\\b(?:by|on|ignoring) \\([^)]*\\)|\\boffset \\w+");
 
     /** A name that is no function call. */
     private static final Pattern NAME = Pattern.compile("\\b[a-z_][a-z0-9_]*\\b(?! *\\()");
@@ -22,7 +22,7 @@ final class Expressions {
         return NAME.matcher(OTHER_PARTS.matcher(String.join(" + ", expressions)).replaceAll(" "))
                 .results()
                 .map(MatchResult::group)
-                .filter(name -> !Set.of("and", "or", "up").contains(name))
+                .filter(name -> !Set.of("and", "or", "unless", "up").contains(name))
                 .collect(Collectors.toSet());
     }
 }
