@@ -29,7 +29,7 @@ for /f "skip=10 delims=" %%f in ('dir /b /a-d /o-d "%NAMESRV_LOG_DIR%\gc-*.log*"
 rem Commands write no log files. A first argument that is not an option is a command.
 set "logging=logback.xml"
 set "first=%~1-"
-if not "%first:~0,1%"=="-" set "logging=logback-none.xml"
+if not "%first%"=="start-" if not "%first:~0,1%"=="-" set "logging=logback-none.xml"
 
 rem "set JAVA_OPT" prints JAVA_OPT and JAVA_OPT_EXT. If one of them sets the heap size, there is no default.
 set JAVA_OPT 2>nul | findstr /r /c:"-Xm[sx]" /c:"HeapSize=" /c:"RAMPercentage=" >nul

@@ -74,6 +74,15 @@ delete_old_gc_logs() {
     done
 } 2>/dev/null
 
+# Sets cgroup, the directory of this process. A systemd service has its limits there, a container sees them at the root of
+# the cgroup tree.
+find_cgroup() {
+    cgroup=
+    while IFS=: read -r _ controllers path; do
+        [ -n "$controllers" ] || cgroup=/sys/fs/cgroup$path
+    done 2>/dev/null </proc/self/cgroup
+}
+
 # Prints the memory of the machine or its container limit in MiB, whichever is smaller.
 memory_mib() {
     available=$((1 << 40))
@@ -115,6 +124,22 @@ check_options() {
                 ;;
         esac
         previous=$option
+    done
+}
+
+# Removes the options that only one process can use from the environment of a command, which often runs with the variables of
+# the server: those that open a port, attach an agent, write files, run programs or occupy the whole heap. The JVM's own
+# variables can contain quotes.
+omit_server_options() {
+    names='-(Dcom\.sun\.management\.|Dlogback\.|agentlib:|agentpath:|javaagent:|Xrun|Xdebug|Xlog|verbose|XX:[+-]?('
+    names=$names'ManagementServer|(Start)?FlightRecord|HeapDump|ErrorFile|LogFile|LogVMOutput|LogCompilation|PrintGC|PerfDataSave|'
+    names=$names'ArchiveClassesAtExit|AutoCreateSharedArchive|DumpLoadedClassList|On(OutOfMemory)?Error|AlwaysPreTouch))'
+    option="$names([^ \"']|\"[^\"]*\"|'[^']*')*|\"${names}[^\"]*\"|'${names}[^']*'"
+    for variable in JAVA_OPT JAVA_OPT_EXT HEAP_OPTS JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS; do
+        eval "options=\${$variable-}"
+        [ -n "$options" ] || continue
+        options=$(printf ' %s' "$options" | tr '\t\r\n' '   ' | sed -E "s/ +($option)//g; s/^ +//")
+        if [ -n "$options" ]; then export "$variable=$options"; else unset "$variable"; fi
     done
 }
 
@@ -192,15 +217,17 @@ case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; e
 check_options JAVA_OPT "${JAVA_OPT-}"
 check_options HEAP_OPTS "${HEAP_OPTS-}"
 check_options JAVA_OPT_EXT "${JAVA_OPT_EXT-}"
+[ -z "${NAMESRV_ONE_SHOT-}" ] || omit_server_options
 find_java
 find_user_home
+find_cgroup
 find_collector
 
-# The cgroup of this process. A systemd service has its limits there, a container sees them at the root of the cgroup tree.
-cgroup=
-while IFS=: read -r _ controllers path; do
-    [ -n "$controllers" ] || cgroup=/sys/fs/cgroup$path
-done 2>/dev/null </proc/self/cgroup
+# Images of RocketMQ read these variables. Their usual values were chosen for a demonstration, and too small a heap would
+# limit the routes.
+for variable in ${MAX_POSSIBLE_HEAP:+MAX_POSSIBLE_HEAP} ${MAX_HEAP_SIZE:+MAX_HEAP_SIZE}; do
+    [ "${NAMESRV_ONE_SHOT-}" = yes ] || warn "$variable has no effect: set JAVA_HEAP_SIZE, for example to 512m"
+done
 
 case ${NAMESRV_LOG_FORMAT:=file} in
     file | stdout | json) ;;

@@ -67,11 +67,13 @@ public final class NamesrvStartup {
             switch (arguments.action()) {
                 case HELP -> System.out.print(CommandLineArguments.usage());
                 case VERSION -> System.out.println(BuildInfo.describe());
-                case PRINT_CONFIG -> printConfig(arguments.configFile());
+                case PRINT_CONFIG -> {
+                    arguments.warnings().forEach(System.err::println);
+                    printConfig(arguments.configFile());
+                }
                 case RUN -> {
                     Optional<String> logError = configureLog();
-                    new NamesrvStartup(new StartupConsole(LogFormat.of(System.getenv())))
-                            .run(arguments.configFile(), logError);
+                    new NamesrvStartup(new StartupConsole(LogFormat.of(System.getenv()))).run(arguments, logError);
                 }
             }
         } catch (UsageException e) {
@@ -121,11 +123,13 @@ public final class NamesrvStartup {
         return home.isPresent() && home.get().toString().isBlank() ? NO_HOME : START_FAILED;
     }
 
-    private void run(Optional<Path> file, Optional<String> logError) {
+    private void run(CommandLineArguments arguments, Optional<String> logError) {
         LogRateLimiter limiter = new LogRateLimiter(10, Duration.ofSeconds(10));
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, e) -> limiter.error(log, "uncaught exception thread=\"{}\"", thread.getName(), e));
         logError.ifPresent(log::error);
+        arguments.warnings().forEach(log::warn);
+        Optional<Path> file = arguments.configFile();
         try {
             LoadedConfig loaded = load(file);
             loaded.file().ifPresent(path -> console.print("load config properties file OK, " + path));

@@ -4,6 +4,7 @@ import io.namesrv.server.config.SpellingSuggestion;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,8 +19,9 @@ import java.util.stream.Stream;
  * can start with one or two dashes.
  *
  * @param configFile the value of {@code -c}
+ * @param warnings the warnings about {@code start} and {@code KEY=VALUE}, which Apache's {@code mqnamesrv} ignores too
  */
-public record CommandLineArguments(Action action, Optional<Path> configFile) {
+public record CommandLineArguments(Action action, Optional<Path> configFile, List<String> warnings) {
     /** The action that the process performs. */
     public enum Action {
         RUN,
@@ -56,6 +58,8 @@ public record CommandLineArguments(Action action, Optional<Path> configFile) {
     private static final Pattern TYPOGRAPHIC_DASH =
             Pattern.compile("-?[^\\x00-\\x7F]+-?(c|configFile|n|namesrvAddr|p|printConfigItem|h|help|V|version)(=.*)?");
 
+    private static final Pattern SETTING = Pattern.compile("[\\w.]+=");
+
     /** Returns the text of {@code --help}. */
     public static String usage() {
         Map<String, String> wordsBySummary = new LinkedHashMap<>();
@@ -74,6 +78,7 @@ public record CommandLineArguments(Action action, Optional<Path> configFile) {
         Deque<String> remaining = new ArrayDeque<>(List.of(args));
         Action action = Action.RUN;
         Optional<Path> configFile = Optional.empty();
+        List<String> warnings = new ArrayList<>();
         while (!remaining.isEmpty()) {
             String arg = remaining.pop();
             if (arg.isBlank()) {
@@ -90,10 +95,22 @@ public record CommandLineArguments(Action action, Optional<Path> configFile) {
                 case "-p", "-printConfigItem", "--printConfigItem" -> action = Action.PRINT_CONFIG;
                 case "-h", "-help", "--help", "help" -> action = Action.HELP;
                 case "-V", "-version", "--version", "version" -> action = Action.VERSION;
-                default -> throw new UsageException(describeUnknown(name));
+                default -> warnings.add(describeIgnored(name));
             }
         }
-        return new CommandLineArguments(action, configFile);
+        return new CommandLineArguments(action, configFile, List.copyOf(warnings));
+    }
+
+    /** Returns the warning for an argument that is ignored. It omits the value of a setting, which can be a secret. */
+    private static String describeIgnored(String argument) throws UsageException {
+        if (argument.equals("start")) {
+            return "argument start is ignored (mqnamesrv needs no command to start)";
+        }
+        Matcher setting = SETTING.matcher(argument);
+        if (!setting.lookingAt()) {
+            throw new UsageException(describeUnknown(argument));
+        }
+        return "argument " + setting.group() + "... is ignored (settings belong in the file for -c)";
     }
 
     /** Describes an argument that is neither an option nor a command, and how to correct it. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.namesrv.server.cli.CommandLineArguments.Action;
 import io.namesrv.server.cli.CommandLineArguments.UsageException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,13 +16,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommandLineArgumentsTest {
     @Test
     void server_runs_without_arguments() throws UsageException {
-        assertThat(CommandLineArguments.parse()).isEqualTo(new CommandLineArguments(Action.RUN, Optional.empty()));
+        assertThat(CommandLineArguments.parse())
+                .isEqualTo(new CommandLineArguments(Action.RUN, Optional.empty(), List.of()));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-c", "-configFile", "--configFile"})
     void config_file_option_has_three_names_and_accepts_an_equals_sign(String option) throws UsageException {
-        CommandLineArguments expected = new CommandLineArguments(Action.RUN, Optional.of(Path.of("a b.conf")));
+        CommandLineArguments expected =
+                new CommandLineArguments(Action.RUN, Optional.of(Path.of("a b.conf")), List.of());
 
         assertThat(CommandLineArguments.parse(option, "a b.conf")).isEqualTo(expected);
         assertThat(CommandLineArguments.parse(option + "=a b.conf")).isEqualTo(expected);
@@ -30,7 +33,7 @@ class CommandLineArgumentsTest {
     @Test
     void name_server_address_is_accepted_and_ignored() throws UsageException {
         assertThat(CommandLineArguments.parse("-n", "127.0.0.1:9876", "-c", "x"))
-                .isEqualTo(new CommandLineArguments(Action.RUN, Optional.of(Path.of("x"))));
+                .isEqualTo(new CommandLineArguments(Action.RUN, Optional.of(Path.of("x")), List.of()));
     }
 
     @Test
@@ -42,20 +45,30 @@ class CommandLineArgumentsTest {
         assertThat(CommandLineArguments.parse("version").action()).isEqualTo(Action.VERSION);
     }
 
+    @Test
+    void start_and_settings_are_ignored_with_a_warning() throws UsageException {
+        assertThat(CommandLineArguments.parse("start", "-c", "x", "autoCreateTopicEnable=true"))
+                .isEqualTo(new CommandLineArguments(
+                        Action.RUN,
+                        Optional.of(Path.of("x")),
+                        List.of(
+                                "argument start is ignored (mqnamesrv needs no command to start)",
+                                "argument autoCreateTopicEnable=... is ignored (settings belong in the file for -c)")));
+    }
+
     /** A script passes an empty argument if it quotes a variable that is not set. */
     @Test
     void empty_arguments_are_ignored() throws UsageException {
         assertThat(CommandLineArguments.parse("", "-c", "x", " "))
-                .isEqualTo(new CommandLineArguments(Action.RUN, Optional.of(Path.of("x"))));
+                .isEqualTo(new CommandLineArguments(Action.RUN, Optional.of(Path.of("x")), List.of()));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     statu              | unknown command statu (did you mean status?)
-                    start              | unknown command start
+                    stop               | unknown command stop
                     broker             | unknown command broker (did you mean brokers?)
                     -                  | unknown option -
-                    listenPort=1       | unexpected argument listenPort=1 (settings belong in the file for -c)
                     namesrv.conf       | unexpected argument namesrv.conf (to load a configuration file, type -c namesrv.conf)
                     /etc/namesrv       | unexpected argument /etc/namesrv (to load a configuration file, type -c /etc/namesrv)
                     \u2013c           | \u2013c begins with a typographic dash: type -c

@@ -89,6 +89,55 @@ final class HeapOptionsIT {
         assertThat(result.err()).startsWith("runserver.sh: JAVA_OPT_EXT contains \u2013Xmx1g (expected: ");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"MAX_POSSIBLE_HEAP", "MAX_HEAP_SIZE"})
+    void heap_variable_of_other_images_is_reported_by_the_server_only(String variable) throws Exception {
+        scripts.with(variable, "200000000");
+
+        assertThat(scripts.run("sh", "mqnamesrv").err())
+                .isEqualTo("runserver.sh: " + variable + " has no effect: set JAVA_HEAP_SIZE, for example to 512m\n");
+        assertThat(scripts.run("sh", "mqnamesrv", "status").err()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_OPT", "JAVA_OPT_EXT"})
+    void commands_omit_the_ports_agents_and_files_of_the_server(String variable) throws Exception {
+        List<String> serverOnly = List.of(
+                "-Dcom.sun.management.jmxremote.port=9010",
+                "-agentlib:jdwp=transport=dt_socket,server=y,address=5005",
+                "-javaagent:exporter.jar=9404:exporter.yml",
+                "-Xlog:gc*:file=gc.log",
+                "-XX:StartFlightRecording=filename=server.jfr",
+                "-XX:+HeapDumpOnOutOfMemoryError",
+                "-Dlogback.configurationFile=server.xml");
+        scripts.withAppended(variable, "-Dtls.enable=true\n" + String.join(" ", serverOnly) + " -Dlast=-Xlog");
+
+        assertThat(scripts.run("sh", "mqnamesrv").out().lines()).containsAll(serverOnly);
+        for (String command : List.of("health", "check-config", "-p")) {
+            assertThat(scripts.run("sh", "mqnamesrv", command).out().lines())
+                    .doesNotContainAnyElementsOf(serverOnly)
+                    .contains("-Dtls.enable=true", "-Dlast=-Xlog", "-Duser.home=" + home);
+        }
+    }
+
+    @Test
+    void collector_fits_the_processor_limit_of_a_service() throws Exception {
+        scripts.assumeCommandWorks("unshare", "--user", "--map-root-user", "--mount", "true");
+        String script = """
+                mount -t tmpfs none /sys/fs/cgroup
+                mkdir /sys/fs/cgroup/service
+                echo 100000 100000 >/sys/fs/cgroup/service/cpu.max
+                mount -t tmpfs none /proc
+                mkdir /proc/self
+                echo 0::/service >/proc/self/cgroup
+                exec sh mqnamesrv
+                """;
+
+        ExitResult result = scripts.run("unshare", "--user", "--map-root-user", "--mount", "sh", "-ec", script);
+
+        assertThat(result.out().lines()).as(result.err()).contains("-XX:+UseSerialGC");
+    }
+
     @Test
     void options_with_a_separate_value_are_passed_on() throws Exception {
         scripts.with("JAVA_OPT_EXT", "--add-opens java.base/java.lang=ALL-UNNAMED -Dshown=x");

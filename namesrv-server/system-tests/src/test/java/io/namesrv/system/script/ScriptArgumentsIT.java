@@ -2,6 +2,7 @@ package io.namesrv.system.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.server.support.DaemonProcess;
 import io.namesrv.server.support.DaemonProcess.ExitResult;
 import io.namesrv.system.support.Scripts;
 import java.net.InetAddress;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the start script passes on the arguments, the output and the exit code of the program unchanged. */
@@ -79,6 +81,31 @@ final class ScriptArgumentsIT {
                 .startsWith("unknown " + (argument.startsWith("-") ? "option " : "command ") + argument
                         + "\nusage: mqnamesrv ");
         assertThat(home.resolve("namesrv")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void command_omits_the_server_options_in_a_variable_of_the_jvm(String variable) throws Exception {
+        scripts.with(variable, "'-javaagent:no such.jar' -Dkept=\"a b\" -XX:OnError=\"echo a b\" -agentlib:missing");
+
+        ExitResult result = scripts.run("sh", "mqnamesrv", "-V");
+
+        assertThat(result.err()).endsWith("Picked up " + variable + ": -Dkept=\"a b\"\n");
+        assertThat(result.exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "start, argument start is ignored (mqnamesrv needs no command to start)",
+        "adminToken=secret, argument adminToken=... is ignored (settings belong in the file for -c)"
+    })
+    void argument_that_apache_ignores_starts_the_server_with_a_warning(String argument, String warning)
+            throws Exception {
+        try (DaemonProcess server = scripts.start("sh", "mqnamesrv", argument)) {
+            server.awaitStarted();
+
+            assertThat(server.out() + server.err()).contains(warning).doesNotContain("secret");
+        }
     }
 
     @Test
