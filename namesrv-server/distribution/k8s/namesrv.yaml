@@ -9,7 +9,7 @@ metadata:
     app: namesrv
 spec:
   clusterIP: None
-  # With needWaitForService, a name server is not ready until brokers have had time to register, so they must find it earlier.
+  # Brokers must find a pod that is not ready, because the pod may be waiting for their registrations.
   publishNotReadyAddresses: true
   selector:
     app: namesrv
@@ -75,6 +75,9 @@ spec:
             # The volume keeps the key/value configuration and settings that were changed at runtime.
             - name: JAVA_OPT
               value: -Duser.home=/data
+            # A new pod loads the routes of another one, and is not ready while only other pods have brokers.
+            - name: NAMESRV_CONF_BOOTSTRAP_PEERS
+              value: ns:9876
             - name: NAMESRV_LOG_FORMAT
               value: stdout
             - name: NAMESRV_LOG_DIR
@@ -89,18 +92,22 @@ spec:
               path: /livez
               port: metrics
             periodSeconds: 2
+            timeoutSeconds: 5
             failureThreshold: 60
           livenessProbe:
             httpGet:
               path: /livez
               port: metrics
             periodSeconds: 10
+            timeoutSeconds: 10
             failureThreshold: 3
           readinessProbe:
             httpGet:
               path: /readyz
               port: metrics
-            periodSeconds: 5
+            periodSeconds: 1
+            timeoutSeconds: 5
+            failureThreshold: 2
           lifecycle:
             preStop:
               exec:

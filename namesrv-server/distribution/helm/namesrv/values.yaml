@@ -1,3 +1,5 @@
+# A value that is null or "" has its default. A list or map that is null is empty.
+
 # Number of name servers. Every broker must list all of them in namesrvAddr.
 replicas: 3
 # DNS domain of the cluster, for the addresses of the pods.
@@ -13,16 +15,16 @@ image:
   # Secrets for a private registry, for example [{name: registry}].
   pullSecrets: []
 
-# Settings from docs/configuration.md, for example {orderMessageEnable: true}. A change restarts the pods one by one.
+# Settings from docs/configuration.md, for example {orderMessageEnable: true}. Lists can be YAML lists. A change restarts the pods.
 settings: {}
 # Additional JVM options.
 javaOptions: ""
 # Format of the log on standard output: stdout (text) or json.
 logFormat: stdout
-# Additional environment variables, for example NAMESRV_CONF_ADMIN_TOKEN from a secret.
+# Additional environment variables, for example NAMESRV_CONF_ADMIN_TOKEN from a secret. JAVA_OPT adds to the chart's options.
 extraEnv: []
 
-# CPU and memory of a pod. The heap is half of the memory limit, but at most 1 GiB.
+# CPU and memory of a pod. The heap is half of the memory limit, but at most 1 GiB. A smaller limit lowers these requests.
 resources: {requests: {cpu: 100m, memory: 384Mi}, limits: {memory: 768Mi}}
 # Security context of the pods. Set fsGroup to null if the platform assigns it, as OpenShift does.
 podSecurityContext: {runAsNonRoot: true, fsGroup: 3000, seccompProfile: {type: RuntimeDefault}}
@@ -48,7 +50,7 @@ peers:
 persistence:
   # Stores routes, key/value settings and settings changed at run time in a volume. If false, they are lost with the pod.
   enabled: true
-  # Size of each volume.
+  # Size of each volume. To change a value of this section later, see docs/install.md.
   size: 1Gi
   # Storage class. Empty: the default of the cluster.
   storageClass: ""

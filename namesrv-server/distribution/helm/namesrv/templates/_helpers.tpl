@@ -66,8 +66,7 @@ comparePeers={{ include "namesrv.addresses" . }}
 {{- if hasKey $fixed $key }}
 {{- fail (printf "settings.%s: the chart manages this setting" $key) }}
 {{- end }}
-{{- /* JSON has the escapes of a properties file, and writes large numbers without an exponent. */}}
-{{ $key }}={{ toRawJson $value | trimPrefix "\"" | trimSuffix "\"" }}
+{{ $key }}={{ include "namesrv.text" $value }}
 {{- end }}
 {{- end }}
 

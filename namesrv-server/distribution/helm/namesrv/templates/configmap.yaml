@@ -1,3 +1,4 @@
+{{- include "namesrv.completeValues" . -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:

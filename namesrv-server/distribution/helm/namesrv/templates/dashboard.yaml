@@ -1,3 +1,4 @@
+{{- include "namesrv.completeValues" . -}}
 {{- if .Values.grafanaDashboard.enabled }}
 apiVersion: v1
 kind: ConfigMap

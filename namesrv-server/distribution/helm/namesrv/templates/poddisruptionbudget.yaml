@@ -1,3 +1,4 @@
+{{- include "namesrv.completeValues" . -}}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

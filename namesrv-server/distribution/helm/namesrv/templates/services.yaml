@@ -1,3 +1,4 @@
+{{- include "namesrv.completeValues" . -}}
 # Gives each pod a DNS name, because a broker must register with every name server.
 apiVersion: v1
 kind: Service

@@ -1,3 +1,5 @@
+{{- include "namesrv.completeValues" . -}}
+{{- include "namesrv.checkVolumes" . -}}
 {{- $secrets := dict "acl" .Values.acl.secretName "peers" .Values.peers.secretName "tls" .Values.tls.secretName -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -8,7 +10,8 @@ spec:
   replicas: {{ .Values.replicas }}
   # Name servers do not depend on each other. Updates still replace one pod at a time.
   podManagementPolicy: Parallel
-  # Brokers cache the address of a pod for 30 seconds, and register every 30 seconds.
+  # Brokers cache the address of a pod for 30 seconds, and register every 30 seconds. Kubernetes 1.33 ignores this
+  # delay with the policy Parallel, which is immutable. A new pod is still safe, because it loads the routes of a peer.
   minReadySeconds: 60
   selector:
     matchLabels:
@@ -50,36 +53,30 @@ spec:
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: [nameserver, -c, /etc/namesrv/config/namesrv.properties]
           env:
-            - name: JAVA_OPT
-              value: {{ include "namesrv.javaOptions" . | replace "\n" " " | quote }}
-            - name: JAVA_OPT_EXT
-              value: {{ quote .Values.javaOptions }}
-            - name: NAMESRV_LOG_FORMAT
-              value: {{ .Values.logFormat }}
-            - name: NAMESRV_LOG_DIR
-              value: /home/rocketmq/logs
-            {{- with .Values.extraEnv }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
+            {{- include "namesrv.env" . | trim | nindent 12 }}
           ports:
             - {name: main, containerPort: 9876}
             - {name: metrics, containerPort: 9557}
           startupProbe:
             httpGet: {path: /livez, port: metrics}
             periodSeconds: 2
+            timeoutSeconds: 5
             failureThreshold: 60
           livenessProbe:
             httpGet: {path: /livez, port: metrics}
             periodSeconds: 10
+            timeoutSeconds: 10
             failureThreshold: 3
           readinessProbe:
             httpGet: {path: /readyz, port: metrics}
-            periodSeconds: 5
+            periodSeconds: 1
+            timeoutSeconds: 5
+            failureThreshold: 2
           lifecycle:
             preStop:
               exec:
                 command: [sleep, "5"]
-          resources: {{ toJson .Values.resources }}
+          resources: {{ include "namesrv.resources" . }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -42,6 +42,11 @@ final class Chart {
         return new Load(LoadSettings.builder().build()).loadFromString(text);
     }
 
+    /** Writes values to a file, and returns its path. */
+    String valuesFile(String values) throws IOException {
+        return Files.writeString(home.resolve("values.yaml"), values).toString();
+    }
+
     Result lint(Path values) throws Exception {
         return helm(List.of("lint", "--strict"), "-f", values.toString());
     }

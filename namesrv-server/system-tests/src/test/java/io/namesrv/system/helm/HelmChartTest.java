@@ -190,13 +190,122 @@ final class HelmChartTest {
         "settings.listenPort=1, settings.listenPort: the chart manages this setting",
         "tls.clientAuth=require, tls.clientAuth requires tls.secretName",
         "serviceMonitor.interval=30sec, interval",
-        "acl.secretNmae=accounts, secretNmae"
+        "acl.secretNmae=accounts, secretNmae",
+        "'addressViews.views[0].name=external,addressViews.views[0].patern=a:1', patern",
+        "addressViews.views[0].port=9877, name",
+        "resources.limit.memory=1Gi, limit",
+        "resources.limits.memory=1GB, memory",
+        "resources.requests.memory=1G, 'resources.requests.memory: 1G is above resources.limits.memory, which is 768Mi'",
+        "'extraEnv[0].name=JAVA_OPT,extraEnv[0].valueFrom.secretKeyRef.name=a', use javaOptions",
+        "'extraEnv[0].name=NAMESRV_CONF_METRICS_PORT,extraEnv[0].value=1', the chart manages this setting"
     })
     void invalid_value_is_rejected(String value, String message) throws Exception {
         Chart.Result result = chart.template("--set", value);
 
         assertThat(result.exitCode()).isOne();
         assertThat(result.err()).contains(message);
+    }
+
+    private static Map<String, Map<?, ?>> objectsWith(String values) throws Exception {
+        return chart.objects("-f", chart.valuesFile(values));
+    }
+
+    private static Object containerWith(String values) throws Exception {
+        return at(objectsWith(values).get("StatefulSet/namesrv"), "spec.template.spec.containers[0]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "\"\""})
+    void empty_single_values_have_their_defaults(String empty) throws Exception {
+        String values = Files.readString(DEFAULT_VALUES)
+                .replaceAll("(?m)^( *\\w+): (\\d+|true|false)$", "$1: null")
+                .replaceAll("(?m)^( *\\w+): (?!null)[\\w\"].*$", "$1: " + empty);
+        String monitor = "serviceMonitor.enabled=true";
+
+        assertThat(chart.objects("-f", chart.valuesFile(values), "--set", monitor))
+                .isEqualTo(chart.objects("--set", monitor));
+    }
+
+    @Test
+    void null_sections_have_their_defaults() throws Exception {
+        Map<String, Map<?, ?>> objects = objectsWith(
+                Files.readString(DEFAULT_VALUES).replaceAll("(?m)^ +.*$", "").replace("settings: {}", "settings:"));
+
+        assertThat(objects).isEqualTo(defaults);
+    }
+
+    @Test
+    void null_lists_and_maps_are_empty() throws Exception {
+        Map<String, Map<?, ?>> objects = objectsWith(Files.readString(DEFAULT_VALUES)
+                .replaceAll("(?m)^( *\\w+): [\\[{].*$", "$1:")
+                .replace("enabled: false", "enabled: true"));
+
+        assertThat(at(objects.get("ConfigMap/namesrv"), "data"))
+                .isEqualTo(at(defaults.get("ConfigMap/namesrv"), "data"));
+        assertThat((List<?>) at(objects.get("NetworkPolicy/namesrv"), "spec.ingress"))
+                .hasSize(1);
+        assertThat(at(objects.get("StatefulSet/namesrv"), "spec.template.spec.containers[0].resources"))
+                .isEqualTo(Map.of());
+    }
+
+    @Test
+    void chart_can_be_a_conditional_dependency() throws Exception {
+        assertThat(objectsWith("enabled: true")).isEqualTo(defaults);
+    }
+
+    @Test
+    void list_setting_is_joined_and_null_setting_is_omitted() throws Exception {
+        var objects = objectsWith("settings: {adminAllowCidrs: [10.0.0.0/8, 127.0.0.1], comparePeers: null}");
+
+        assertThat(at(objects.get("ConfigMap/namesrv"), "data['namesrv.properties']"))
+                .isEqualTo(at(defaults.get("ConfigMap/namesrv"), "data['namesrv.properties']")
+                        + "adminAllowCidrs=10.0.0.0/8,127.0.0.1\n");
+    }
+
+    @Test
+    void each_variable_is_rendered_once() throws Exception {
+        Object container = containerWith("""
+                javaOptions: [-Da=1, -Db=2]
+                extraEnv:
+                  - {name: TZ, value: CET}
+                  - {name: NAMESRV_LOG_DIR, value: /data/logs}
+                  - {name: TZ, valueFrom: {configMapKeyRef: {name: site, key: zone}}}
+                  - {name: JAVA_OPT, value: -Duser.timezone=$(TZ)}
+                  - {name: JAVA_OPT_EXT, value: -Dc=3}
+                  - {name: NAMESRV_CONF_TOPICS_MAX, value: 2000000}
+                """);
+
+        assertThat(at(container, "env")).isEqualTo(yaml("""
+                - {name: NAMESRV_CONF_CONFIG_STORE_PATH, value: /data/namesrv/namesrv.properties}
+                - {name: NAMESRV_LOG_FORMAT, value: stdout}
+                - {name: NAMESRV_LOG_DIR, value: /data/logs}
+                - {name: TZ, valueFrom: {configMapKeyRef: {name: site, key: zone}}}
+                - {name: JAVA_OPT, value: -Duser.home=/data -Dtls.server.mode=permissive -Duser.timezone=$(TZ)}
+                - {name: JAVA_OPT_EXT, value: -Da=1 -Db=2 -Dc=3}
+                - {name: NAMESRV_CONF_TOPICS_MAX, value: "2000000"}
+                """));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{memory: 256Mi}              | {cpu: 100m, memory: 256Mi}",
+                "{cpu: 0.05, memory: 400M}    | {cpu: 0.05, memory: 400M}",
+                "{cpu: 1, memory: 1073741824} | {cpu: 100m, memory: 384Mi}"
+            })
+    void default_requests_fit_the_limits(String limits, String requests) throws Exception {
+        assertThat(at(containerWith("resources: {limits: " + limits + "}"), "resources.requests"))
+                .isEqualTo(yaml(requests));
+    }
+
+    @Test
+    void probes_wait_for_a_busy_server() {
+        Object container = at(defaults.get("StatefulSet/namesrv"), "spec.template.spec.containers[0]");
+
+        assertThat(List.of("startupProbe", "livenessProbe", "readinessProbe"))
+                .map(probe -> at(container, probe + ".timeoutSeconds"))
+                .containsExactly(5, 10, 5);
     }
 
     @Test
@@ -243,6 +352,7 @@ final class HelmChartTest {
             }
         }
         CliInvocation invocation = new CliInvocation(root)
+                .with("configStorePath", root.toString() + at(container, "env[2].value"))
                 .with("bindAddress", "127.0.0.1")
                 .with("listenPort", 0)
                 .with("adminPort", 0)
