@@ -46,6 +46,7 @@ final class YamlSyntax {
     /** Mistakes that the parser notices in their own line or in the next one. */
     private static final List<Mistake> IN_LINE = List.of(
             new Mistake("^ *+\t", "invalid YAML (tabs are not allowed at the start of a line: replace them by blanks)"),
+            new Mistake("^ *+```", "invalid YAML (remove the Markdown fence ``` around the text)"),
             new Mistake("^ *+-[^\\s-]", "invalid YAML (the dash needs a blank after it)"),
             new Mistake(
                     "^(?!.*:(?:\\s|:|$))(?: *+[\\w.-]++| *+- ++[a-zA-Z]++):",

@@ -57,6 +57,7 @@ class YamlMapTest {
                 arguments("a: 1\nb: {broker}.example.com:1\n", 2, quotes),
                 arguments("m:\n  b: *.example.com\n", 2, quotes),
                 arguments("m:\n  b: @x\n", 2, quotes),
+                arguments("```yaml\na: 1\n```\n", 1, "remove the Markdown fence ``` around the text"),
                 arguments("a: 1\nb: x: y\n", 2, quotes),
                 arguments("a: 1\nb: x\0\n", 2, "control character U+0000"));
     }

@@ -37,7 +37,7 @@ final class AddressPattern {
      */
     static List<AddressPattern> parse(String text) {
         List<AddressPattern> patterns = new ArrayList<>();
-        for (String pattern : UserText.ascii(text).split("[,;\u3001\\s](?![^{]*})", -1)) {
+        for (String pattern : UserText.ascii(text).split("[,;\u3001\\s](?![^{]{0,1024}})", -1)) {
             if (pattern.strip().equals(WILDCARD)) {
                 patterns.add(parseSingle("*.*.*.*"));
                 patterns.add(parseSingle("*:*:*:*:*:*:*:*"));
