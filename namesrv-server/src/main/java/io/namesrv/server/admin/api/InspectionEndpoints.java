@@ -3,6 +3,7 @@ package io.namesrv.server.admin.api;
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.admin.http.AdminException;
@@ -31,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The endpoints for the standing checks, the impact of losing brokers, and the comparison with other name servers. */
 public final class InspectionEndpoints {
@@ -148,18 +150,31 @@ public final class InspectionEndpoints {
         }
         List<BrokerLiveInfo> selected = new ArrayList<>();
         for (String value : request.query().parameters().getOrDefault(parameter, List.of())) {
-            for (String name : byName.containsKey(value)
-                    ? List.of(value)
-                    : List.of(value.strip().split("\\s*[,;]\\s*"))) {
-                List<BrokerLiveInfo> matches = byName.get(name);
-                if (matches == null || name.isEmpty()) {
+            List<String> words = byName.containsKey(value) ? List.of(value) : words(value, byName.keySet());
+            for (String word : words.isEmpty() ? List.of(value) : words) {
+                List<BrokerLiveInfo> matches = byName.getOrDefault(word, byName.get(addressKey(word)));
+                if (matches == null || word.isEmpty()) {
                     throw BrokerEndpoints.brokerNotFound(
-                            parameter + " \"" + UntrustedText.sanitizeForLog(name) + "\" matches no registered broker");
+                            parameter + " \"" + UntrustedText.sanitizeForLog(word) + "\" matches no registered broker");
                 }
                 selected.addAll(matches);
             }
         }
         return selected;
+    }
+
+    /** Splits a list. Blanks separate names too, unless they are part of a known name. */
+    private static List<String> words(String list, Set<String> known) {
+        return UserText.split(list).stream()
+                .flatMap(name -> known.contains(name) ? Stream.of(name) : UserText.splitWords(name).stream())
+                .toList();
+    }
+
+    /** Returns the same key for all forms of an address or a host. Its prefix keeps it apart from group names. */
+    private static String addressKey(String text) {
+        String address = UserText.ascii(text);
+        String host = HostPort.canonicalHost(address);
+        return "\0" + (HostPort.isHost(host) ? host : HostPort.canonical(address));
     }
 
     private static List<String> namesOf(BrokerLiveInfo broker) {
@@ -168,7 +183,10 @@ public final class InspectionEndpoints {
                 broker.brokerName(),
                 broker.brokerName() + "/" + broker.brokerId(),
                 address,
-                HostPort.parse(address).map(InetSocketAddress::getHostString).orElse(address));
+                addressKey(address),
+                addressKey(HostPort.parse(address)
+                        .map(InetSocketAddress::getHostString)
+                        .orElse(address)));
     }
 
     private NoticeTimes noticeTimes(Set<BrokerLiveInfo> selected, int allBrokers) {

@@ -14,7 +14,7 @@ import java.time.Duration;
  */
 public record AdminLimits(int connections, Duration idleTimeout, Duration requestTimeout, int unsentBytes) {
     /** The maximum length of the request line in bytes. */
-    static final int LINE_MAX = 2 << 10;
+    public static final int LINE_MAX = 2 << 10;
 
     /**
      * The maximum total length of the headers in bytes. The request line and the headers together have at most 8 KiB.

@@ -1,6 +1,7 @@
 package io.namesrv.server.cli.command;
 
 import io.namesrv.server.admin.api.InspectionEndpoints.ImpactReport;
+import io.namesrv.server.admin.http.AdminLimits;
 import io.namesrv.server.cli.output.HumanReadable;
 import io.namesrv.server.cli.output.ImpactPrinter;
 import io.namesrv.server.cluster.impact.Impact;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code impact}: shows what clients lose if brokers stop. */
-@Command(description = "show what clients lose if brokers stop; exit code 1 if they lose anything")
+@Command(description = "show what clients lose if brokers stop; exit code 1 if they can lose anything")
 public final class ImpactCommand extends AdminCommand {
     @Parameters(
             paramLabel = "BROKER",
@@ -36,8 +37,13 @@ public final class ImpactCommand extends AdminCommand {
             throw new CliException("expected a BROKER or --zone, see mqnamesrv impact --help");
         }
         StringBuilder path = new StringBuilder("/api/v1/impact?limit=" + limit);
-        brokers.forEach(broker -> path.append("&broker=").append(AdminClient.urlEncode(broker)));
-        zones.forEach(zone -> path.append("&zone=").append(AdminClient.urlEncode(zone)));
+        brokers.stream().distinct().forEach(broker -> path.append("&broker=").append(AdminClient.urlEncode(broker)));
+        zones.stream().distinct().forEach(zone -> path.append("&zone=").append(AdminClient.urlEncode(zone)));
+        int length = ("GET " + path + " HTTP/1.1").length();
+        if (length > AdminLimits.LINE_MAX) {
+            throw new CliException("too many names: the request has " + length + " bytes (expected: at most "
+                    + AdminLimits.LINE_MAX + "); name groups, machines or zones instead of addresses");
+        }
         ImpactReport report = fetch(client, path.toString(), ImpactReport.class);
         if (!json()) {
             String members = String.join(", ", report.impact().brokers());

@@ -16,9 +16,16 @@ public final class ImpactPrinter {
         lines.add(new StyledText(heading, AnsiStyle.HEADING));
         add(lines, impact.unwritable(), "topic", "would have no writable queue");
         add(lines, impact.unreadable(), "topic", "would have no readable queue");
+        add(
+                lines,
+                impact.slaveOnly(),
+                "topic",
+                "would remain only on slaves, which can reject reads (slaveReadEnable)");
         add(lines, impact.reduced(), "topic", "would lose more than half of the queues");
         add(lines, impact.orderConfs(), "order configuration", "would name a stopped broker");
         add(lines, impact.masterless(), "broker group", "would have no master");
+        add(lines, impact.slaveless(), "broker group", "would have no slave: sends fail if they wait for a replica");
+        add(lines, impact.minority(), "broker group", "would lose the majority: sends fail with DLedger");
         if (!impact.loss()) {
             lines.add(new StyledText("  every topic would keep at least half of its queues", AnsiStyle.GOOD));
         }

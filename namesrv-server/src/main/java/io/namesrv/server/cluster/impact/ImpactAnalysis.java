@@ -10,11 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * Compares the queues that clients can use now with the queues that remain if some brokers stop. Producers need the
  * master of a group, because an acting master is read-only. Consumers can read from any member.
+ *
+ * <p>Brokers do not register how they replicate, or whether slaves allow reads. The analysis therefore also reports
+ * what is a loss only with some settings.
  */
 public final class ImpactAnalysis {
     /** The running members of a group. */
@@ -33,7 +37,11 @@ public final class ImpactAnalysis {
 
     private record Group(Members before, Members after, boolean drained) {}
 
-    private record Losses(List<Placement> unwritable, List<Placement> unreadable, List<Placement> reduced) {}
+    private record Losses(
+            List<Placement> unwritable,
+            List<Placement> unreadable,
+            List<Placement> reduced,
+            List<Placement> slaveOnly) {}
 
     private static final Group REMOVED = new Group(Members.NONE, Members.NONE, false);
 
@@ -41,6 +49,8 @@ public final class ImpactAnalysis {
     private final boolean orderConfsApply;
     private final Map<String, Group> groups = new HashMap<>();
     private final List<String> stoppedBrokers = new ArrayList<>();
+    private final List<String> slavelessGroups = new ArrayList<>();
+    private final List<String> minorityGroups = new ArrayList<>();
 
     /**
      * Prepares an analysis.
@@ -60,6 +70,12 @@ public final class ImpactAnalysis {
                     remaining.add(id);
                 }
             }
+            if (group.brokerAddrs().size() > 1 && remaining.equals(Set.of(MasterAddress.ID))) {
+                slavelessGroups.add(name);
+            }
+            if (losesMajority(group.brokerAddrs().keySet(), remaining.size())) {
+                minorityGroups.add(name);
+            }
             groups.put(
                     name,
                     new Group(
@@ -69,18 +85,30 @@ public final class ImpactAnalysis {
         });
     }
 
+    private static boolean losesMajority(Set<Long> ids, int remaining) {
+        // DLedger numbers its followers from 1, so the highest ID can reveal members that are already down.
+        long highestId = ids.stream().max(Long::compare).orElse(0L);
+        return remaining > 0
+                && LongStream.of(ids.size(), Math.max(ids.size(), highestId))
+                        .anyMatch(size -> size >= 3 && 2L * ids.size() > size && 2L * remaining <= size);
+    }
+
     /** Calculates the impact, with at most {@code limit} names in each list of losses. */
     public Impact run(int limit) {
-        Losses losses = new Losses(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        Losses losses = new Losses(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         layout.placements().forEach(placement -> addLosses(placement, losses));
         Names unwritable = topicsOf(losses.unwritable(), limit);
         Names unreadable = topicsOf(losses.unreadable(), limit);
         Names reduced = topicsOf(losses.reduced(), limit);
         Names orderConfs = Names.of(layout.pinned().keySet().stream().filter(this::hasAffectedOrderConf), limit);
         Names masterless = Names.of(groups.keySet().stream().filter(this::losesOnlyMaster), limit);
+        Names slaveless = Names.of(slavelessGroups.stream(), limit);
+        Names minority = Names.of(minorityGroups.stream(), limit);
+        Names slaveOnly = topicsOf(losses.slaveOnly(), limit);
         boolean affectsOrderTopics = orderConfsApply && orderConfs.total() > 0;
         boolean loss = affectsOrderTopics
-                || Stream.of(unwritable, unreadable, reduced, masterless).anyMatch(names -> names.total() > 0);
+                || Stream.of(unwritable, unreadable, reduced, masterless, slaveless, minority, slaveOnly)
+                        .anyMatch(names -> names.total() > 0);
         return new Impact(
                 List.copyOf(stoppedBrokers),
                 loss,
@@ -89,6 +117,9 @@ public final class ImpactAnalysis {
                 reduced,
                 orderConfs,
                 masterless,
+                slaveless,
+                minority,
+                slaveOnly,
                 affectsOrderTopics);
     }
 
@@ -118,6 +149,8 @@ public final class ImpactAnalysis {
         long writableAfter = 0;
         long readableBefore = 0;
         long readableAfter = 0;
+        boolean onMasterBefore = false;
+        boolean onMasterAfter = false;
         List<TopicQueueEntry> queues = placement.queues();
         for (int i = 0; i < queues.size(); i++) {
             TopicQueueEntry queue = queues.get(i);
@@ -130,6 +163,11 @@ public final class ImpactAnalysis {
             writableAfter += group.after() == Members.MASTER ? writable : 0;
             readableBefore += group.before() != Members.NONE ? readable : 0;
             readableAfter += group.after() != Members.NONE ? readable : 0;
+            onMasterBefore |= readable > 0 && group.before() == Members.MASTER;
+            onMasterAfter |= readable > 0 && group.after() == Members.MASTER;
+        }
+        if (onMasterBefore && !onMasterAfter && readableAfter > 0) {
+            losses.slaveOnly().add(placement);
         }
         boolean losesWrites = writableBefore > 0 && writableAfter == 0;
         boolean losesReads = readableBefore > 0 && readableAfter == 0;

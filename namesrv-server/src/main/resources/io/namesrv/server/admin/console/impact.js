@@ -4,10 +4,15 @@ import {t} from './language.js';
 const LOSSES = {
   unwritable: t`Topics without a writable queue`,
   unreadable: t`Topics without a readable queue`,
+  slaveOnly: t`Topics only on slaves, which can reject reads`,
   reduced: t`Topics that lose more than half of their queues`,
   orderConfs: t`Order configurations that name a stopped broker`,
   masterless: t`Groups without a master`,
+  slaveless: t`Groups without a slave, where synchronous sends fail`,
+  minority: t`Groups without a majority, where DLedger stops`,
 };
+
+const GROUP_LOSSES = ['masterless', 'slaveless', 'minority'];
 
 function lossSection(heading, {total, items}, link) {
   const names = items.map(name => h.li(link(name)));
@@ -27,7 +32,8 @@ function verdict({loss, noticeMs}) {
 export function impact(page) {
   const path = () => `impact?${new URLSearchParams(page.names.map(name => ['broker', name]))}`;
   const draw = result => {
-    const section = field => lossSection(LOSSES[field], result[field], field === 'masterless' ? brokerLink : topicLink);
+    const link = field => (GROUP_LOSSES.includes(field) ? brokerLink : topicLink);
+    const section = field => lossSection(LOSSES[field], result[field], link(field));
     page.render(t`Without ${result.brokers.join(', ')}`, verdict(result), Object.keys(LOSSES).map(section));
   };
   page.watch(path, draw, () => true);

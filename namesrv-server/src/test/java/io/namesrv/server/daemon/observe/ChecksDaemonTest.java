@@ -344,6 +344,8 @@ class ChecksDaemonTest {
                     and 1 more
                   1 topic would have no readable queue
                     only1
+                  1 topic would remain only on slaves, which can reject reads (slaveReadEnable)
+                    only2
                   1 topic would lose more than half of the queues
                     all
                   1 order configuration would name a stopped broker
@@ -352,7 +354,60 @@ class ChecksDaemonTest {
                     b2
                 Clients notice a stop within 30 s, a failed machine within 2m 35s.
                 """, ""));
-        assertThat(run("impact", "b2/1").exitCode()).isZero();
+    }
+
+    @Test
+    void impact_names_groups_that_lose_all_slaves_or_their_majority() throws Exception {
+        daemon.register(broker(1, "t1"), member(1, 2), member(1, 3));
+        // Two of the five members of this group are down.
+        daemon.register(broker(2, "t1"), member(2, 4), member(2, 5));
+
+        assertThat(run("impact", "b1/2", "b1/3")).isEqualTo(new CliInvocation.Result(1, """
+                Without b1/2, b1/3:
+                  1 broker group would have no slave: sends fail if they wait for a replica
+                    b1
+                  1 broker group would lose the majority: sends fail with DLedger
+                    b1
+                Clients notice a stop within 30 s, a failed machine within 2m 35s.
+                """, ""));
+        assertThat(run("impact", "b1/3").exitCode()).isZero();
+        assertThat(run("impact", "b2/4").out())
+                .contains("would lose the majority: sends fail with DLedger\n    b2\n")
+                .doesNotContain("no slave");
+    }
+
+    private static TestBroker member(int group, int id) {
+        return broker(group, "t1").id(id).addr("10.2." + group + "." + id + ":10911");
+    }
+
+    @Test
+    void impact_reads_typed_lists_and_compares_addresses_by_value() throws Exception {
+        daemon.register(
+                broker(1).addr("[2001:db8:0:0:0:0:0:7%eth0]:10911"), broker(2).addr("MQ-2.example.com:10911"));
+
+        for (String names : List.of(
+                "b1\uFF0Cb2",
+                "\u00A0b1 b2\u200B",
+                "2001:db8::7;mq-2.EXAMPLE.com",
+                "[2001:DB8::7]\u3001b2/0",
+                "[2001:db8::7]:10911,mq-2.example.com\uFF1A10911")) {
+            assertThat(run("impact", names).out()).as(names).startsWith("Without b1/0, b2/0:\n");
+        }
+        for (String name : List.of("", ",", "B2", "2001:db8::8", "[2001:db8::7]:10912")) {
+            assertThat(run("impact", "b1", name).err()).startsWith("broker \"" + name + "\" matches no registered");
+        }
+    }
+
+    @Test
+    void impact_ignores_repeated_names_and_names_the_limit_for_distinct_ones() throws Exception {
+        daemon.register(broker(1));
+
+        assertThat(run(("impact" + " 10.1.0.2:10911".repeat(100)).split(" ")).out())
+                .startsWith("Without b1/0:\n");
+        assertThat(run("impact", "b".repeat(2_003)).err()).contains("matches no registered broker");
+        assertThat(run("impact", "b".repeat(2_004)).err())
+                .isEqualTo("too many names: the request has 2049 bytes (expected: at most 2048); name groups,"
+                        + " machines or zones instead of addresses\n");
     }
 
     @Test

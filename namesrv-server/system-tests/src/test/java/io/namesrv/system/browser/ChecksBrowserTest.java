@@ -47,6 +47,14 @@ class ChecksBrowserTest {
 
         browser.awaitHeading("Without b1/0");
         assertThat(browser.text("main h2, main li").lines())
-                .containsExactly("Topics without a writable queue 2", "t1", "t2", "Groups without a master 1", "b1");
+                .containsExactly(
+                        "Topics without a writable queue 2",
+                        "t1",
+                        "t2",
+                        "Topics only on slaves, which can reject reads 2",
+                        "t1",
+                        "t2",
+                        "Groups without a master 1",
+                        "b1");
     }
 }
