@@ -204,7 +204,8 @@ public final class ConfigKeys {
     public static final ConfigKey<Set<String>> BOOTSTRAP_NAMESPACES = key(
                     SNAPSHOT, "bootstrapNamespaces", names(",", UserText::split), "")
             .doc("Namespaces of key/value settings to load from Apache's name servers in addition to "
-                    + "ORDER_TOPIC_CONFIG, separated by commas. This project's servers provide all their namespaces.");
+                    + "ORDER_TOPIC_CONFIG, LMQ and PROXY_EXPORTERS, separated by commas. "
+                    + "This project's servers provide all their namespaces.");
 
     // Request processing
     public static final ConfigKey<Integer> CLIENT_REQUEST_THREAD_POOL_NUMS = key(

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Finds the process that listens on a TCP port. Works only on Linux, and finds nothing elsewhere. */
@@ -16,18 +18,30 @@ public final class ListeningSockets {
 
     /** Returns the sockets as the links in {@code /proc/PID/fd} name them. */
     public static List<Path> onPort(int port) throws IOException {
-        List<Path> sockets = new ArrayList<>();
+        return listeners(port).keySet().stream()
+                .map(inode -> Path.of("socket:[" + inode + "]"))
+                .toList();
+    }
+
+    /** Returns whether the port has exactly one socket, which is bound to the wildcard address. */
+    public static boolean isOneForAllAddresses(int port) throws IOException {
+        Collection<String> addresses = listeners(port).values();
+        return addresses.size() == 1 && addresses.iterator().next().matches("0+:.*");
+    }
+
+    /** Returns the hexadecimal address of each socket, by inode. A table that changes can repeat a line. */
+    private static Map<String, String> listeners(int port) throws IOException {
+        Map<String, String> sockets = new LinkedHashMap<>();
         String portSuffix = ":%04X".formatted(port);
         for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
             for (String line : Files.isReadable(table) ? Files.readAllLines(table) : List.<String>of()) {
                 String[] columns = line.strip().split(" +", -1);
                 if (columns[1].endsWith(portSuffix) && columns[3].equals(LISTENING)) {
-                    sockets.add(Path.of("socket:[" + columns[9] + "]"));
+                    sockets.put(columns[9], columns[1]);
                 }
             }
         }
-        // A table that changes while it is read can repeat a line.
-        return sockets.stream().distinct().toList();
+        return sockets;
     }
 
     /** Returns whether this user can see the sockets of the process. */

@@ -54,6 +54,16 @@ final class CommonRequests {
                 response -> Optional.of(ResponseBodyParser.kvTable(response.bodyBytes())));
     }
 
+    /** Creates a request for a namespace that no server has, with a field that Apache's servers ignore. */
+    static RequestSpec<Optional<ServerDescription>> description() {
+        return RequestSpec.optional(
+                RequestCode.GET_KVLIST_BY_NAMESPACE,
+                Map.of("namespace", "RMQ_SYS_NO_NAMESPACE", "listNamespaces", "true"),
+                response -> Optional.of(new ServerDescription(
+                        response.fields().optional("serverId"),
+                        ResponseBodyParser.kvTable(response.bodyBytes()).keySet())));
+    }
+
     static RequestSpec<SortedMap<String, String>> namesrvConfig() {
         return RequestSpec.of(
                 RequestCode.GET_NAMESRV_CONFIG,
@@ -82,7 +92,9 @@ final class CommonRequests {
                 response -> response.fields()
                         .optional("masterConfirmed")
                         .map(confirmed -> new RestoredWritePerm(
-                                topicCount(response, "addTopicCount"), Boolean.parseBoolean(confirmed))));
+                                topicCount(response, "addTopicCount"),
+                                Boolean.parseBoolean(confirmed),
+                                !response.fields().has("unchanged"))));
     }
 
     private static long topicCount(RemotingCommand response, String countField) {

@@ -190,6 +190,11 @@ public final class NamesrvClient implements AutoCloseable {
         return servers.queryAll(CommonRequests.namesrvConfig());
     }
 
+    /** Queries the ID and the key/value namespaces of all servers. The response of Apache's servers is empty. */
+    public CompletableFuture<Answers<Optional<ServerDescription>>> askAllForDescription() {
+        return servers.queryAll(CommonRequests.description());
+    }
+
     /** Removes the write permission of a broker at all servers. Each server returns the number of changed topics. */
     public CompletableFuture<Answers<Long>> wipeWritePerm(String brokerName) {
         return servers.queryAll(

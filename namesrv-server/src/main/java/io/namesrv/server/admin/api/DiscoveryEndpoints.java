@@ -9,13 +9,16 @@ import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.observe.status.ServerPhase;
+import io.namesrv.server.protocol.KnownNamespaces;
 import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The endpoints for the HTTP service discovery of Prometheus. */
@@ -24,9 +27,6 @@ public final class DiscoveryEndpoints {
     private static final int EXPORTER_PORT = 5557;
 
     private static final int PORT_MAX = 65_535;
-
-    /** The key/value namespace that lists proxies as exporter address → cluster. Proxies do not register. */
-    private static final String PROXY_NAMESPACE = "PROXY_EXPORTERS";
 
     private static final int PROXIES_MAX = 10_000;
 
@@ -93,8 +93,10 @@ public final class DiscoveryEndpoints {
             throw AdminException.badRequest("unknown parameter (expected: none)");
         }
         List<TargetGroup> groups = new ArrayList<>();
-        kvConfig.getKVListByNamespace(PROXY_NAMESPACE).orElse(Map.of()).entrySet().stream()
+        Set<String> addresses = new HashSet<>();
+        kvConfig.getKVListByNamespace(KnownNamespaces.PROXY_EXPORTERS).orElse(Map.of()).entrySet().stream()
                 .limit(PROXIES_MAX)
+                .filter(proxy -> addresses.add(HostPort.canonical(proxy.getKey())))
                 .forEach(proxy -> {
                     Map<String, String> labels = Map.of("cluster", proxy.getValue(), "role", "proxy");
                     HostPort.parse(proxy.getKey())
@@ -104,7 +106,9 @@ public final class DiscoveryEndpoints {
         return AdminResponse.json(groups);
     }
 
-    private static Optional<TargetGroup> target(String host, int port, Map<String, String> labels) {
+    private static Optional<TargetGroup> target(String registeredHost, int port, Map<String, String> labels) {
+        // The zone of an IPv6 address names an interface of the broker's machine, so it is useless for Prometheus.
+        String host = registeredHost.contains(":") ? HostPort.canonicalHost(registeredHost) : registeredHost;
         return HOST.matcher(host).matches() && port > 0 && port <= PORT_MAX
                 ? Optional.of(new TargetGroup(List.of(NetUtil.toSocketAddressString(host, port)), labels))
                 : Optional.empty();

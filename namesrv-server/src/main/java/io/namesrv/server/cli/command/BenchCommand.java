@@ -1,5 +1,6 @@
 package io.namesrv.server.cli.command;
 
+import io.namesrv.remoting.UserText;
 import io.namesrv.server.bench.Benchmark;
 import io.namesrv.server.bench.Series;
 import io.namesrv.server.bench.Target;
@@ -45,7 +46,6 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = {"-w", "--workload"},
             paramLabel = "NAME",
-            split = ",",
             defaultValue = "route-64x1,route-16x32,register-unchanged,register-changed",
             completionCandidates = WorkloadNames.class,
             description =
@@ -105,7 +105,10 @@ public final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CliException {
         try {
-            List<Workload> selected = Workload.select(workloads);
+            List<Workload> selected = Workload.select(UserText.splitWords(String.join(",", workloads)));
+            if (selected.isEmpty()) {
+                throw new IllegalArgumentException("--workload: empty (expected: at least one name)");
+            }
             if (startCommands.isEmpty()) {
                 Workload.checkNoStartNeeded(selected);
             }

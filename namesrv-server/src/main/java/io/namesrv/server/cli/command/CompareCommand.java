@@ -1,6 +1,7 @@
 package io.namesrv.server.cli.command;
 
 import io.namesrv.core.Plurals;
+import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.cli.output.ComparisonPrinter;
 import io.namesrv.server.cluster.compare.ComparisonResult;
@@ -24,10 +25,10 @@ import picocli.CommandLine.Parameters;
 
 /** The command {@code compare}: reports differences between name servers. */
 @Command(
-        description = "compare the clusters, brokers, topic routes, order configurations and settings of name servers,"
+        description = "compare the clusters, brokers, topic routes, key/value settings and settings of name servers,"
                 + " this project's and Apache's",
-        footer = "Exit codes: 0 equal; 1 different, or a server rejected a request or did not respond; 69 no server"
-                + " responds.")
+        footer = "Exit codes: 0 equal; 1 different, a named topic or namespace does not exist, or a server rejected a"
+                + " request or did not respond; 69 no server responds.")
 public final class CompareCommand implements Callable<Integer> {
     private static final String DEFAULT_LOCAL_ADDRESS = "127.0.0.1:9876";
 
@@ -52,8 +53,7 @@ public final class CompareCommand implements Callable<Integer> {
     @Option(
             names = "--namespace",
             paramLabel = "NAMESPACE",
-            split = ";",
-            description = "also compare the key/value settings of this namespace; can be repeated")
+            description = "key/value namespaces to compare in addition, because Apache's servers cannot list theirs")
     private List<String> namespaces = List.of();
 
     @Option(
@@ -99,6 +99,10 @@ public final class CompareCommand implements Callable<Integer> {
     public Integer call() throws CliException, InterruptedException {
         try (ServerComparator serverComparator = createComparator()) {
             ComparisonResult comparison = compareUntilEqual(serverComparator);
+            if (comparison.isOneServer()) {
+                throw new CliException(String.join(", ", comparison.aliases().keySet()) + " is the same name server as "
+                        + comparison.servers().get(0).server() + ": add the address of another one");
+            }
             if (remotingOptions.json()) {
                 cliContext.terminal().json(RecordJson.toText(comparison.toJson()));
             } else {
@@ -126,7 +130,9 @@ public final class CompareCommand implements Callable<Integer> {
         }
         return new ServerComparator(
                 RemotingClientOptions.parseAddresses(addresses),
-                remotingOptions.compareOptions(cliContext).withScope(view, Set.copyOf(namespaces)),
+                remotingOptions
+                        .compareOptions(cliContext)
+                        .withScope(view, Set.copyOf(UserText.split(String.join(",", namespaces)))),
                 remotingOptions.tls(),
                 cliContext.clock());
     }
@@ -147,7 +153,7 @@ public final class CompareCommand implements Callable<Integer> {
             ComparisonResult comparison =
                     serverComparator.compare(RemotingClientOptions.progress(cliContext.terminal()));
             Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
-            if (watch == 0 || comparison.equal() || remaining.compareTo(interval) < 0) {
+            if (watch == 0 || comparison.equal() || comparison.isOneServer() || remaining.compareTo(interval) < 0) {
                 return comparison;
             }
             int differences = comparison.differences().size();

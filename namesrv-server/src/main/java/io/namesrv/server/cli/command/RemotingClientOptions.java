@@ -1,5 +1,6 @@
 package io.namesrv.server.cli.command;
 
+import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.protocol.Credentials;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
@@ -12,12 +13,12 @@ import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -48,8 +49,7 @@ final class RemotingClientOptions {
     @Option(
             names = "--topic",
             paramLabel = "TOPIC",
-            split = ";",
-            description = "check only this topic; can be repeated")
+            description = "check only these topics, separated by commas; can be repeated")
     private List<String> topics = List.of();
 
     @Option(
@@ -67,17 +67,14 @@ final class RemotingClientOptions {
     }
 
     /**
-     * Returns the distinct addresses. An address without a port gets the default port. Each argument can be a list
-     * separated by {@code ;} or {@code ,}.
+     * Returns the distinct addresses. An address without a port gets the default port. Each argument can be a list.
+     *
+     * @throws IllegalArgumentException if an address is invalid
      */
     static List<String> parseAddresses(Collection<String> arguments) {
-        return arguments.stream()
-                .flatMap(argument -> Arrays.stream(argument.split("[;,]", -1)))
-                .map(String::strip)
-                .filter(address -> !address.isEmpty())
-                .map(address -> HostPort.withDefaultPort(address, DEFAULT_PORT))
-                .distinct()
-                .toList();
+        return HostPort.readList(UserText.splitWords(String.join(",", arguments)).stream()
+                .map(address -> HostPort.withDefaultPort(UserText.ascii(address), DEFAULT_PORT))
+                .collect(Collectors.joining(",")));
     }
 
     CompareOptions compareOptions(CliContext cliContext) throws IOException {
@@ -85,7 +82,7 @@ final class RemotingClientOptions {
             throw new IllegalArgumentException("--request-timeout: " + requestTimeout + " (expected: 1..600)");
         }
         return CompareOptions.of(concurrency, Duration.ofSeconds(requestTimeout), credentials(cliContext))
-                .withTopics(topics);
+                .withTopics(UserText.splitWords(String.join(",", topics)));
     }
 
     private Optional<Credentials> credentials(CliContext cliContext) throws IOException {

@@ -36,7 +36,8 @@ public final class ComparisonPrinter {
         terminal.line(
                 verdict(comparison),
                 StyledText.of(": " + Plurals.count(comparison.topics(), "topic") + " compared in "
-                        + comparison.took().toMillis() + " ms"));
+                        + comparison.took().toMillis() + " ms"
+                        + (comparison.isPartial() ? "; not everything could be compared, see the notes" : "")));
     }
 
     private static StyledText verdict(ComparisonResult comparison) {

@@ -16,6 +16,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -45,7 +46,8 @@ public final class DrainResultPrinter {
             boolean known,
             boolean well,
             Optional<String> noticedAt,
-            List<Outcome> servers) {}
+            List<Outcome> servers,
+            Map<String, String> aliases) {}
 
     private DrainResultPrinter() {}
 
@@ -55,6 +57,7 @@ public final class DrainResultPrinter {
         for (Outcome server : result.servers()) {
             lines.add(describeOutcome(result, server));
         }
+        result.aliases().forEach((alias, first) -> lines.add(alias + " is the same name server as " + first));
         for (Outcome server : result.servers()) {
             describeRoutes(result, server).ifPresent(lines::add);
             if (server.opened().total() > 0) {
@@ -137,7 +140,7 @@ public final class DrainResultPrinter {
         if (!result.undo() && server.writable() == 0) {
             return Optional.empty();
         }
-        if (server.writable() == 0 && server.touched().orElse(0L) > 0) {
+        if (server.writable() == 0 && server.registered() && server.touched().isPresent()) {
             // For example, the routes of a bootstrap peer do not show the permissions from before the drain.
             return Optional.of(server.server() + ": broker is not writable yet: its master must first register at this"
                     + " name server with writable topics");
@@ -162,6 +165,7 @@ public final class DrainResultPrinter {
                 result.known(),
                 result.isSuccessful(),
                 noticedAt,
-                result.servers()));
+                result.servers(),
+                result.aliases()));
     }
 }

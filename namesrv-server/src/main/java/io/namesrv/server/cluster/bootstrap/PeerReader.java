@@ -12,6 +12,7 @@ import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.client.ResponseBodyParser;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.protocol.KnownNamespaces;
 import io.namesrv.server.route.snapshot.SnapshotPart;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -140,7 +141,7 @@ final class PeerReader {
     /** Returns the key/value settings by namespace. */
     Map<String, Map<String, String>> keyValues(Peer peer, Set<String> listedNamespaces) throws IOException {
         Set<String> namespaces = new TreeSet<>(config.get(ConfigKeys.BOOTSTRAP_NAMESPACES));
-        namespaces.add(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG);
+        namespaces.addAll(KnownNamespaces.OF_APACHE);
         namespaces.add(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED);
         namespaces.addAll(listedNamespaces);
         Map<String, Map<String, String>> table = new TreeMap<>();

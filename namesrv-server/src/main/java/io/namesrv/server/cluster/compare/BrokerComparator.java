@@ -2,6 +2,7 @@ package io.namesrv.server.cluster.compare;
 
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.remoting.netty.HostPort;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -27,9 +28,19 @@ public final class BrokerComparator {
     private final Set<Difference> allDifferences = new LinkedHashSet<>();
     private final Map<String, Set<String>> missingWithCluster = new HashMap<>();
 
+    /** For each address that another server writes differently, the first form. Usually empty. */
+    private final Map<String, String> firstForms = new HashMap<>();
+
     /** @param clusterInfos the clusters and brokers of each server, by server address */
     public BrokerComparator(Map<String, ClusterInfo> clusterInfos) {
         this.clusterInfos = clusterInfos;
+        Map<String, String> byValue = new HashMap<>();
+        clusterInfos.values().stream()
+                .flatMap(info -> info.brokerAddrTable().values().stream())
+                .flatMap(group -> group.brokerAddrs().values().stream())
+                .distinct()
+                .forEach(address -> Optional.ofNullable(byValue.putIfAbsent(HostPort.canonical(address), address))
+                        .ifPresent(first -> firstForms.put(address, first)));
         union(info -> info.clusterAddrTable().keySet()).forEach(this::compareCluster);
         union(info -> info.brokerAddrTable().keySet()).forEach(this::compareBroker);
     }
@@ -67,7 +78,18 @@ public final class BrokerComparator {
 
     private Optional<BrokerData> group(String server, String brokerName) {
         return Optional.ofNullable(clusterInfos.get(server))
-                .flatMap(info -> Optional.ofNullable(info.brokerAddrTable().get(brokerName)));
+                .flatMap(info -> Optional.ofNullable(info.brokerAddrTable().get(brokerName)))
+                .map(this::withSameForms);
+    }
+
+    /** Returns the group with each address in the same form for all servers, so that texts can be compared. */
+    BrokerData withSameForms(BrokerData group) {
+        if (firstForms.isEmpty()) {
+            return group;
+        }
+        SortedMap<Long, String> addresses = new TreeMap<>(group.brokerAddrs());
+        addresses.replaceAll((id, address) -> firstForms.getOrDefault(address, address));
+        return group.withAddrs(addresses);
     }
 
     private SortedSet<String> union(Function<ClusterInfo, Set<String>> names) {

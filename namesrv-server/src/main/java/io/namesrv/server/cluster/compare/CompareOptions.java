@@ -1,10 +1,8 @@
 package io.namesrv.server.cluster.compare;
 
-import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.remoting.protocol.Credentials;
 import io.namesrv.server.route.view.AddressView;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +10,7 @@ import java.util.Set;
 /**
  * The options of a comparison.
  *
- * @param namespaces the namespaces of key/value settings to compare; always contains {@code ORDER_TOPIC_CONFIG}
+ * @param namespaces the namespaces of key/value settings that the operator named; the comparison finds others itself
  * @param topics the topics to compare; empty for all
  * @param concurrency the number of topics to query at the same time, 1 to 128
  * @param requestTimeout the maximum time to wait for a response
@@ -36,10 +34,7 @@ public record CompareOptions(
     public static final int MAX_CONCURRENCY = 128;
 
     public CompareOptions {
-        Set<String> all = new LinkedHashSet<>();
-        all.add(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG);
-        all.addAll(namespaces);
-        namespaces = Set.copyOf(all);
+        namespaces = Set.copyOf(namespaces);
         topics = topics.stream().distinct().sorted().toList();
         if (concurrency < 1 || concurrency > MAX_CONCURRENCY) {
             throw new IllegalArgumentException(
@@ -54,7 +49,7 @@ public record CompareOptions(
                 Set.of(), List.of(), concurrency, requestTimeout, delay, credentials, AddressView.NONE.name());
     }
 
-    /** Returns a copy that compares an address view, and the given namespaces besides {@code ORDER_TOPIC_CONFIG}. */
+    /** Returns a copy that compares an address view, and also the given namespaces. */
     public CompareOptions withScope(String view, Set<String> namespaces) {
         return new CompareOptions(namespaces, topics, concurrency, requestTimeout, secondPassDelay, credentials, view);
     }

@@ -17,12 +17,13 @@ import java.util.Set;
  *
  * @param at the start time
  * @param took the duration
- * @param servers the servers in the order of the arguments
+ * @param servers the servers in the order of the arguments, each under its first address
+ * @param aliases for each further address of a server, its first address
  * @param union the numbers of clusters, brokers and topics that at least one server has
  * @param topics the number of topics whose routes were compared
  * @param differences the differences sorted by kind; empty if all servers agree
- * @param notes differences without an effect on clients or without a remedy, and settings that could not be compared;
- *     sorted by kind
+ * @param notes differences without an effect on clients or without a remedy, what could not be compared, and
+ *     aliases; sorted by kind
  * @param omitted how often a difference was found but not reported, because the maximum number of differences was
  *     reached
  * @param differingGroups the broker groups that differ, keyed by group name and then by server address
@@ -31,6 +32,7 @@ public record ComparisonResult(
         Instant at,
         Duration took,
         List<ServerSummary> servers,
+        Map<String, String> aliases,
         Union union,
         int topics,
         List<Difference> differences,
@@ -82,9 +84,19 @@ public record ComparisonResult(
                 omitted);
     }
 
-    /** Returns whether all servers responded and returned the same data. */
+    /** Returns whether there are several servers, and all of them responded and returned the same data. */
     public boolean equal() {
-        return differences.isEmpty();
+        return differences.isEmpty() && !isOneServer();
+    }
+
+    /** Returns whether all addresses lead to the same server, so that nothing was compared. */
+    public boolean isOneServer() {
+        return servers.size() == 1;
+    }
+
+    /** Returns whether a note names something that could not be compared. */
+    public boolean isPartial() {
+        return notes.stream().anyMatch(note -> note.kind().isUnknown());
     }
 
     /** Returns whether at least one server responded, even if only with an error. */

@@ -109,6 +109,8 @@ public record Difference(
             case TOPIC -> topicsMissing();
             case TOPIC_QUEUES -> "queues of " + subject + " are missing at " + missingServers() + affectedTopics();
             case CLUSTER, BROKER -> subject + " is missing at " + missingServers() + affectedTopics();
+            case NOT_FOUND -> "no name server has " + subject + (topics.total() == 0 ? "" : " " + topics.examples());
+            case ALIAS, IDENTITY_UNKNOWN, NAMESPACES_UNKNOWN -> subject;
             default -> what() + ": " + groupedValues() + affectedTopics() + explanation();
         };
     }

@@ -4,6 +4,8 @@ package io.namesrv.server.cluster.compare;
 public enum DifferenceKind {
     /** A server did not respond, or its data is incomplete. */
     UNANSWERED,
+    /** No server has a topic or a namespace that the operator named. */
+    NOT_FOUND,
     /** Some servers do not have a cluster and its brokers. */
     CLUSTER,
     /** Some servers do not have all members of a broker group. */
@@ -48,13 +50,24 @@ public enum DifferenceKind {
     /** The order of broker groups differs only where the names do not determine Apache's order. */
     UNDETERMINED_ORDER,
     /** A server did not return its settings, for example because only operators can read them. */
-    SETTINGS_UNKNOWN;
+    SETTINGS_UNKNOWN,
+    /** Some servers cannot list their namespaces, so they can have key/value settings that were not compared. */
+    NAMESPACES_UNKNOWN,
+    /** Two addresses may lead to one server, but there is no proof. */
+    IDENTITY_UNKNOWN,
+    /** Two addresses lead to one server, which is compared once. */
+    ALIAS;
 
     /**
      * Returns whether this kind is only a note. The servers count as equal, because clients get the same responses as
      * far as the comparison can tell, or because Apache's servers can differ from each other in the same way.
      */
     boolean isNote() {
-        return this == INHERIT_FLAG || this == UNDETERMINED_ORDER || this == SETTINGS_UNKNOWN;
+        return this == INHERIT_FLAG || this == UNDETERMINED_ORDER || this == ALIAS || isUnknown();
+    }
+
+    /** Returns whether this kind is a note about something that could not be compared. */
+    boolean isUnknown() {
+        return this == SETTINGS_UNKNOWN || this == NAMESPACES_UNKNOWN || this == IDENTITY_UNKNOWN;
     }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -42,7 +43,8 @@ public final class PeerComparisonJob implements AutoCloseable {
     public record Peer(Optional<Long> differences, Optional<Instant> lastSuccess, long failures) {
         private static final Peer UNKNOWN = new Peer(Optional.empty(), Optional.empty(), 0);
 
-        private Peer after(ComparisonResult comparison, String ownAddress, String address) {
+        private Peer after(ComparisonResult comparison, String ownAddress, String name) {
+            String address = comparison.aliases().getOrDefault(name, name);
             if (!comparison.hasDataOf(ownAddress)) {
                 return new Peer(differences, lastSuccess, failures + 1);
             }
@@ -53,7 +55,7 @@ public final class PeerComparisonJob implements AutoCloseable {
         }
     }
 
-    private record State(Optional<ComparisonResult> latest, Map<String, Peer> peers) {}
+    private record State(Optional<ComparisonResult> latest, Map<String, Peer> peers, Set<String> aliases) {}
 
     private final List<String> peerAddresses;
     private final Duration interval;
@@ -94,11 +96,11 @@ public final class PeerComparisonJob implements AutoCloseable {
         this.clock = clock;
         Map<String, Peer> initialPeers = new LinkedHashMap<>();
         this.peerAddresses.forEach(other -> initialPeers.put(other, Peer.UNKNOWN));
-        this.state = new State(Optional.empty(), initialPeers);
+        this.state = new State(Optional.empty(), initialPeers, Set.of());
     }
 
     /**
-     * Returns whether there are peers. Until {@link #start}, this name server counts as a peer if it is in the list.
+     * Returns whether there are peers. Another name of this server counts as a peer until a comparison recognizes it.
      */
     public boolean isEnabled() {
         return enabled;
@@ -158,7 +160,15 @@ public final class PeerComparisonJob implements AutoCloseable {
         State previous = state;
         Map<String, Peer> peers = new LinkedHashMap<>(previous.peers());
         peers.replaceAll((address, peer) -> peer.after(comparison, ownAddress, address));
-        state = new State(Optional.of(comparison), peers);
+        // The job continues, because a name can lead to another server later.
+        enabled = !comparison.isOneServer();
+        state = new State(
+                Optional.of(comparison).filter(result -> !result.isOneServer()),
+                peers,
+                comparison.aliases().keySet());
+        if (comparison.isOneServer()) {
+            return;
+        }
         // Only the appearance and the end of differences are logged, not the result of each comparison.
         boolean wasEqual = previous.latest().map(ComparisonResult::equal).orElse(true);
         if (wasEqual && !comparison.equal()) {
@@ -174,6 +184,11 @@ public final class PeerComparisonJob implements AutoCloseable {
     /** Returns the latest comparison; empty before the first comparison is complete. */
     public Optional<ComparisonResult> latest() {
         return state.latest();
+    }
+
+    /** Returns the peer addresses that lead to this server or to an earlier peer, as of the latest comparison. */
+    public Set<String> aliases() {
+        return state.aliases();
     }
 
     /** Returns the comparison results of each peer, by peer address. */

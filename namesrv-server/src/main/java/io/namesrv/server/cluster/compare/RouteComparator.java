@@ -60,7 +60,7 @@ final class RouteComparator {
      */
     Set<Difference> compare(String topic, Map<String, RouteAnswer> responses) {
         Set<Difference> differences = new LinkedHashSet<>();
-        Map<String, RouteView> views = valuesOf(responses, RouteView::of);
+        Map<String, RouteView> views = valuesOf(responses, response -> RouteView.of(response, brokers));
         if (new LinkedHashSet<>(views.values()).size() > 1) {
             SortedSet<String> names = new TreeSet<>();
             views.values().forEach(view -> names.addAll(view.queues().keySet()));
@@ -93,17 +93,17 @@ final class RouteComparator {
         private static final RouteView NONE = new RouteView(
                 Collections.emptySortedMap(), Collections.emptySortedMap(), Collections.emptySortedMap(), Map.of(), "");
 
-        static RouteView of(RouteAnswer response) {
-            return response instanceof RouteAnswer.Found found ? of(found.route()) : NONE;
+        static RouteView of(RouteAnswer response, BrokerComparator brokers) {
+            return response instanceof RouteAnswer.Found found ? of(found.route(), brokers) : NONE;
         }
 
-        private static RouteView of(TopicRoute route) {
+        private static RouteView of(TopicRoute route, BrokerComparator brokers) {
             TopicRouteData data = route.data();
             SortedMap<String, QueueData> queues = new TreeMap<>();
             data.queueDatas().forEach(queue -> queues.put(queue.brokerName(), queue));
             SortedMap<String, SortedMap<Long, String>> members = new TreeMap<>();
             for (BrokerData group : data.brokerDatas()) {
-                members.put(group.brokerName(), group.brokerAddrs());
+                members.put(group.brokerName(), brokers.withSameForms(group).brokerAddrs());
             }
             return new RouteView(
                     queues,

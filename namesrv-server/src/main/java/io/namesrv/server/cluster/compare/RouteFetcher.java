@@ -5,7 +5,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 
@@ -21,10 +23,11 @@ public final class RouteFetcher {
      *
      * @param consumer receives a topic and the response of each server that responded, by server address. Several
      *     network threads can call the consumer at the same time
+     * @return the topics for which every server responded that it has no route, sorted
      * @throws InterruptedException if the thread is interrupted; responses to requests that were already sent are still
      *     processed
      */
-    public static void fetch(
+    public static SortedSet<String> fetch(
             List<ServerProbe> servers,
             Collection<String> topics,
             int concurrency,
@@ -33,11 +36,19 @@ public final class RouteFetcher {
             throws InterruptedException {
         Semaphore permits = new Semaphore(concurrency);
         CompletableFuture<Void> failure = new CompletableFuture<>();
+        SortedSet<String> withoutRoute = new ConcurrentSkipListSet<>();
         int done = 0;
         for (String topic : topics) {
             permits.acquire();
             var ignored = query(servers, topic)
-                    .thenAccept(responses -> consumer.accept(topic, responses))
+                    .thenAccept(responses -> {
+                        consumer.accept(topic, responses);
+                        if (!servers.isEmpty()
+                                && responses.size() == servers.size()
+                                && responses.values().stream().noneMatch(RouteAnswer.Found.class::isInstance)) {
+                            withoutRoute.add(topic);
+                        }
+                    })
                     .whenComplete((result, thrown) -> {
                         if (thrown != null) {
                             failure.completeExceptionally(thrown);
@@ -50,6 +61,7 @@ public final class RouteFetcher {
         if (failure.isCompletedExceptionally()) {
             failure.join();
         }
+        return withoutRoute;
     }
 
     private static CompletableFuture<Map<String, RouteAnswer>> query(List<ServerProbe> servers, String topic) {

@@ -78,6 +78,7 @@ public final class ServerComparator implements AutoCloseable {
         Map<ServerProbe, CompletableFuture<List<Duration>>> times = new HashMap<>();
         inventories.responding().forEach(server -> times.put(server, server.responseTimes(anyTopic)));
         List<ServerSummary> reports = servers.stream()
+                .filter(server -> !inventories.aliases().containsKey(server.address()))
                 .map(server -> summarize(
                         server,
                         inventories,
@@ -90,6 +91,7 @@ public final class ServerComparator implements AutoCloseable {
                 at,
                 Duration.ofNanos(System.nanoTime() - begin),
                 reports,
+                inventories.aliases(),
                 ComparisonResult.Union.of(
                         inventories.clusters().values(),
                         inventories.listing().topics().size()),
@@ -118,10 +120,11 @@ public final class ServerComparator implements AutoCloseable {
      *     all topics
      */
     private Pass compareOnce(Optional<Pass> firstPass, ProgressListener progress) throws InterruptedException {
-        ServerInventories inventories = ServerInventories.query(servers, options);
+        ServerInventories inventories = ServerInventories.query(servers);
         BrokerComparator brokers = new BrokerComparator(inventories.clusters());
         DifferenceCollector differences = new DifferenceCollector(MAX_DIFFERENCES);
         inventories.differences(brokers).forEach(differences::add);
+        KVComparator.compareAll(inventories, options.namespaces(), differences::add);
         List<ServerProbe> responding = inventories.responding();
         Map<String, SortedMap<String, String>> configs = ServerInventories.queryPart(
                 responding, ServerProbe::settings, DifferenceKind.SETTINGS_UNKNOWN, "its settings", differences::add);
@@ -136,13 +139,20 @@ public final class ServerComparator implements AutoCloseable {
         RouteComparator routeComparator =
                 new RouteComparator(brokers, inventories.listing(), inventories.orderConfs(), configs);
         SortedSet<String> differing = Collections.synchronizedSortedSet(new TreeSet<>());
-        RouteFetcher.fetch(responding, topics, options.concurrency(), progress, (topic, responses) -> {
-            Set<Difference> routeDifferences = routeComparator.compare(topic, responses);
-            differences.add(topic, routeDifferences);
-            if (!routeDifferences.isEmpty() || responses.size() < responding.size()) {
+        Set<String> withoutRoute =
+                RouteFetcher.fetch(responding, topics, options.concurrency(), progress, (topic, responses) -> {
+                    Set<Difference> routeDifferences = routeComparator.compare(topic, responses);
+                    differences.add(topic, routeDifferences);
+                    if (!routeDifferences.isEmpty() || responses.size() < responding.size()) {
+                        differing.add(topic);
+                    }
+                });
+        for (String topic : options.topics()) {
+            if (withoutRoute.contains(topic) && inventories.unreachable().isEmpty()) {
+                differences.add(topic, List.of(Difference.of(DifferenceKind.NOT_FOUND, "a route for", Map.of())));
                 differing.add(topic);
             }
-        });
+        }
         if (closed.getCount() == 0) {
             throw new InterruptedException("closed");
         }

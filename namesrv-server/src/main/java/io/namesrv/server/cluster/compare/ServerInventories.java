@@ -2,13 +2,14 @@ package io.namesrv.server.cluster.compare;
 
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.server.client.ServerDescription;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -16,54 +17,70 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The clusters, brokers, topic lists and key/value settings of all servers.
+ * The clusters, brokers, topic lists and order configurations of all servers.
  *
- * @param responding the servers that returned their clusters
+ * @param responding the servers that returned their clusters, each under its first address
+ * @param aliases for each further address of a server, its first address. The other maps omit these addresses.
+ * @param descriptions what each server reports about itself, by server address
  * @param unreachable the reason why a server did not respond, by server address. The other maps of this record do
  *     not contain these servers.
  * @param clusters the clusters and brokers of each server, by server address
  * @param listing the topics of all servers, and which servers list each topic
  * @param topicCounts the number of topics of each server, by server address; servers that did not return their topic
  *     list are missing
- * @param keyValues the key/value settings, grouped by namespace and then by server address
- * @param missingData a difference for each part of the data that a server did not return
+ * @param orderConfs the order configurations, grouped by server address and then by topic
+ * @param missingData a difference or a note for each part of the data that a server did not return
  */
 public record ServerInventories(
         List<ServerProbe> responding,
+        Map<String, String> aliases,
+        Map<String, Optional<ServerDescription>> descriptions,
         Map<String, ProbeFailure> unreachable,
         Map<String, ClusterInfo> clusters,
         TopicPresence listing,
         Map<String, Integer> topicCounts,
-        SortedMap<String, Map<String, SortedMap<String, String>>> keyValues,
+        Map<String, SortedMap<String, String>> orderConfs,
         List<Difference> missingData) {
 
     /** Queries all servers in parallel and waits for their responses. */
-    public static ServerInventories query(List<ServerProbe> servers, CompareOptions options) {
+    public static ServerInventories query(List<ServerProbe> servers) {
         Map<String, ProbeFailure> unreachable = new LinkedHashMap<>();
         Map<String, ClusterInfo> clusters = queryAll(servers, ServerProbe::clusterInfo, unreachable);
-        List<ServerProbe> responding = servers.stream()
-                .filter(server -> clusters.containsKey(server.address()))
-                .toList();
+        List<ServerProbe> responding = new ArrayList<>(servers);
+        responding.removeIf(server -> !clusters.containsKey(server.address()));
         List<Difference> missingData = new ArrayList<>();
         unreachable.forEach((server, reason) ->
                 missingData.add(Difference.failed(DifferenceKind.UNANSWERED, "any data", server, reason)));
+        Map<String, Optional<ServerDescription>> descriptions = queryPart(
+                responding, ServerProbe::description, DifferenceKind.UNANSWERED, "its namespaces", missingData::add);
+        Map<String, String> aliases = ServerIdentity.aliases(responding, descriptions);
+        responding.removeIf(server -> aliases.containsKey(server.address()));
+        clusters.keySet().removeAll(aliases.keySet());
+        descriptions.keySet().removeAll(aliases.keySet());
+        missingData.addAll(ServerIdentity.doubts(responding, descriptions));
         Map<String, List<String>> topics = queryPart(
                 responding, ServerProbe::topicList, DifferenceKind.UNANSWERED, "its topic list", missingData::add);
         Map<String, Integer> topicCounts = new LinkedHashMap<>();
         topics.forEach((server, list) -> topicCounts.put(server, list.size()));
-        SortedMap<String, Map<String, SortedMap<String, String>>> keyValues = new TreeMap<>();
-        for (String namespace : options.namespaces()) {
-            keyValues.put(
-                    namespace,
-                    queryPart(
-                            responding,
-                            server -> server.keyValues(namespace),
-                            DifferenceKind.UNANSWERED,
-                            "its settings in namespace " + namespace,
-                            missingData::add));
-        }
+        Map<String, SortedMap<String, String>> orderConfs =
+                queryNamespace(responding, KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, missingData::add);
         return new ServerInventories(
-                responding, unreachable, clusters, new TopicPresence(topics), topicCounts, keyValues, missingData);
+                responding,
+                aliases,
+                descriptions,
+                unreachable,
+                clusters,
+                new TopicPresence(topics),
+                topicCounts,
+                orderConfs,
+                missingData);
+    }
+
+    static Map<String, SortedMap<String, String>> queryNamespace(
+            List<ServerProbe> servers, String namespace, Consumer<Difference> missingData) {
+        String subject = "its settings in namespace " + namespace;
+        return queryPart(
+                servers, server -> server.keyValues(namespace), DifferenceKind.UNANSWERED, subject, missingData);
     }
 
     /**
@@ -110,16 +127,12 @@ public record ServerInventories(
         return options.topics().isEmpty() ? listing.topics() : options.topics();
     }
 
-    /** Returns the order configurations, grouped by server address and then by topic. */
-    public Map<String, SortedMap<String, String>> orderConfs() {
-        return keyValues.getOrDefault(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, Map.of());
-    }
-
-    /** Returns all differences between the servers in this data. */
+    /** Returns the differences in this data, except those of the order configurations. */
     List<Difference> differences(BrokerComparator brokers) {
         List<Difference> differences = new ArrayList<>(missingData);
         differences.addAll(brokers.differences());
-        keyValues.forEach((namespace, tables) -> differences.addAll(KVComparator.compare(namespace, tables)));
+        aliases.forEach((alias, first) -> differences.add(
+                Difference.of(DifferenceKind.ALIAS, alias + " is the same name server as " + first, Map.of())));
         return differences;
     }
 }

@@ -8,6 +8,8 @@ import io.namesrv.server.client.NamesrvClient;
 import io.namesrv.server.client.NamesrvClientOptions;
 import io.namesrv.server.client.RestoredWritePerm;
 import io.namesrv.server.client.RouteAnswer;
+import io.namesrv.server.client.RouteVersion;
+import io.namesrv.server.client.ServerDescription;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,6 +42,7 @@ public final class ServerProbe implements AutoCloseable {
 
     private final String address;
     private final NamesrvClient client;
+    private final Supplier<Optional<SslContext>> tls;
     private long routeQueries;
     private long failedRouteQueries;
     private int consecutiveTimeouts;
@@ -49,6 +52,7 @@ public final class ServerProbe implements AutoCloseable {
 
     private ServerProbe(String address, CompareOptions options, Supplier<Optional<SslContext>> tls) {
         this.address = address;
+        this.tls = tls;
         this.client = new NamesrvClient(
                         address,
                         NamesrvClientOptions.DEFAULT
@@ -84,6 +88,10 @@ public final class ServerProbe implements AutoCloseable {
         return address;
     }
 
+    boolean usesTls() {
+        return tls.get().isPresent();
+    }
+
     /** Resets the counters before a comparison. */
     public synchronized void reset() {
         routeQueries = 0;
@@ -104,6 +112,18 @@ public final class ServerProbe implements AutoCloseable {
 
     CompletableFuture<List<String>> topicList() {
         return valueOf(client.askAllForTopicList());
+    }
+
+    CompletableFuture<Optional<ServerDescription>> description() {
+        return valueOf(client.askAllForDescription());
+    }
+
+    /** Queries the first part of the route versions, which is a time in milliseconds; empty without versions. */
+    CompletableFuture<Optional<String>> routeEpoch() {
+        return client.route("TBW102", RouteVersion.NONE)
+                .thenApply(
+                        route -> route.version().map(version -> version.text().split("-", 2)[0]))
+                .exceptionally(thrown -> Optional.empty());
     }
 
     /** Queries the key/value settings of a namespace; empty if the namespace does not exist. */

@@ -15,15 +15,17 @@ import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -57,18 +59,18 @@ public final class BrokerDrain implements AutoCloseable {
      * @throws IOException if the topics or some routes cannot be read
      */
     public Optional<Impact> impact(String broker, ProgressListener progress) throws IOException, InterruptedException {
-        ServerInventories inventories = ServerInventories.query(servers, options);
+        ServerInventories inventories = ServerInventories.query(servers);
         for (ServerProbe server : inventories.responding()) {
             ClusterInfo clusters = inventories.clusters().get(server.address());
             if (clusters != null && clusters.brokerAddrTable().containsKey(broker)) {
                 FetchedRoutes routes = new FetchedRoutes();
-                RouteFetcher.fetch(
+                Set<String> withoutRoute = RouteFetcher.fetch(
                         List.of(server),
                         inventories.topics(options),
                         options.concurrency(),
                         progress,
                         (topic, responses) -> responses.values().forEach(response -> routes.add(topic, response)));
-                Optional<ProbeFailure> failure = DrainState.whyUnverified(server, inventories, options);
+                Optional<ProbeFailure> failure = DrainState.whyUnverified(server, inventories, options, withoutRoute);
                 if (failure.isPresent()) {
                     throw new IOException(failure.get().toString());
                 }
@@ -82,6 +84,7 @@ public final class BrokerDrain implements AutoCloseable {
 
     /**
      * Changes the permission at all servers in parallel, then checks the routes. Blocks until all routes are checked.
+     * Every address gets the request, even if it turns out to be a further address of a server.
      *
      * @param undo whether to restore the write permission instead of removing it
      */
@@ -101,13 +104,17 @@ public final class BrokerDrain implements AutoCloseable {
         Map<String, DrainState> states = DrainState.query(servers, options, broker, progress);
         Set<String> declaredReadOnly =
                 requests.declared(states).map(BrokerPermissions::readOnly).orElse(Set.of());
-        List<DrainResult.Outcome> outcomes = new ArrayList<>();
+        Map<String, DrainResult.Outcome> outcomes = new LinkedHashMap<>();
+        Map<String, String> aliases = new LinkedHashMap<>();
         for (ServerProbe server : servers) {
             String address = server.address();
             DrainState state = Objects.requireNonNull(states.get(address));
+            if (!address.equals(state.firstAddress())) {
+                aliases.put(address, state.firstAddress());
+            }
             Set<String> writable = state.permissions().writable();
-            outcomes.add(new DrainResult.Outcome(
-                    address,
+            DrainResult.Outcome outcome = new DrainResult.Outcome(
+                    state.firstAddress(),
                     requests.touched(address),
                     requests.failure(address),
                     !state.members().isEmpty(),
@@ -117,9 +124,15 @@ public final class BrokerDrain implements AutoCloseable {
                     requests.change(address),
                     sample(writable.stream().filter(declaredReadOnly::contains)),
                     state.unverified(),
-                    server.reached()));
+                    server.reached());
+            // Of several requests to one server, only the first to arrive changes something.
+            outcomes.merge(
+                    outcome.server(),
+                    outcome,
+                    BinaryOperator.maxBy(
+                            Comparator.comparing(each -> each.touched().orElse(-1L))));
         }
-        return new DrainResult(broker, undo, outcomes, lastSuccess);
+        return new DrainResult(broker, undo, List.copyOf(outcomes.values()), aliases, lastSuccess);
     }
 
     private static Names sample(Stream<String> topics) {

@@ -43,7 +43,8 @@ final class DrainRequests {
         Map<String, Optional<RestoredWritePerm>> responses =
                 ServerInventories.queryAll(servers, server -> server.restoreWritePerm(broker), failures);
         responses.forEach((server, response) -> response.ifPresent(restored -> {
-            touched.put(server, restored.topics());
+            touched.put(server, restored.changed() ? restored.topics() : 0);
+            changes.put(server, restored.changed() ? Change.AS_REQUESTED : Change.NOT_NEEDED);
             if (restored.masterConfirmed()) {
                 references.add(server);
             }

@@ -6,6 +6,7 @@ import io.namesrv.server.json.RecordJson;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,16 +14,22 @@ import java.util.Optional;
  *
  * @param broker the name of the broker group
  * @param undo whether the permission was restored
- * @param servers the servers in the order of the arguments
+ * @param servers the servers in the order of the arguments, each under its first address
+ * @param aliases for each further address of a server, its first address
  * @param lastSuccess the time at which all requests were complete; empty if every request failed
  */
-public record DrainResult(String broker, boolean undo, List<Outcome> servers, Optional<Instant> lastSuccess) {
+public record DrainResult(
+        String broker,
+        boolean undo,
+        List<Outcome> servers,
+        Map<String, String> aliases,
+        Optional<Instant> lastSuccess) {
 
     /** How the command changed the permissions at a server. */
     public enum Change {
         /** The server removed the write permission, or restored the permissions that the broker declared. */
         AS_REQUESTED,
-        /** The server got no request to add the write permission, because its routes showed no drain. */
+        /** The broker was not drained at the server, so the undo changed nothing. */
         NOT_NEEDED,
         /** The server got the plain request 327, with which Apache's servers make all topics writable. */
         ALL_TOPICS_OPENED;

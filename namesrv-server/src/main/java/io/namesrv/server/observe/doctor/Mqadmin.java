@@ -25,7 +25,8 @@ record Mqadmin(String ownAddress, String allAddresses, boolean served) {
 
     private static final Pattern SAFE_IN_QUOTES = Pattern.compile("(?!-)[\\p{L}\\w.:%|;\\[\\]-]+");
 
-    static Mqadmin of(NamesrvConfig config, int port, List<String> servedList) {
+    /** @param aliases the further addresses of servers that are already known under another address */
+    static Mqadmin of(NamesrvConfig config, int port, List<String> servedList, Set<String> aliases) {
         String ownAddress = HostPort.ofLocalServer(config.get(ConfigKeys.BIND_ADDRESS), port);
         Set<String> all = new LinkedHashSet<>(servedList);
         if (all.isEmpty()) {
@@ -33,6 +34,7 @@ record Mqadmin(String ownAddress, String allAddresses, boolean served) {
             // Bootstrap peers come last, because they can be servers that this one has replaced.
             List<String> compared = config.get(ConfigKeys.COMPARE_PEERS);
             all.addAll(compared.isEmpty() ? config.get(ConfigKeys.BOOTSTRAP_PEERS) : compared);
+            all.removeAll(aliases);
         }
         return new Mqadmin(ownAddress, String.join(";", all), !servedList.isEmpty());
     }

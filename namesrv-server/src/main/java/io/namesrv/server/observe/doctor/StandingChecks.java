@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class StandingChecks {
     private final RouteInfoManager routes;
     private final KVConfigManager kvConfig;
+    private final PeerComparisonJob comparisons;
     private final Supplier<List<String>> servedNameServers;
 
     /** The checks that read all topics. Their results depend only on the tables and the settings. */
@@ -42,6 +43,7 @@ public final class StandingChecks {
             Supplier<List<String>> servedNameServers) {
         this.routes = routes;
         this.kvConfig = kvConfig;
+        this.comparisons = comparisons;
         this.servedNameServers = servedNameServers;
         this.otherChecks = List.of(
                 new GroupWithoutMasterCheck(),
@@ -53,7 +55,7 @@ public final class StandingChecks {
     }
 
     List<CheckResult> run(NamesrvConfig config, int port, Instant now) {
-        Mqadmin mqadmin = Mqadmin.of(config, port, servedNameServers.get());
+        Mqadmin mqadmin = Mqadmin.of(config, port, servedNameServers.get(), comparisons.aliases());
         List<Object> input = List.of(routes.publishedVersion(), kvConfig.all(), config, mqadmin);
         if (topicResults == null || !topicResults.input().equals(input)) {
             ClusterLayout layout = layout();

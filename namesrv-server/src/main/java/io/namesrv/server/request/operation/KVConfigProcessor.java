@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +44,10 @@ public final class KVConfigProcessor {
     private static final int LOGGED_VALUE_MAX = 80;
 
     private final LogRateLimiter failures = new LogRateLimiter(10, Duration.ofSeconds(10));
+
+    /** Tools use the ID to recognize one server under several addresses. */
+    private final String serverId = Long.toHexString(ThreadLocalRandom.current().nextLong());
+
     private final KVConfigManager kvConfig;
     private final OrderTopicConfPolicy orderTopicPolicy;
     private final int valueBytesMax;
@@ -177,7 +182,8 @@ public final class KVConfigProcessor {
             throws RemotingCommandException {
         if (request.fields().bool(RequestHeaders.LIST_NAMESPACES)) {
             return RemotingCommand.success(ResponseBodyEncoder.kvTable(
-                    kvConfig.all().keySet().stream().collect(Collectors.toMap(name -> name, name -> ""))));
+                            kvConfig.all().keySet().stream().collect(Collectors.toMap(name -> name, name -> ""))))
+                    .withExtField("serverId", serverId);
         }
         String namespace = request.fields().required("namespace");
         Map<String, String> table = kvConfig.getKVListByNamespace(namespace)

@@ -82,10 +82,13 @@ public final class WritePermProcessor {
     /** Ends a drain. Unlike the plain request 327, never opens a read-only topic. */
     CompletionStage<RemotingCommand> restore(String brokerName, ConnectionId connection, String peer)
             throws RemotingCommandException {
-        return sticky.isDrained(brokerName)
-                ? sticky.end(brokerName, peer)
-                : respondApplied(
-                        ADD_COUNT_FIELD, brokerName, routes.restoreWritePermOfBroker(brokerName, connection), peer);
+        if (sticky.isDrained(brokerName)) {
+            return sticky.end(brokerName, peer);
+        }
+        WritePermResult result = routes.restoreWritePermOfBroker(brokerName, connection);
+        return respondApplied(ADD_COUNT_FIELD, brokerName, result, peer)
+                .thenApply(
+                        response -> result.change().isEmpty() ? response.withExtField("unchanged", "true") : response);
     }
 
     private boolean hasConfirmedMaster(String brokerName) {

@@ -60,7 +60,7 @@ final class BenchCommandTest {
                         "unknown workload rout (--help lists the workloads)",
                         "-w route,cold-route",
                         "cold-route needs newly started servers and must run first",
-                        "-w storm,heap-topics",
+                        "-w storm\uFF0C\u00A0heap-topics",
                         "heap-topics needs newly started servers and must run first",
                         "-w heap-topics,heap-connections",
                         "heap-connections needs newly started servers and must run first",
@@ -69,7 +69,7 @@ final class BenchCommandTest {
                         "--start true --start true",
                         "number of --start options: 2 (expected: 1, one for each server)",
                         "127.0.0.1:x",
-                        "127.0.0.1:x: expected HOST:PORT")
+                        "invalid address: 127.0.0.1:x (expected: HOST:PORT or [IPV6]:PORT, with a port of 1..65535)")
                 .forEach((options, message) ->
                         assertThat(bench(daemon.port(), options)).isEqualTo(new Result(1, "", message + "\n")));
     }

@@ -28,6 +28,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which requests a comparison sends and how it treats failures, with fake servers. */
 class ServerComparatorTest {
@@ -108,7 +110,7 @@ class ServerComparatorTest {
         assertThat(comparison.topics()).isEqualTo(2);
         assertThat(one.requests)
                 .extracting(RemotingCommand::code)
-                .containsOnlyOnce(GET_BROKER_CLUSTER_INFO, GET_ALL_TOPIC_LIST_FROM_NAMESERVER, GET_KVLIST_BY_NAMESPACE);
+                .containsOnlyOnce(GET_BROKER_CLUSTER_INFO, GET_ALL_TOPIC_LIST_FROM_NAMESERVER);
         assertThat(queriedTopics(one)).containsExactlyInAnyOrder("T1", "T2");
         ServerSummary report = comparison.servers().get(0);
         assertThat(report.server()).isEqualTo(one.address());
@@ -193,6 +195,68 @@ class ServerComparatorTest {
         assertThat(queriedTopics(one)).hasSize(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"LMQ", "PROXY_EXPORTERS"})
+    void servers_without_a_list_of_namespaces_are_asked_for_the_known_ones(String namespace) throws Exception {
+        FakeNamesrv one = server("a:1");
+        FakeNamesrv other = server("a:1");
+        other.respondWith(request -> CompletableFuture.completedFuture(
+                namespace.equals(request.extFields().get("namespace"))
+                        ? FakeNamesrv.body("{\"table\":{\"k\":\"v\"}}")
+                        : respond(request, "a:1")));
+
+        ComparisonResult comparison = compare(QUICK, one.address(), other.address());
+
+        assertThat(texts(comparison))
+                .containsExactly(
+                        "namespace " + namespace + ": missing at " + one.address() + "; 1 keys at " + other.address());
+        assertThat(comparison.toJson().notes())
+                .contains(one.address() + ", " + other.address() + " cannot list key/value namespaces; name any others"
+                        + " with --namespace. Compared: LMQ, ORDER_TOPIC_CONFIG, PROXY_EXPORTERS");
+    }
+
+    @Test
+    void server_without_an_id_is_recognized_by_its_socket() throws Exception {
+        String address = server("a:1").address();
+        String alias = address.replace("127.0.0.1", "localhost");
+
+        ComparisonResult alone = compare(QUICK, address, alias);
+        ComparisonResult withOther =
+                compare(QUICK, address, alias, server("a:1").address());
+
+        assertThat(alone.equal()).isFalse();
+        assertThat(withOther.equal()).isTrue();
+        assertThat(withOther.servers()).hasSize(2);
+        assertThat(withOther.aliases()).isEqualTo(Map.of(alias, address));
+    }
+
+    @Test
+    void equal_start_times_are_a_note_but_no_proof_of_one_server() throws Exception {
+        List<FakeNamesrv> both = List.of(server("a:1"), server("a:1"));
+        for (FakeNamesrv server : both) {
+            server.respondWith(request -> CompletableFuture.completedFuture(
+                    request.extFields().containsKey("listNamespaces")
+                            ? FakeNamesrv.body("{\"table\":{}}")
+                            : respond(request, "a:1").withExtField("routeVersion", "mk3x-7")));
+        }
+
+        ComparisonResult comparison =
+                compare(QUICK, both.get(0).address(), both.get(1).address());
+
+        assertThat(comparison.servers()).hasSize(2);
+        assertThat(comparison.toJson().notes())
+                .contains(both.get(1).address() + " may be the same name server as "
+                        + both.get(0).address());
+    }
+
+    @Test
+    void broker_addresses_are_compared_by_value() throws Exception {
+        FakeNamesrv one = server("[2001:db8:0:0:0:0:0:7%eth0]:1");
+        FakeNamesrv other = server("[2001:DB8::7]:1");
+
+        assertThat(texts(compare(QUICK, one.address(), other.address()))).isEmpty();
+    }
+
     private FakeNamesrv serverWithSettings(String settings) throws IOException {
         return server("a:1")
                 .respondWith(request -> CompletableFuture.completedFuture(
@@ -209,7 +273,7 @@ class ServerComparatorTest {
         assertThat(texts(comparison))
                 .containsExactly(
                         "setting supportActingMaster: true at " + one.address() + "; false at " + older.address());
-        assertThat(comparison.notes()).isEmpty();
+        assertThat(comparison.notes()).extracting(Difference::kind).containsExactly(DifferenceKind.NAMESPACES_UNKNOWN);
     }
 
     @Test
@@ -228,6 +292,7 @@ class ServerComparatorTest {
 
             assertThat(comparison.equal()).isTrue();
             assertThat(comparison.notes())
+                    .filteredOn(note -> note.kind() == DifferenceKind.SETTINGS_UNKNOWN)
                     .extracting(Difference::text)
                     .containsExactly(other.address() + " did not return its settings: " + other.address()
                             + " refused: NO_PERMISSION, access denied");

@@ -30,13 +30,13 @@ class DiscoveryDaemonTest {
 
     @Test
     void brokers_are_targets_with_labels_and_the_port_of_their_exporter() throws Exception {
-        daemon.register(master().with("__ZONE_NAME", "z1"), slave().addr("[fd00::2]:10921"));
+        daemon.register(master().with("__ZONE_NAME", "z1"), slave().addr("[fd00:0:0:0:0:0:0:2%eth0]:10921"));
 
         assertThat(get("brokers")).isEqualTo(JSON.parseArray("""
                 [{"targets":["10.0.0.1:5557"],"labels":{"cluster":"c1","group":"b1","role":"master","broker_id":"0",
                   "zone":"z1","__meta_rocketmq_address":"10.0.0.1:10911"}},
                  {"targets":["[fd00::2]:5557"],"labels":{"cluster":"c1","group":"b1","role":"slave","broker_id":"1",
-                  "__meta_rocketmq_address":"[fd00::2]:10921"}}]"""));
+                  "__meta_rocketmq_address":"[fd00:0:0:0:0:0:0:2%eth0]:10921"}}]"""));
         assertThat(get("brokers?port=9100"))
                 .flatExtracting("targets")
                 .containsExactly("10.0.0.1:9100", "[fd00::2]:9100");
@@ -49,7 +49,7 @@ class DiscoveryDaemonTest {
 
     @Test
     void announced_proxies_with_valid_addresses_are_targets() throws Exception {
-        for (String address : List.of("proxy-1:5557", "no-port", "host/path:80")) {
+        for (String address : List.of("proxy-1:5557", "proxy-1:05557", "no-port", "host/path:80")) {
             daemon.request(Request.of(PUT_KV_CONFIG)
                     .with("namespace", "PROXY_EXPORTERS")
                     .with("key", address)

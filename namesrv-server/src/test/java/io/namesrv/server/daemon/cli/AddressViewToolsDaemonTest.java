@@ -77,4 +77,18 @@ final class AddressViewToolsDaemonTest {
                 .contains(" did not return any data: rejected with ")
                 .doesNotContain("refused");
     }
+
+    @Test
+    void port_of_a_view_is_the_same_server() throws Exception {
+        int port = FreePorts.forServer();
+        restart(daemon, "views: [{name: outside, port: " + port + ", pattern: \"outside:{port}\"}]");
+        String main = "127.0.0.1:" + daemon.port();
+
+        assertThat(run("compare", main, "127.0.0.1:" + port))
+                .isEqualTo(new Result(
+                        1,
+                        "",
+                        "127.0.0.1:" + port + " is the same name server as " + main
+                                + ": add the address of another one\n"));
+    }
 }

@@ -208,6 +208,21 @@ final class BootstrapDaemonTest {
         assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("custom", Map.of("k", "v")));
     }
 
+    @Test
+    void peer_without_a_list_of_namespaces_provides_those_of_rocketmq() throws Exception {
+        peer.register(master());
+        for (String namespace : List.of("LMQ", "PROXY_EXPORTERS", "custom")) {
+            put(peer, namespace);
+        }
+
+        try (FakeNamesrv apache = OlderPeer.APACHE_5.relaying(peer)) {
+            bootstrapFrom(apache.address());
+        }
+
+        assertThat(daemon.controller().kvConfig().all())
+                .isEqualTo(Map.of("LMQ", Map.of("k", "v"), "PROXY_EXPORTERS", Map.of("k", "v")));
+    }
+
     @ParameterizedTest
     @EnumSource
     void older_peer_provides_routes_and_order_configurations(OlderPeer version) throws Exception {

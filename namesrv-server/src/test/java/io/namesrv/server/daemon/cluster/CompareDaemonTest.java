@@ -71,6 +71,50 @@ class CompareDaemonTest {
     }
 
     @Test
+    void server_with_two_names_is_compared_once_and_never_with_itself() {
+        String alias = "localhost:" + first.port();
+
+        assertThat(CommandResult.run("compare", address(first), alias))
+                .isEqualTo(new CommandResult(
+                        1,
+                        "",
+                        alias + " is the same name server as " + address(first)
+                                + ": add the address of another one\n"));
+        assertThat(compare("--with", alias).lines())
+                .contains("note: " + alias + " is the same name server as " + address(first))
+                .noneMatch(line -> line.startsWith(alias));
+    }
+
+    @Test
+    @MostlyWaits
+    void named_topics_and_namespaces_that_no_server_has_are_reported() throws Exception {
+        registerAtAll(master());
+        first.register(numbered(2));
+
+        CommandResult result = compare("--topic", "t1,t2a\uFF0C typo", "--namespace", "LQM, ns");
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.lines())
+                .contains(
+                        "no name server has a route for typo",
+                        "no name server has the namespace LQM",
+                        "no name server has the namespace ns")
+                .anyMatch(line -> line.endsWith("1 topic affected: t2a"));
+    }
+
+    @Test
+    void author_and_time_of_a_sticky_drain_are_no_difference() throws Exception {
+        for (TestDaemon daemon : List.of(first, second, third)) {
+            daemon.request(Request.of(PUT_KV_CONFIG)
+                    .with("namespace", "WRITE_PERM_WIPED")
+                    .with("key", "b1")
+                    .with("value", "by=" + daemon.port()));
+        }
+
+        assertThat(compare().exitCode()).isZero();
+    }
+
+    @Test
     void empty_servers_are_equal() {
         assertThat(compare().exitCode()).isZero();
     }
@@ -107,7 +151,7 @@ class CompareDaemonTest {
                 .with("key", "k")
                 .with("value", "v"));
 
-        assertThat(compare("--namespace", "NS").lines())
+        assertThat(compare().lines())
                 .contains(
                         "topic t3 of b1 is missing at " + address(second) + ", " + address(third),
                         "queues of b1: 8 to read, 8 to write at " + address(first) + "; 4 to read, 4 to write at "
@@ -230,7 +274,11 @@ class CompareDaemonTest {
         assertThat(compare("--request-timeout", "0"))
                 .isEqualTo(new CommandResult(1, "", "--request-timeout: 0 (expected: 1..600)\n"));
         assertThat(CommandResult.run("compare", "a\u001b[2Jb:1:x", "c:2"))
-                .isEqualTo(new CommandResult(1, "", "invalid address: a\\u001B[2Jb:1:x (expected: host:port)\n"));
+                .isEqualTo(
+                        new CommandResult(
+                                1,
+                                "",
+                                "invalid address: a\\u001B[2Jb:1:x (expected: HOST:PORT or [IPV6]:PORT, with a port of 1..65535)\n"));
     }
 
     @Test

@@ -73,6 +73,35 @@ class DrainDaemonTest {
                         address(first) + ": write permission restored, 2 topics",
                         address(second) + ": broker is writable in the routes of 2 topics: t1, t2");
         assertThat(perms(first)).containsExactly(6);
+        assertThat(CommandResult.run("drain", "b1", "--undo", "--on", bothAddresses())
+                        .lines())
+                .startsWith(
+                        address(first) + ": write permission unchanged, nothing to restore",
+                        address(second) + ": write permission unchanged, nothing to restore");
+    }
+
+    @Test
+    void server_with_two_names_is_reported_once() throws Exception {
+        first.register(master());
+        String alias = "localhost:" + first.port();
+        String servers = address(first) + "\uFF1B" + alias;
+        CommandResult.run("drain", "b1", "--on", servers);
+
+        assertThat(CommandResult.run("drain", "b1", "--undo", "--on", servers).lines())
+                .startsWith(
+                        address(first) + ": write permission restored, 2 topics",
+                        alias + " is the same name server as " + address(first));
+    }
+
+    @Test
+    void named_topic_without_a_route_verifies_nothing() throws Exception {
+        first.register(master());
+
+        CommandResult result = CommandResult.run("drain", "b1", "--on", address(first), "--topic", "t1,typo");
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.err()).contains("cannot calculate the impact: no route for typo");
+        assertThat(result.lines()).contains(address(first) + ": not all routes could be checked: no route for typo");
     }
 
     @ParameterizedTest

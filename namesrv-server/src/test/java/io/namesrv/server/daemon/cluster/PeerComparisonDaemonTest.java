@@ -10,7 +10,9 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cluster.compare.PeerComparisonJob;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.support.CommandResult;
+import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.Http;
+import io.namesrv.server.support.OlderPeer;
 import io.namesrv.server.support.TestDaemon;
 import java.time.Clock;
 import java.time.Duration;
@@ -81,6 +83,35 @@ class PeerComparisonDaemonTest {
                 .contains("rocketmq_namesrv_compare_differences{peer=\"" + DOWN + "\"} 1.0")
                 .containsPattern("rocketmq_namesrv_compare_failures_total\\{peer=\"" + DOWN + "\"} [1-9]")
                 .contains("rocketmq_namesrv_compare_last_success_seconds{peer=\"" + DOWN + "\"} 0.0");
+    }
+
+    @Test
+    void own_name_among_the_peers_gets_no_second_vote() throws Exception {
+        try (FakeNamesrv third = OlderPeer.APACHE_5.relaying(peer)) {
+            String own = "127.0.0.1:" + ALONE;
+            String others = "127.0.0.1:" + PEER + ";" + third.address();
+            alone.with("comparePeers", "localhost:" + ALONE + ";" + others)
+                    .with("supportActingMaster", true)
+                    .withUnchecked(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS, 1)
+                    .restart();
+            alone.register(master(), numbered(2));
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> new Http(ALONE_ADMIN).get("/api/v1/compare").statusCode() == 200);
+
+            assertThat(CommandResult.run("doctor", "--admin", "127.0.0.1:" + ALONE_ADMIN)
+                            .out())
+                    .contains("mqadmin updateNamesrvConfig -n " + own + " -k supportActingMaster -v false")
+                    .contains("mqadmin updateTopic -n '" + own + ";" + others + "' ");
+        }
+    }
+
+    @Test
+    void other_name_of_the_daemon_is_no_peer() throws Exception {
+        alone.with("comparePeers", "localhost:" + ALONE)
+                .withUnchecked(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS, 1)
+                .restart();
+
+        await().until(() -> new Http(ALONE_ADMIN).get("/api/v1/compare").statusCode() == 404);
     }
 
     @Test

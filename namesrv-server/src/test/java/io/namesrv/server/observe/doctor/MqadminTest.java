@@ -6,13 +6,14 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.TestConfig;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that commands with names from peers are safe to paste into a shell. */
 class MqadminTest {
-    private final Mqadmin mqadmin = Mqadmin.of(TestConfig.of("comparePeers=ns2:9876"), 9876, List.of());
+    private final Mqadmin mqadmin = Mqadmin.of(TestConfig.of("comparePeers=ns2:9876"), 9876, List.of(), Set.of());
 
     @Test
     void values_with_shell_operators_are_quoted() {
@@ -54,9 +55,9 @@ class MqadminTest {
     void served_list_is_preferred_to_the_peers() {
         NamesrvConfig config = TestConfig.of("bootstrapPeers=ns2:9876");
 
-        assertThat(Mqadmin.of(config, 9876, List.of("a:1", "b:1")))
+        assertThat(Mqadmin.of(config, 9876, List.of("a:1", "b:1"), Set.of()))
                 .isEqualTo(new Mqadmin("127.0.0.1:9876", "a:1;b:1", true));
-        assertThat(Mqadmin.of(config, 9876, List.of()))
+        assertThat(Mqadmin.of(config, 9876, List.of(), Set.of()))
                 .isEqualTo(new Mqadmin("127.0.0.1:9876", "127.0.0.1:9876;ns2:9876", false));
     }
 }
