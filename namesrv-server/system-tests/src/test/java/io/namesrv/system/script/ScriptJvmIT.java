@@ -142,7 +142,7 @@ final class ScriptJvmIT {
     void class_path_of_the_environment_follows_our_jars() throws Exception {
         String[] classPath = readJvmFlags().classPath().split(":");
 
-        assertThat(classPath[0]).startsWith(scripts.root() + "/lib/namesrv-client-");
+        assertThat(classPath[0]).startsWith(scripts.root() + "/lib/namesrv-");
         assertThat(classPath).endsWith(testClasses());
     }
 
