@@ -109,7 +109,7 @@ public final class NamesrvController implements AutoCloseable {
             remoting.server().onFatalError(onFatalError);
             monitors = BackgroundMonitors.create(state, routeModule, remoting.server(), context);
             var peerAddresses = new PeerAddresses(config, context.readinessState()::port, InetAddress::getAllByName);
-            peers = new Peers(config, peerAddresses, tls::client, state.routes(), state.history());
+            peers = new Peers(config, peerAddresses, tls::client, state.routes(), state.history(), context.clock());
             admin = new AdminModule(state, routeModule, remoting, monitors, peers, context, tls);
         } catch (IOException | RuntimeException e) {
             lifecycle.close();

@@ -1,5 +1,8 @@
 package io.namesrv.server.cluster.bootstrap;
 
+import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.process.JobScheduler;
@@ -15,7 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Contacts the peers, and detects that only they have brokers. Clients of this server would then get no routes, so it
  * must not be ready. The peers are polled while no broker has registered here, so that the result is already known when
- * the loaded brokers expire. Thread-safe.
+ * the loaded brokers expire. These do not count in the last tenth of their timeout, so that a probe fails before their
+ * routes disappear. Thread-safe.
  */
 public final class Peers implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Peers.class);
@@ -27,6 +31,7 @@ public final class Peers implements AutoCloseable {
     private final Supplier<Optional<SslContext>> tls;
     private final RouteInfoManager routes;
     private final TableHistory history;
+    private final MonotonicClock clock;
     private final JobScheduler scheduler = new JobScheduler("namesrv-peer-poll");
 
     /** The addresses of the peers that had brokers in the last survey. */
@@ -34,6 +39,9 @@ public final class Peers implements AutoCloseable {
 
     /** Whether this server had brokers when the tables could last be read without waiting. */
     private volatile boolean hasBrokers;
+
+    /** The time until which the provisional brokers count. */
+    private volatile long provisionalUntil;
 
     /** Accessed only by the polling thread. */
     private boolean warned;
@@ -43,18 +51,22 @@ public final class Peers implements AutoCloseable {
             PeerAddresses addresses,
             Supplier<Optional<SslContext>> tls,
             RouteInfoManager routes,
-            TableHistory history) {
+            TableHistory history,
+            MonotonicClock clock) {
         this.config = config;
         this.addresses = addresses;
         this.tls = tls;
         this.routes = routes;
         this.history = history;
+        this.clock = clock;
     }
 
     /** Starts to poll. Must be called after the bootstrap. */
     public void start() {
         if (isEnabled()) {
-            hasBrokers = routes.sizes().brokers() > 0;
+            List<BrokerLiveInfo> brokers = routes.brokers();
+            hasBrokers = !brokers.isEmpty();
+            provisionalUntil = countUntil(brokers);
             scheduler.scheduleWithFixedDelay(POLL_INTERVAL, "peer poll", this::poll);
         }
     }
@@ -65,8 +77,19 @@ public final class Peers implements AutoCloseable {
 
     /** Returns the peers that have brokers if this server has none, and otherwise an empty list. Does not block. */
     public List<String> aheadOfThisServer() {
-        routes.tryStats().ifPresent(stats -> hasBrokers = stats.sizes().brokers() > 0);
+        routes.tryStats().ifPresent(stats -> {
+            int expiring =
+                    clock.millis() < provisionalUntil ? 0 : stats.states().getOrDefault(BrokerState.PROVISIONAL, 0);
+            hasBrokers = stats.sizes().brokers() > expiring;
+        });
         return hasBrokers ? List.of() : withBrokers;
+    }
+
+    private static long countUntil(List<BrokerLiveInfo> brokers) {
+        return brokers.stream()
+                .mapToLong(row -> row.lastSeen() + row.timeoutMillis() - row.timeoutMillis() / 10)
+                .max()
+                .orElse(Long.MIN_VALUE);
     }
 
     /**
@@ -92,7 +115,9 @@ public final class Peers implements AutoCloseable {
     }
 
     private void poll() {
-        if (routes.brokers().stream().anyMatch(row -> !row.isProvisional())) {
+        List<BrokerLiveInfo> brokers = routes.brokers();
+        provisionalUntil = countUntil(brokers);
+        if (brokers.stream().anyMatch(row -> !row.isProvisional())) {
             withBrokers = List.of();
         } else {
             try (PeerSurvey survey = new PeerSurvey(config, addresses, tls)) {

@@ -60,6 +60,21 @@ final class PeerReadinessDaemonTest {
     }
 
     @Test
+    void daemon_is_unready_in_the_last_tenth_of_the_timeout_of_its_loaded_brokers() throws Exception {
+        peer.register(master());
+        daemon.with("brokerExpiredTimeMillis", 3000);
+        startBesidePeer();
+
+        clock.advance(2600);
+        assertThat(status("/readyz")).isEqualTo(200);
+
+        clock.advance(200);
+        daemon.routes().scanNotActiveBroker(1);
+        assertThat(status("/readyz")).isEqualTo(503);
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+    }
+
+    @Test
     void daemon_is_unready_from_the_start_if_the_routes_cannot_be_loaded() throws Exception {
         peer.with("enableAllTopicList", false).restart();
         peer.register(master());

@@ -21,17 +21,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 
 /**
- * Operates the chart in a real control plane while a broker registers. Fails as soon as a pod without routes passes its
- * readiness probe. {@link KubernetesFieldTest} starts this program, with the distribution as its argument.
+ * Operates the chart in a real control plane while a broker registers. Fails as soon as a ready pod has no
+ * routes. {@link KubernetesFieldTest} starts this program, with the distribution as its argument.
  */
 final class ChartScenario {
     private static final FakeBroker BROKER = FakeBroker.withTopics("broker-a", 10);
     private static final String STATEFUL_SET = "/apis/apps/v1/namespaces/default/statefulsets/namesrv";
 
-    /** The broker's period and the timeout of loaded routes are shorter than the defaults, in a similar ratio. */
+    /** The broker's period and the timeout of loaded routes are shorter than the defaults. */
     private static final Duration REGISTRATION_PERIOD = Duration.ofSeconds(10);
 
-    private static final String VALUES = " --set settings.brokerExpiredTimeMillis=40000";
+    private static final String VALUES = " --set settings.brokerExpiredTimeMillis=60000";
 
     interface Task {
         void run() throws Exception;
@@ -43,7 +43,6 @@ final class ChartScenario {
     private final long startNanos = System.nanoTime();
     private final Map<Pod, Socket> brokerConnections = new HashMap<>();
     private final AtomicInteger checks = new AtomicInteger();
-    private final AtomicInteger checksWithoutRoute = new AtomicInteger();
     private volatile String namesrvAddr = "";
 
     private ChartScenario(Path image) throws Exception {
@@ -120,7 +119,7 @@ final class ChartScenario {
         giveListToBroker();
         rollOut("scaled out", "true");
         assertThat(kubelet.pods()).hasSize(4).allMatch(ChartScenario::hasRoute);
-        log(checks + " queries to ready pods, " + checksWithoutRoute + " without a route while the probe was failing");
+        log(checks + " queries to ready pods have all returned a route");
     }
 
     /** Runs a command, and waits until all pods are up to date and ready. */
@@ -188,17 +187,13 @@ final class ChartScenario {
         }
     }
 
-    /** The second query excludes a registration between the first one and the probe. */
     private void checkReadyPods() {
         for (Pod pod : kubelet.pods()) {
             if (pod.isReady()) {
+                assertThat(hasRoute(pod))
+                        .as("the ready pod %s has routes", pod.name())
+                        .isTrue();
                 checks.incrementAndGet();
-                if (!hasRoute(pod)) {
-                    checksWithoutRoute.incrementAndGet();
-                    assertThat(pod.passes("readinessProbe") && !hasRoute(pod))
-                            .as("%s is ready without routes", pod.name())
-                            .isFalse();
-                }
             }
         }
     }

@@ -150,7 +150,7 @@ final class Pod {
     }
 
     /** Sends the request of a probe once. */
-    boolean passes(String probeName) {
+    private boolean passes(String probeName) {
         JSONObject probe = container.getJSONObject(probeName);
         int port = named(container, "ports", text(probe, "httpGet.port")).getIntValue("containerPort");
         try {
