@@ -325,7 +325,7 @@ class ChecksDaemonTest {
         assertThat(daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("checksSilenced=uneven:t1"))
                         .remark())
                 .contains(
-                        "checksSilenced: uneven:t1 (expected: CHECK or CHECK:OBJECT, with a check that mqnamesrv doctor lists)");
+                        "checksSilenced: uneven:t1: unknown check uneven (expected: CHECK or CHECK:OBJECT, with one of");
     }
 
     @Test
