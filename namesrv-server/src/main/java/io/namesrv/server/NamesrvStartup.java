@@ -140,9 +140,19 @@ public final class NamesrvStartup {
             fail(e, NOT_INITIALIZED, PreflightCheck.errors(file));
         } catch (ConfigException e) {
             fail(e, exitCode(validate(file)), PreflightCheck.errors(file));
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException e) {
+            fail(e, START_FAILED, listenPortErrors(file));
+        } catch (RuntimeException e) {
             fail(e, START_FAILED, List.of());
         }
+    }
+
+    private static List<String> listenPortErrors(Optional<Path> file) {
+        return validate(file)
+                .loaded()
+                .map(LoadedConfig::config)
+                .map(PreflightCheck::listenPortErrors)
+                .orElse(List.of());
     }
 
     private static LoadedConfig load(Optional<Path> file) throws ConfigException {

@@ -1,9 +1,11 @@
 package io.namesrv.server.admin;
 
+import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.http.AdminAuthorizer;
 import io.namesrv.server.admin.http.AdminHandler;
 import io.namesrv.server.admin.http.AdminHttpServer;
 import io.namesrv.server.admin.http.AdminLimits;
+import io.namesrv.server.admin.http.BearerToken;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
@@ -29,7 +31,6 @@ import org.slf4j.LoggerFactory;
 public final class AdminService implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AdminService.class);
 
-    private static final int TOKEN_MAX = 4096;
     private static final int TOKEN_FILE_MAX = 1 << 16;
 
     private final NamesrvConfig settings;
@@ -82,10 +83,11 @@ public final class AdminService implements AutoCloseable {
     private void startAdmin() throws IOException {
         Optional<String> token = token(settings);
         String bindAddress = settings.get(ConfigKeys.ADMIN_BIND_ADDRESS);
-        if (token.isEmpty() && !isLoopback(bindAddress)) {
+        if (token.isEmpty() && !AdminAuthorizer.isLoopback(bindAddress)) {
             throw new IOException(
                     "adminBindAddress: " + bindAddress + " (an address other than loopback requires adminToken)");
         }
+        tokenProblem(settings).ifPresent(problem -> log.warn("admin token is unusable reason={}", problem));
         Set<String> hosts = new HashSet<>(settings.get(ConfigKeys.ADMIN_HOSTS));
         hosts.add(bindAddress);
         AdminAuthorizer authorizer = new AdminAuthorizer(hosts, token, settings.get(ConfigKeys.ADMIN_WRITE_ENABLE));
@@ -115,20 +117,30 @@ public final class AdminService implements AutoCloseable {
         Path file = settings.get(ConfigKeys.ADMIN_TOKEN_FILE).get();
         String token;
         try {
-            token = TextFile.read(file, TOKEN_FILE_MAX).text().strip();
+            token = UserText.strip(TextFile.read(file, TOKEN_FILE_MAX).text());
         } catch (IOException e) {
             throw new IOException("adminTokenFile: " + e.getMessage(), e);
         }
-        if (token.isEmpty() || token.length() > TOKEN_MAX || token.lines().count() > 1) {
-            throw new IOException(
-                    "adminTokenFile: " + file + ": expected one line with a token of 1.." + TOKEN_MAX + " characters");
+        if (token.isEmpty()
+                || token.length() > BearerToken.LENGTH_MAX
+                || token.lines().count() > 1) {
+            throw new IOException("adminTokenFile: " + file + ": expected one line with a token of 1.."
+                    + BearerToken.LENGTH_MAX + " characters");
         }
         return Optional.of(token);
     }
 
-    /** Returns whether this is a loopback address, which only processes on the same machine can reach. */
-    public static boolean isLoopback(String address) {
-        return address.equals("localhost") || address.matches("127\\.[0-9.]+") || address.equals("::1");
+    /**
+     * Returns why requests cannot contain the token. The server starts nevertheless, because routes do not need it.
+     *
+     * @throws IOException as {@link #token} does
+     */
+    public static Optional<String> tokenProblem(NamesrvConfig settings) throws IOException {
+        String setting = settings.get(ConfigKeys.ADMIN_TOKEN_FILE).isPresent() ? "adminTokenFile" : "adminToken";
+        return token(settings)
+                .map(BearerToken::new)
+                .flatMap(BearerToken::problem)
+                .map(cause -> setting + ": " + cause);
     }
 
     private AdminHttpServer server(Router router, AdminAuthorizer authorizer, String thread) {

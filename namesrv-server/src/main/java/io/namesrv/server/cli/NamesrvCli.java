@@ -78,9 +78,10 @@ public final class NamesrvCli {
     private static CommandLine configure(CommandLine commands, Terminal terminal) {
         PrintWriter out = terminal.outWriter();
         return commands.setOut(out)
+                .setExpandAtFiles(false) // a name or a token can start with @
                 .setColorScheme(Help.defaultColorScheme(terminal.hasColours() ? Ansi.ON : Ansi.OFF))
                 .setParameterExceptionHandler((e, args) -> {
-                    terminal.error(e.getMessage() + suggestOption(e));
+                    terminal.error(describe(e));
                     terminal.error("see " + e.getCommandLine().getCommandSpec().qualifiedName() + " --help");
                     return ExitCode.FAILURE;
                 })
@@ -90,12 +91,17 @@ public final class NamesrvCli {
                 });
     }
 
-    /** Returns a hint for an unknown option, or an empty string. */
-    private static String suggestOption(ParameterException e) {
+    /** Describes a mistake in the arguments. Omits the value of an unknown option, which can be a token. */
+    private static String describe(ParameterException e) {
         if (!(e instanceof UnmatchedArgumentException unknown) || !unknown.isUnknownOption()) {
-            return "";
+            return String.valueOf(e.getMessage());
         }
-        String option = unknown.getUnmatched().get(0);
+        String option = unknown.getUnmatched().get(0).split("=", 2)[0];
+        return "Unknown option: '" + option + "'" + suggestOption(option, e);
+    }
+
+    /** Returns a hint for an unknown option, or an empty string. */
+    private static String suggestOption(String option, ParameterException e) {
         Set<String> known = e.getCommandLine().getCommandSpec().optionsMap().keySet();
         if (option.equals("-n") && known.contains("--admin")) { // mqadmin selects the server with -n
             return " (use --admin HOST:PORT with the adminPort of the name server)";

@@ -1,13 +1,17 @@
 package io.namesrv.server.config;
 
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Collects the mistakes in the settings, so that one start or check reports all of them. Not thread-safe. */
 final class ConfigProblems {
     private final Set<String> errors = new LinkedHashSet<>();
     private final Set<String> warnings = new LinkedHashSet<>();
+
+    private final Map<ConfigKey<?>, String> invalidValues = new HashMap<>();
 
     /** Adds a mistake that prevents a start. */
     void error(String text) {
@@ -16,6 +20,12 @@ final class ConfigProblems {
 
     void error(String text, ConfigSource source) {
         error(text + ", from " + source.location());
+    }
+
+    /** Adds the error for a value that is replaced by its default. */
+    void invalidValue(ConfigKey<?> key, String text, ConfigSource source) {
+        error(text, source);
+        invalidValues.put(key, text + ", from " + source.location());
     }
 
     /** Adds a probable mistake. */
@@ -36,6 +46,10 @@ final class ConfigProblems {
 
     List<String> errors() {
         return List.copyOf(errors);
+    }
+
+    Map<ConfigKey<?>, String> invalidValues() {
+        return Map.copyOf(invalidValues);
     }
 
     List<String> warnings() {

@@ -34,8 +34,10 @@ public final class ConfigValidator {
      * The result of a check.
      *
      * @param loaded the settings, with defaults instead of invalid values; absent if the file could not be read
+     * @param invalidValues the error of each setting that has its default instead of an invalid value
      */
-    public record Result(Optional<LoadedConfig> loaded, List<Finding> findings) {}
+    public record Result(
+            Optional<LoadedConfig> loaded, List<Finding> findings, Map<ConfigKey<?>, String> invalidValues) {}
 
     private ConfigValidator() {}
 
@@ -57,7 +59,7 @@ public final class ConfigValidator {
         loader.problems().errors().forEach(text -> findings.add(new Finding(Level.ERROR, text)));
         loader.problems().warnings().forEach(text -> findings.add(new Finding(Level.WARNING, text)));
         loaded.ifPresent(result -> addNotes(result.config(), findings));
-        return new Result(loaded, List.copyOf(findings));
+        return new Result(loaded, List.copyOf(findings), loader.problems().invalidValues());
     }
 
     private static void addNotes(NamesrvConfig config, List<Finding> findings) {

@@ -62,7 +62,7 @@ final class RawSettings {
             String text = key.normalize(raw.text(), path -> resolvePath(key, raw, path));
             return new ConfigValue<>(key, text, raw.source());
         } catch (ConfigException e) {
-            problems.error(e.getMessage(), raw.source());
+            problems.invalidValue(key, e.getMessage(), raw.source());
             String text = key.normalize(key.defaultText(), pathVariables::resolve);
             return new ConfigValue<>(key, text, ConfigSource.DEFAULT);
         }

@@ -5,6 +5,7 @@ import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.admin.AdminService;
+import io.namesrv.server.admin.http.AdminAuthorizer;
 import io.namesrv.server.cluster.discovery.NameServerList;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigLoader;
@@ -226,8 +227,9 @@ public final class PreflightCheck {
 
     private void checkToken() {
         try {
+            AdminService.tokenProblem(config).ifPresent(this::error);
             if (AdminService.token(config).isEmpty()
-                    && !AdminService.isLoopback(config.get(ConfigKeys.ADMIN_BIND_ADDRESS))) {
+                    && !AdminAuthorizer.isLoopback(config.get(ConfigKeys.ADMIN_BIND_ADDRESS))) {
                 error("adminBindAddress: " + config.get(ConfigKeys.ADMIN_BIND_ADDRESS)
                         + " (an address other than loopback requires adminToken)");
             }

@@ -1,12 +1,11 @@
 package io.namesrv.server.admin.http;
 
+import io.namesrv.remoting.netty.HostPort;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
+import io.netty.util.NetUtil;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,23 +21,27 @@ public final class AdminAuthorizer {
      */
     public static final AdminAuthorizer UNRESTRICTED = new AdminAuthorizer(Set.of(), Optional.empty(), false);
 
-    private static final String BEARER = "Bearer ";
-
     private final Set<String> hosts;
-    private final Optional<byte[]> token;
+    private final Optional<BearerToken> token;
     private final boolean writeEnabled;
 
     /**
      * Creates an authorizer.
      *
-     * @param hosts the names and addresses that the {@code Host} header may contain, without ports; empty to allow all
+     * @param hosts the names and addresses that the {@code Host} header may contain besides loopback; empty to allow all
      * @param token the required token; empty if none is required
      * @param writeEnabled whether requests that change something are allowed; they also require a token
      */
     public AdminAuthorizer(Set<String> hosts, Optional<String> token, boolean writeEnabled) {
-        this.hosts = hosts.stream().map(host -> host.toLowerCase(Locale.ROOT)).collect(Collectors.toUnmodifiableSet());
-        this.token = token.map(text -> text.getBytes(StandardCharsets.UTF_8));
+        this.hosts = hosts.stream().map(AdminAuthorizer::canonicalHost).collect(Collectors.toUnmodifiableSet());
+        this.token = token.map(BearerToken::new);
         this.writeEnabled = writeEnabled;
+    }
+
+    /** Returns whether this is a loopback address, which only processes on the same machine can reach. */
+    public static boolean isLoopback(String address) {
+        String host = HostPort.canonicalHost(address);
+        return host.equals("localhost") || host.matches("127\\.[0-9.]+") || host.equals("::1");
     }
 
     void authorizeHost(HttpHeaders headers) throws AdminException {
@@ -46,12 +49,11 @@ public final class AdminAuthorizer {
             return;
         }
         List<String> hostHeaders = headers.getAll(HttpHeaderNames.HOST);
-        if (hostHeaders.size() != 1
-                || !hosts.contains(withoutPort(hostHeaders.get(0)).toLowerCase(Locale.ROOT))) {
+        if (hostHeaders.size() != 1 || !isOwnHost(hostHeaders.get(0))) {
             throw AdminException.forbidden(
                     "wrong_host",
                     "the Host header does not name this server",
-                    "use adminBindAddress or a name in adminHosts");
+                    "use localhost, adminBindAddress or a name in adminHosts");
         }
     }
 
@@ -79,27 +81,23 @@ public final class AdminAuthorizer {
 
     private boolean isOwnOrigin(String origin) {
         int scheme = origin.indexOf("://");
-        return scheme > 0
-                && hosts.contains(withoutPort(origin.substring(scheme + 3)).toLowerCase(Locale.ROOT));
+        return scheme > 0 && isOwnHost(origin.substring(scheme + 3));
     }
 
-    private static String withoutPort(String host) {
-        int colon = host.lastIndexOf(':');
-        boolean port =
-                colon > host.lastIndexOf(']') && host.chars().skip(colon + 1L).allMatch(c -> c >= '0' && c <= '9');
-        return port ? host.substring(0, colon) : host;
+    /** Loopback names are safe from DNS rebinding, and local commands and probes depend on them. */
+    private boolean isOwnHost(String authority) {
+        String host = canonicalHost(authority);
+        return hosts.contains(host) || isLoopback(host);
+    }
+
+    /** Returns the host of {@code HOST} or {@code HOST:PORT} in the form in which hosts are compared. */
+    private static String canonicalHost(String authority) {
+        String host = NetUtil.isValidIpV6Address(authority) ? authority : authority.replaceFirst(":[0-9]*$", "");
+        return HostPort.canonicalHost(host);
     }
 
     void authorizeToken(HttpHeaders headers) throws AdminException {
-        if (token.isEmpty()) {
-            return;
-        }
-        String authorization = headers.get(HttpHeaderNames.AUTHORIZATION, "");
-        boolean valid = authorization.startsWith(BEARER)
-                && MessageDigest.isEqual(
-                        token.get(),
-                        authorization.substring(BEARER.length()).strip().getBytes(StandardCharsets.UTF_8));
-        if (!valid) {
+        if (token.isPresent() && !token.get().matches(headers.get(HttpHeaderNames.AUTHORIZATION, ""))) {
             throw new AdminException(
                     HttpResponseStatus.UNAUTHORIZED,
                     "unauthorized",

@@ -2,6 +2,7 @@ package io.namesrv.server.cli.command;
 
 import io.namesrv.server.admin.api.Pagination.Page;
 import io.namesrv.server.admin.http.AdminException;
+import io.namesrv.server.admin.http.BearerToken;
 import io.namesrv.server.json.RecordJson;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,10 +40,17 @@ final class AdminClient {
     }
 
     /** The result of reading a list: the last page as parsed JSON, and the number of items read and in the list. */
-    record ListEnd(Object lastPage, int itemsRead, int total) {}
+    record ListEnd(Object lastPage, int itemsRead, int total) {
+        /** Returns the note of the server if the filters match nothing. */
+        Optional<String> note() {
+            return total == 0 && lastPage instanceof Map<?, ?> page && page.get("note") instanceof String note
+                    ? Optional.of(note)
+                    : Optional.empty();
+        }
+    }
 
     private final String baseUrl;
-    private final Optional<String> token;
+    private final Optional<BearerToken> token;
 
     /**
      * Creates a client without connecting.
@@ -52,7 +60,7 @@ final class AdminClient {
      */
     AdminClient(String address, Optional<String> token) {
         this.baseUrl = "http://" + address;
-        this.token = token;
+        this.token = token.map(BearerToken::new);
     }
 
     /** Encodes a text for use in a path or a query. */
@@ -138,7 +146,8 @@ final class AdminClient {
         return new CliException(baseUrl + ": " + problem + ", is this an admin server?");
     }
 
-    private String errorMessage(Response response) {
+    /** Returns the message of an error response for the user. */
+    String errorMessage(Response response) {
         try {
             Object json = RecordJson.parse(response.body()).orElse(Map.of());
             AdminException.Details error =
@@ -165,7 +174,7 @@ final class AdminClient {
             connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
             connection.setReadTimeout((int) readTimeout.toMillis());
             connection.setInstanceFollowRedirects(false);
-            token.ifPresent(text -> connection.setRequestProperty("Authorization", "Bearer " + text));
+            token.ifPresent(bearer -> connection.setRequestProperty("Authorization", bearer.header()));
             // Do not reuse connections: the server could have stopped after the previous request.
             connection.setRequestProperty("Connection", "close");
             headers.forEach(connection::setRequestProperty);

@@ -1,20 +1,22 @@
 package io.namesrv.server.cli.command;
 
+import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.admin.AdminService;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
+import io.netty.util.NetUtil;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that select the admin server and the output format of a command. */
 final class AdminOptions {
-    private static final Pattern HOST_PORT = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+):([0-9]{1,5})");
+
     private static final String TOKEN_VARIABLE = "NAMESRV_ADMIN_TOKEN";
     private static final int DEFAULT_PORT = 19_876;
 
@@ -62,34 +64,45 @@ final class AdminOptions {
     /**
      * Creates a client for the selected admin server.
      *
-     * @param probe whether the client can use the metrics server if the admin server is disabled
+     * @param probe whether the client prefers the metrics server, which needs no token
      */
     AdminClient client(CliContext cliContext, boolean probe) throws CliException {
         Optional<String> explicitToken = token.or(
                         () -> Optional.ofNullable(cliContext.environment().get(TOKEN_VARIABLE)))
-                .filter(text -> !text.isBlank());
+                .map(UserText::strip)
+                .filter(text -> !text.isEmpty());
         if (admin.isPresent()) {
-            return new AdminClient(requireHostPort(HostPort.withDefaultPort(admin.get(), DEFAULT_PORT)), explicitToken);
+            return new AdminClient(readAddress(admin.get()), explicitToken);
         }
-        Optional<NamesrvConfig> localConfig = cliContext.localSettings(configFile);
+        Optional<NamesrvConfig> localConfig =
+                cliContext.localSettings(configFile, ConfigKeys.ADMIN_PORT, ConfigKeys.ADMIN_BIND_ADDRESS);
         if (localConfig.isEmpty()) {
             return new AdminClient("127.0.0.1:" + DEFAULT_PORT, explicitToken);
         }
         NamesrvConfig settings = localConfig.get();
-        if (settings.get(ConfigKeys.ADMIN_PORT) > 0) {
-            return new AdminClient(
-                    HostPort.ofLocalServer(
-                            settings.get(ConfigKeys.ADMIN_BIND_ADDRESS), settings.get(ConfigKeys.ADMIN_PORT)),
-                    explicitToken.or(() -> readToken(settings)));
-        }
         if (probe && settings.get(ConfigKeys.METRICS_PORT) > 0) {
             return new AdminClient(
                     HostPort.ofLocalServer(
                             settings.get(ConfigKeys.METRICS_BIND_ADDRESS), settings.get(ConfigKeys.METRICS_PORT)),
                     Optional.empty());
         }
-        throw new CliException(
-                ExitCode.UNREACHABLE, "adminPort is 0: the admin server is disabled (use --admin for another server)");
+        if (settings.get(ConfigKeys.ADMIN_PORT) > 0) {
+            return new AdminClient(
+                    HostPort.ofLocalServer(
+                            settings.get(ConfigKeys.ADMIN_BIND_ADDRESS), settings.get(ConfigKeys.ADMIN_PORT)),
+                    explicitToken.or(() -> readToken(settings)));
+        }
+        throw new CliException(ExitCode.UNREACHABLE, describeDisabled(settings));
+    }
+
+    private static String describeDisabled(NamesrvConfig settings) {
+        String cause = Stream.of(ConfigKeys.LISTEN_PORT, ConfigKeys.METRICS_PORT)
+                .filter(port -> settings.get(port) == DEFAULT_PORT)
+                .map(port -> ", and " + port.name() + " uses its default port " + DEFAULT_PORT)
+                .findFirst()
+                .orElse("");
+        return "adminPort is 0: the admin server is disabled" + cause
+                + " (set adminPort to a free port, or use --admin for another server)";
     }
 
     /** Returns the token of the server on this machine; empty if this user cannot read its file. */
@@ -97,15 +110,19 @@ final class AdminOptions {
         try {
             return AdminService.token(settings);
         } catch (IOException ignored) {
-            return Optional.empty(); // health checks need no token; the server rejects the other requests
+            return Optional.empty(); // the server denies the request, and the command reports that
         }
     }
 
-    private static String requireHostPort(String address) throws CliException {
-        Matcher parts = HOST_PORT.matcher(address);
-        if (!parts.matches() || Integer.parseInt(parts.group(2)) > 65_535) {
-            throw new CliException("--admin: " + address + " (expected: HOST:PORT)");
+    /** Reads {@code HOST} or {@code HOST:PORT}, and returns it in the form that a URL needs. */
+    private static String readAddress(String text) throws CliException {
+        String authority = UserText.ascii(text);
+        try {
+            InetSocketAddress address = HostPort.parse(HostPort.read(HostPort.withDefaultPort(authority, DEFAULT_PORT)))
+                    .orElseThrow();
+            return NetUtil.toSocketAddressString(address.getHostString(), address.getPort());
+        } catch (IllegalArgumentException e) {
+            throw new CliException("--admin: " + e.getMessage());
         }
-        return address;
     }
 }

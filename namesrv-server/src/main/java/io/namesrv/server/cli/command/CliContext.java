@@ -1,6 +1,7 @@
 package io.namesrv.server.cli.command;
 
 import io.namesrv.server.cli.output.Terminal;
+import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.ConfigValidator;
 import io.namesrv.server.config.LoadedConfig;
@@ -46,12 +47,19 @@ public record CliContext(
      * Loads the settings of the name server on this machine, as its start does; empty if they cannot be read.
      *
      * @param file the value of the option {@code -c}
-     * @throws CliException if this file is given and cannot be read
+     * @param needed the settings that the command uses; mistakes in other settings do not stop it
+     * @throws CliException if this file is given and cannot be read, or if a needed setting is invalid
      */
-    Optional<NamesrvConfig> localSettings(@Nullable Path file) throws CliException {
+    Optional<NamesrvConfig> localSettings(@Nullable Path file, ConfigKey<?>... needed) throws CliException {
         ConfigValidator.Result result = ConfigValidator.check(properties, environment, Optional.ofNullable(file));
         if (result.loaded().isEmpty() && file != null) {
             throw new CliException(result.findings().get(0).text());
+        }
+        for (ConfigKey<?> key : needed) {
+            String error = result.invalidValues().get(key);
+            if (error != null) {
+                throw new CliException(error);
+            }
         }
         return result.loaded().map(LoadedConfig::config);
     }

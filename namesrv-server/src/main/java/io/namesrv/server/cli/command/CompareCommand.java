@@ -140,7 +140,7 @@ public final class CompareCommand implements Callable<Integer> {
     /** Returns the address of the name server on this machine. */
     private String localAddress() throws CliException {
         return cliContext
-                .localSettings(configFile)
+                .localSettings(configFile, ConfigKeys.LISTEN_PORT, ConfigKeys.BIND_ADDRESS)
                 .map(config ->
                         HostPort.ofLocalServer(config.get(ConfigKeys.BIND_ADDRESS), config.get(ConfigKeys.LISTEN_PORT)))
                 .orElse(DEFAULT_LOCAL_ADDRESS);

@@ -16,6 +16,9 @@ public final class ExitCode {
     /** No server responds. */
     static final int UNREACHABLE = 69;
 
+    /** The admin server denies access to {@code health}, which therefore knows nothing about the name server. */
+    static final int DENIED = 77;
+
     private ExitCode() {}
 
     /** Returns the exit code of a command that queries several name servers. */

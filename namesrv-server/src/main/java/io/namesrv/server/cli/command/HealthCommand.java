@@ -1,11 +1,17 @@
 package io.namesrv.server.cli.command;
 
 import io.namesrv.server.cli.command.AdminClient.Response;
+import io.namesrv.server.json.RecordJson;
+import java.net.HttpURLConnection;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The command {@code health}, for health checks in containers that do not have curl. */
-@Command(description = "exit code 0 if the name server is healthy, 1 if it must be restarted, 69 if it is not running")
+@Command(
+        description =
+                "exit code 0 if the name server is healthy, 1 if it must be restarted, 69 if it is not running or too"
+                        + " busy to respond, 77 if access is denied")
 public final class HealthCommand extends AdminCommand {
     @Option(names = "--ready", description = "exit code 0 only if the name server is also ready for requests")
     private boolean ready;
@@ -22,11 +28,32 @@ public final class HealthCommand extends AdminCommand {
     @Override
     int show(AdminClient client) throws CliException {
         Response response = client.get(ready ? "/readyz" : "/livez");
+        if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
+                || response.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+            throw new CliException(
+                    ExitCode.DENIED, "not allowed to query the health: " + client.errorMessage(response));
+        }
+        if (!isProbeResult(response)) {
+            throw new CliException(
+                    ExitCode.UNREACHABLE, "no result of the health checks: " + client.errorMessage(response));
+        }
         if (json()) {
             terminal().json(client.get("/healthz").body());
         } else if (!response.isSuccessful()) {
             response.body().lines().forEach(terminal()::error);
         }
         return response.isSuccessful() ? ExitCode.SUCCESS : ExitCode.FAILURE;
+    }
+
+    /** Returns false for a response of another program, and for the error with which a busy server rejects a request. */
+    private static boolean isProbeResult(Response response) {
+        if (response.isSuccessful()) {
+            return response.body().strip().equals("ok");
+        }
+        boolean rejected =
+                RecordJson.parse(response.body()).orElse("") instanceof Map<?, ?> json && json.containsKey("error");
+        return response.status() == HttpURLConnection.HTTP_UNAVAILABLE
+                && !response.body().isEmpty()
+                && !rejected;
     }
 }

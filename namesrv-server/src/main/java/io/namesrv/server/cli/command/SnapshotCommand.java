@@ -76,7 +76,7 @@ public final class SnapshotCommand {
 
     private Duration maxAge() throws CliException {
         return cliContext
-                .localSettings(null)
+                .localSettings(null, ConfigKeys.ROUTE_SNAPSHOT_DIR)
                 .map(config -> config.get(ConfigKeys.ROUTE_SNAPSHOT_MAX_AGE_MINUTES))
                 .orElse(DEFAULT_MAX_AGE);
     }

@@ -28,12 +28,15 @@ const token = () => sessionStorage.getItem('token');
 
 /** Stores the token for this tab and reconnects. */
 export function setToken(text) {
-  sessionStorage.setItem('token', text);
+  sessionStorage.setItem('token', text.replace(/^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu, ''));
   connect();
 }
 
+/** A header can contain only ASCII safely, so the server also accepts other characters percent-encoded. */
+const authorization = () => `Bearer ${token().replace(/[^ -~]+/g, encodeURIComponent)}`;
+
 const send = (path, signal) =>
-  fetch(path, {headers: token() ? {Authorization: `Bearer ${token()}`} : {}, signal, cache: 'no-store'});
+  fetch(path, {headers: token() ? {Authorization: authorization()} : {}, signal, cache: 'no-store'});
 
 /** Returns the JSON body, or throws an error with the status and the hint of the API. */
 async function parse(response) {
@@ -47,6 +50,17 @@ async function parse(response) {
 /** Returns the JSON body of a GET request. For healthz, a 503 is a result too. */
 export const get = async (path, signal) => parse(await send(path === 'healthz' ? path : `api/v1/${path}`, signal));
 
+/** Like get(), but reads all pages of a list. The path must contain a query. */
+export async function getAll(path, signal) {
+  let page = await get(path, signal);
+  const items = [...page.items];
+  while (page.next) {
+    page = await get(`${path}&cursor=${page.next}`, signal);
+    items.push(...page.items);
+  }
+  return {...page, items};
+}
+
 function dispatch(type, detail) {
   stream.dispatchEvent(new CustomEvent(type, {detail}));
 }
@@ -55,7 +69,7 @@ function receive(block) {
   let type = 'message';
   let data = '';
   for (const line of block.split('\n')) {
-    const [, field, value] = /^(\w*): ?(.*)$/.exec(line) ?? [];
+    const [, field, value] = /^(\w*): ?(.*)$/s.exec(line) ?? [];
     if (field === 'event') type = value;
     else if (field === 'data') data += value;
     else if (field === 'id') lastEventId = value;

@@ -180,6 +180,29 @@ final class NamesrvStartupDaemonTest {
     }
 
     @Test
+    void admin_server_of_another_name_server_on_the_listen_port_is_named() throws Exception {
+        int port = FreePorts.forServer();
+        Path otherHome = Files.createDirectory(home.resolve("other"));
+        Map<String, String> environment = Map.of(
+                "ROCKETMQ_HOME",
+                otherHome.toString(),
+                "NAMESRV_CONF_BIND_ADDRESS",
+                "127.0.0.1",
+                "NAMESRV_CONF_LISTEN_PORT",
+                "0",
+                "NAMESRV_CONF_ADMIN_PORT",
+                Integer.toString(port));
+        try (DaemonProcess other = new DaemonProcess(otherHome, environment, List.of())) {
+            other.awaitStarted();
+
+            assertFailed(
+                    run("-c", file("bindAddress=127.0.0.1\nlistenPort=" + port).toString()),
+                    255,
+                    "listenPort: port " + port + " is used by the admin server of another name server");
+        }
+    }
+
+    @Test
     void unknown_serialize_type_is_named_and_exits_with_255() throws Exception {
         Map<String, String> environment = Map.of(
                 "ROCKETMQ_HOME", home.toString(), "ROCKETMQ_SERIALIZE_TYPE", "XML", "NAMESRV_CONF_LISTEN_PORT", "0");
