@@ -30,6 +30,7 @@ import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.observe.doctor.Inspector;
 import io.namesrv.server.observe.doctor.StandingChecks;
+import io.namesrv.server.observe.doctor.ViewRuleCheck;
 import io.namesrv.server.observe.metrics.ConnectionMetrics;
 import io.namesrv.server.observe.metrics.NamesrvMetrics;
 import io.namesrv.server.observe.metrics.RequestMetrics;
@@ -37,6 +38,7 @@ import io.namesrv.server.observe.metrics.RouteTableMetrics;
 import io.namesrv.server.observe.metrics.ServerMetrics;
 import io.namesrv.server.observe.status.ConnectionStatsCache;
 import io.namesrv.server.observe.status.HealthChecks;
+import io.namesrv.server.observe.status.HealthChecks.ReloadedSource;
 import io.namesrv.server.observe.status.RequestStats;
 import io.namesrv.server.observe.status.RouteTableStatsCache;
 import io.namesrv.server.observe.status.ServerPhase;
@@ -47,8 +49,10 @@ import io.namesrv.server.request.query.RouteQueryService;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Creates the components that serve operators: status, metrics, and the admin server with its endpoints. */
 final class AdminModule {
@@ -92,15 +96,11 @@ final class AdminModule {
         connections = new ConnectionStatsCache(server::connectionStats, System::nanoTime);
         sampler = ThroughputSampler.of(requests, server, remoting.inboundQuota(), context.eventLog());
         status = new StatusReport(config, server, requests, tableStats, sampler, monitors.memoryMonitor(), phase);
-        health = new HealthChecks(
-                phase,
-                monitors.scanner(),
-                sampler,
-                context.executors().all(),
-                state.damagedFiles(),
-                remoting.viewsLoader());
-        peerComparison = createPeerComparison(config, tls);
         nameServers = new NameServerList(context.dynamicConfig(), InetAddress::getAllByName);
+        List<ReloadedSource> sources = reloadedSources(config, tls);
+        health = new HealthChecks(
+                phase, monitors.scanner(), sampler, context.executors().all(), state.damagedFiles(), sources);
+        peerComparison = createPeerComparison(config, tls);
         StandingChecks checks = new StandingChecks(
                 state.routes(),
                 state.kvConfig(),
@@ -108,16 +108,34 @@ final class AdminModule {
                 tls,
                 connections,
                 routeModule.watchers(),
-                nameServers::current);
+                nameServers::current,
+                new ViewRuleCheck(routeModule.queryService().addressViews(), state.routes(), context.clock()));
         inspector = new Inspector(
                 checks, context.dynamicConfig(), phase, context.schedulers().checks(), Clock.systemUTC());
         adminService = new AdminService(config, context.eventLog(), context.metrics());
-        registerMetrics(tableStats, monitors);
+        registerMetrics(tableStats, monitors, sources);
         adminService.metricsRouter().ifPresent(this::addCommonEndpoints);
         adminService.adminRouter().ifPresent(this::addAllEndpoints);
     }
 
-    private void registerMetrics(RouteTableStatsCache tableStats, BackgroundMonitors monitors) {
+    private List<ReloadedSource> reloadedSources(NamesrvConfig config, ReloadingSslContexts tls) {
+        List<ReloadedSource> sources = new ArrayList<>();
+        remoting.viewsLoader().ifPresent(loader -> sources.add(new ReloadedSource("views", loader::problem)));
+        if (config.get(ConfigKeys.NSADDR_FILE).isPresent()
+                || !config.get(ConfigKeys.NSADDR_DNS).isEmpty()) {
+            sources.add(new ReloadedSource("nsaddr", nameServers::problem));
+        }
+        if (remoting.access().usesAccountsFile()) {
+            sources.add(new ReloadedSource("accounts", remoting.access()::problem));
+        }
+        if (tls.usesFiles()) {
+            sources.add(new ReloadedSource("tls", tls::problem));
+        }
+        return List.copyOf(sources);
+    }
+
+    private void registerMetrics(
+            RouteTableStatsCache tableStats, BackgroundMonitors monitors, List<ReloadedSource> sources) {
         NamesrvMetrics metrics = context.metrics();
         ServerMetrics.registerProcess(metrics, health, monitors.scanner());
         ServerMetrics.registerSnapshots(metrics, state.snapshots());
@@ -133,6 +151,14 @@ final class AdminModule {
         metrics.gauge(
                 "route_waiters", "Route queries that wait for a route change", routeModule.watchers()::watcherCount);
         metrics.gauge("check_findings", "Findings of the standing checks", "check", inspector::findingCounts);
+        metrics.gauge(
+                "reload_ok",
+                "1 if the latest version of a reloaded file is in effect",
+                "source",
+                () -> sources.stream()
+                        .collect(Collectors.toMap(
+                                ReloadedSource::name,
+                                source -> source.problem().get().isEmpty() ? 1 : 0)));
         remoting.viewsLoader().ifPresent(loader -> {
             metrics.counter(
                     "view_responses_total",
@@ -163,7 +189,6 @@ final class AdminModule {
         TopicEndpoints topics = new TopicEndpoints(
                 routes,
                 tables,
-                kvConfig,
                 queries,
                 routeModule.timestamps(),
                 routeModule.watchers().monitor());

@@ -45,6 +45,7 @@ public final class ReloadingSslContexts {
 
     private final TlsOptions options;
     private volatile @Nullable Contexts contexts;
+    private volatile @Nullable String reloadError;
     private byte[] digest;
 
     /**
@@ -144,12 +145,19 @@ public final class ReloadingSslContexts {
         digest = newDigest;
         try {
             contexts = build();
+            reloadError = null;
             log.info("TLS files reloaded files={}", files());
             return true;
         } catch (IOException e) {
+            reloadError = String.valueOf(e.getMessage());
             log.error("cannot reload TLS files, keeping the previous ones reason={}", e.getMessage());
             return false;
         }
+    }
+
+    /** Returns why the changed files are not in effect; empty if they are. Thread-safe. */
+    public Optional<String> problem() {
+        return Optional.ofNullable(reloadError);
     }
 
     private List<Path> files() {

@@ -19,7 +19,8 @@ public enum CheckName {
     PEER_BROKERS_DIFFER,
     PEER_SETTINGS_DIFFER,
     CERTIFICATE_EXPIRING,
-    LIMIT_NEARLY_REACHED;
+    LIMIT_NEARLY_REACHED,
+    VIEW_RULE_UNUSED;
 
     /** The type of a list with entries of the form {@code CHECK} or {@code CHECK:OBJECT}. */
     static final ValueType<List<String>> SILENCES = new ValueType<>(

@@ -337,7 +337,7 @@ public final class ConfigKeys {
                     names(",", text -> UserText.splitWords(UserText.ascii(text))),
                     "localhost,127.0.0.1,[::1]")
             .doc("Host names that requests to the admin server can contain in the Host header, separated "
-                    + "by commas. adminBindAddress is always allowed.");
+                    + "by commas. Loopback names and adminBindAddress are always allowed.");
     public static final ConfigKey<Integer> ADMIN_CONNECTIONS_MAX = key(
                     ADMIN, "adminConnectionsMax", intIn(1, 10_000), 64)
             .doc("Maximum number of open connections to adminPort. The same limit applies separately to "
@@ -377,7 +377,7 @@ public final class ConfigKeys {
     public static final ConfigKey<List<String>> CHECKS_SILENCED = key(ADMIN, "checksSilenced", CheckName.SILENCES, "")
             .updatable()
             .doc("Findings of the standing checks that are not reported, separated by commas, for example "
-                    + "uneven_queues,topic_on_one_broker:audit. An asterisk at the end of an object matches any text.");
+                    + "uneven_queues,topic_on_one_broker:audit. An asterisk in an object matches any text.");
     public static final ConfigKey<List<String>> COMPARE_PEERS = key(ADMIN, "comparePeers", serversUpTo(15), "")
             .doc("Other name servers (host:port;host:port) with which this name server regularly compares "
                     + "its data. The result is at /api/v1/compare and in the metrics "

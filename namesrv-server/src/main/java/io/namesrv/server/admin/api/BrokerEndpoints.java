@@ -108,13 +108,14 @@ public final class BrokerEndpoints {
 
     private AdminResponse clusters(AdminRequest request) throws AdminException {
         RouteTableCopy copy = tables.copy();
+        TextFilter filter = TextFilter.of(request);
         List<String> names = copy.clusters().keySet().stream()
-                .filter(name -> Pagination.matches(request, Stream.of(name)))
+                .filter(name -> filter.matches(Stream.of(name)))
                 .toList();
         Map<String, Comparator<String>> orders = Map.of(
                 "name", Comparator.naturalOrder(), "topics", Comparator.comparing(copy.topicCounts()::ofCluster));
-        return AdminResponse.json(
-                Pagination.page(request, Pagination.sorted(request, names, orders), name -> summarize(copy, name)));
+        return AdminResponse.json(Pagination.page(
+                request, Pagination.sorted(request, names, orders), name -> summarize(copy, name), "q"));
     }
 
     private static Cluster summarize(RouteTableCopy copy, String name) {
@@ -143,12 +144,16 @@ public final class BrokerEndpoints {
 
     private AdminResponse brokers(AdminRequest request) throws AdminException {
         RouteTableCopy copy = tables.copy();
+        TextFilter filter = TextFilter.of(request);
         List<BrokerLiveInfo> brokers = copy.brokers().stream()
-                .filter(broker -> Pagination.matches(
-                        request, Stream.of(broker.clusterName(), broker.brokerName(), broker.brokerAddr())))
+                .filter(broker ->
+                        filter.matches(Stream.of(broker.clusterName(), broker.brokerName(), broker.brokerAddr())))
                 .toList();
         Page<Broker> page = Pagination.page(
-                request, Pagination.sorted(request, brokers, ORDERS), broker -> toJson(broker, copy.topicCounts()));
+                request,
+                Pagination.sorted(request, brokers, ORDERS),
+                broker -> toJson(broker, copy.topicCounts()),
+                "q");
         List<Event> gone = removedBrokers.findMissing(copy.brokers());
         return AdminResponse.json(
                 new BrokerPage(page, gone.stream().map(Event::toJson).toList()));

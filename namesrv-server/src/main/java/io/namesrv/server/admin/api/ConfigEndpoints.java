@@ -27,10 +27,12 @@ public final class ConfigEndpoints {
     }
 
     private AdminResponse listSettings(AdminRequest request) throws AdminException {
+        TextFilter filter = TextFilter.of(request);
         List<ConfigFormatter.SettingInfo> settings = config.configValues().all().stream()
-                .filter(setting -> Pagination.matches(request, Stream.of(setting.key(), setting.doc())))
+                .filter(setting -> filter.matches(Stream.of(setting.key(), setting.doc())))
+                .filter(setting -> !request.has("changed") || !setting.source().equals("default"))
                 .toList();
-        return AdminResponse.json(Pagination.page(request, settings, setting -> setting));
+        return AdminResponse.json(Pagination.page(request, settings, setting -> setting, "q", "changed"));
     }
 
     private AdminResponse findSetting(AdminRequest request) throws AdminException {

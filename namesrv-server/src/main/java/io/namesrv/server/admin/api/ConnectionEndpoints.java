@@ -79,9 +79,9 @@ public final class ConnectionEndpoints {
         Map<Long, List<String>> brokers = brokersByConnection();
         List<ConnectionStats> matching = connections.connections();
         if (request.parameter("q").isPresent()) {
+            TextFilter filter = TextFilter.of(request);
             matching = matching.stream()
-                    .filter(connection ->
-                            matches(request, connection, brokers.getOrDefault(connection.id(), List.of())))
+                    .filter(connection -> matches(filter, connection, brokers.getOrDefault(connection.id(), List.of())))
                     .toList();
         }
         List<ConnectionStats> selected = matching.stream()
@@ -90,7 +90,9 @@ public final class ConnectionEndpoints {
         Page<Client> page = Pagination.page(
                 request,
                 Pagination.sorted(request, selected, ORDERS),
-                connection -> toJson(connection, brokers.getOrDefault(connection.id(), List.of())));
+                connection -> toJson(connection, brokers.getOrDefault(connection.id(), List.of())),
+                "q",
+                "kind");
         return AdminResponse.json(new ClientPage(page, groups(matching)));
     }
 
@@ -115,9 +117,9 @@ public final class ConnectionEndpoints {
                 .toList();
     }
 
-    private static boolean matches(AdminRequest request, ConnectionStats connection, List<String> brokers) {
+    private static boolean matches(TextFilter filter, ConnectionStats connection, List<String> brokers) {
         String language = connection.language().map(LanguageCode::name).orElse("");
-        return Pagination.matches(request, Stream.concat(Stream.of(connection.remote(), language), brokers.stream()));
+        return filter.matches(Stream.concat(Stream.of(connection.remote(), language), brokers.stream()));
     }
 
     private static Client toJson(ConnectionStats connection, List<String> brokers) {

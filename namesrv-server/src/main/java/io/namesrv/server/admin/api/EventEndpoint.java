@@ -1,5 +1,6 @@
 package io.namesrv.server.admin.api;
 
+import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.api.Pagination.Page;
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -41,12 +43,13 @@ public final class EventEndpoint {
         }
         boolean newestFirst = order.equals(NEWEST_FIRST);
         Set<EventType> kinds = requestedTypes(request);
+        TextFilter filter = TextFilter.of(request);
         int limit = Pagination.limit(request);
         long since = request.number("since", 0L, 0, Long.MAX_VALUE);
         long cursor = request.number("cursor", newestFirst ? Long.MAX_VALUE : 0L, 0, Long.MAX_VALUE);
         List<Event> matching = new ArrayList<>(eventLog.after(since, Integer.MAX_VALUE));
         matching.removeIf(event -> !kinds.contains(event.details().kind())
-                || !Pagination.matches(request, event.toJson().searchableTexts()));
+                || !filter.matches(event.toJson().searchableTexts()));
         if (newestFirst) {
             Collections.reverse(matching);
         }
@@ -58,7 +61,8 @@ public final class EventEndpoint {
         Optional<String> next = remaining.size() > limit
                 ? Optional.of(Long.toString(page.get(limit - 1).seq()))
                 : Optional.empty();
-        return AdminResponse.json(new Page<>(page, matching.size(), next));
+        return AdminResponse.json(new Page<>(
+                page, matching.size(), next, Pagination.note(request, matching.size(), List.of("q", "kind", "since"))));
     }
 
     /**
@@ -66,15 +70,20 @@ public final class EventEndpoint {
      * returns all types.
      */
     private static Set<EventType> requestedTypes(AdminRequest request) throws AdminException {
-        String parameter = request.parameter("kind").orElse("");
-        if (parameter.isEmpty()) {
+        List<String> labels = splitKinds(request.parameter("kind").orElse(""));
+        if (labels.isEmpty()) {
             return EnumSet.allOf(EventType.class);
         }
         Set<EventType> kinds = EnumSet.noneOf(EventType.class);
-        for (String name : parameter.split(",", -1)) {
+        for (String name : labels) {
             kinds.add(EventType.of(name).orElseThrow(() -> unknownType(name)));
         }
         return kinds;
+    }
+
+    /** Returns the labels in a typed list of event types. */
+    public static List<String> splitKinds(String list) {
+        return UserText.splitWords(UserText.ascii(list).toLowerCase(Locale.ROOT));
     }
 
     private static AdminException unknownType(String name) {

@@ -8,6 +8,7 @@ import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.TopicState;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
@@ -84,7 +85,7 @@ public final class ExplainEndpoint {
         String topic = request.parameter("topic")
                 .filter(name -> !name.isEmpty())
                 .orElseThrow(() -> AdminException.badRequest("topic: missing parameter"));
-        Optional<String> zone = request.parameter("zone").filter(name -> !name.isEmpty());
+        Optional<String> zone = request.parameter("zone").map(UserText::strip).filter(name -> !name.isEmpty());
         AddressViews views = routeQueryService.addressViews();
         RouteQueryService.Preview response = routeQueryService.preview(
                 topic, zone, ViewParameters.parse(request, views).get());
@@ -99,7 +100,13 @@ public final class ExplainEndpoint {
         routes.topic(topic)
                 .ifPresentOrElse(
                         state -> explainRoute(steps, state, response.registeredRoute(), zone, response.view()),
-                        () -> steps.add(new Step("topic", false, "no broker has registered this topic")));
+                        () -> steps.add(new Step(
+                                "topic",
+                                false,
+                                "no broker has registered this topic"
+                                        + topics.similar(topic)
+                                                .map(hint -> " (" + hint + ")")
+                                                .orElse(""))));
         int code = waiting ? 1 : response.code();
         Optional<String> remark = waiting ? Optional.of("name server not ready") : response.remark();
         String summary = code == 0 ? "route with " + response.bytes() + " bytes" : remark.orElse(null);
@@ -143,12 +150,15 @@ public final class ExplainEndpoint {
             published.ifPresent(data -> explainPermission(steps, queue, data, members));
         }
         explainOrderConf(steps, topic.topic(), settings.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
-        if (zone.isPresent()) {
-            steps.add(new Step(
-                    "zone",
-                    true,
-                    "the route contains only broker groups of zone " + zone.get() + " and groups without a master"));
-        }
+        zone.ifPresent(name -> steps.add(explainZone(name, topic)));
+    }
+
+    private Step explainZone(String zone, TopicState topic) {
+        boolean known = topic.queues().stream()
+                .flatMap(queue -> routes.membersOfGroup(queue.brokerName()).stream())
+                .anyMatch(member -> member.zoneName().equalsIgnoreCase(zone));
+        String text = "the route contains only broker groups of zone " + zone + " and groups without a master";
+        return new Step("zone", known, known ? text : text + "; no broker of this topic is in this zone");
     }
 
     private static void explainMembers(

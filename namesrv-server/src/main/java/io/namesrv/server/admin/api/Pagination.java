@@ -2,22 +2,31 @@ package io.namesrv.server.admin.api;
 
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
+import io.namesrv.server.json.RecordJson.Inline;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/** Pagination, sorting and filtering of lists. The cursor is the position of the next item in the list. */
+/** Pagination and sorting of lists. The cursor is the position of the next item in the list. */
 public final class Pagination {
     private static final int LIMIT_DEFAULT = 100;
     private static final int LIMIT_MAX = 1000;
+    private static final Set<String> PARAMETERS = Set.of("limit", "cursor", "sort");
 
     /** A part of a list with {@code total} items. {@code next} is the cursor of the next page, if there is one. */
-    public record Page<T>(List<T> items, int total, Optional<String> next) {}
+    public record Page<T>(
+            List<T> items,
+            int total,
+            Optional<String> next,
+            @Inline Optional<Note> withNote) {}
+
+    /** Explains why a list is empty, or why it is not filtered. */
+    public record Note(String note) {}
 
     private Pagination() {}
 
@@ -25,13 +34,19 @@ public final class Pagination {
      * Returns the page that the parameters {@code limit} and {@code cursor} select.
      *
      * @param item converts an item to JSON; only called for the items of the page
+     * @param filters the names of the parameters that have selected the elements
      */
-    static <T, R> Page<R> page(AdminRequest request, List<T> elements, Function<T, R> item) throws AdminException {
+    static <T, R> Page<R> page(AdminRequest request, List<T> elements, Function<T, R> item, String... filters)
+            throws AdminException {
         int limit = limit(request);
         int start = Math.min(request.number("cursor", 0, 0, Integer.MAX_VALUE), elements.size());
         int end = Math.min(elements.size(), start + limit);
         Optional<String> next = end < elements.size() ? Optional.of(Integer.toString(end)) : Optional.empty();
-        return new Page<>(elements.subList(start, end).stream().map(item).toList(), elements.size(), next);
+        return new Page<>(
+                elements.subList(start, end).stream().map(item).toList(),
+                elements.size(),
+                next,
+                note(request, elements.size(), List.of(filters)));
     }
 
     /** Returns the maximum number of items on a page, from the parameter {@code limit}. */
@@ -62,17 +77,22 @@ public final class Pagination {
     }
 
     /**
-     * Returns whether one of the texts contains the value of the parameter {@code q}, ignoring case. Returns true if
-     * the request has no such parameter.
+     * Returns a note if the request has a parameter that the list does not know, or if its filters match nothing.
+     *
+     * @param filters the names of the parameters that select items
      */
-    static boolean matches(AdminRequest request, Stream<String> texts) {
-        return contains(texts, request.parameter("q").orElse(""));
-    }
-
-    /** Returns whether one of the texts contains {@code part}, ignoring case. */
-    public static boolean contains(Stream<String> texts, String part) {
-        String lowerPart = part.toLowerCase(Locale.ROOT);
-        return part.isEmpty()
-                || texts.anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(lowerPart));
+    static Optional<Note> note(AdminRequest request, int total, List<String> filters) {
+        Optional<String> unknown = request.query().parameters().keySet().stream()
+                .filter(name -> !filters.contains(name) && !PARAMETERS.contains(name))
+                .findFirst();
+        if (unknown.isPresent()) {
+            return Optional.of(new Note("unknown parameter " + unknown.get() + " is ignored (filters: "
+                    + String.join(", ", filters) + ")"));
+        }
+        String given = filters.stream()
+                .filter(request::has)
+                .map(name -> name + "=" + request.parameter(name).orElseThrow())
+                .collect(Collectors.joining(" "));
+        return total > 0 || given.isEmpty() ? Optional.empty() : Optional.of(new Note("nothing matches " + given));
     }
 }

@@ -6,13 +6,14 @@ import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.TopicState;
-import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.api.Pagination.Page;
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.config.SpellingSuggestion;
 import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.request.query.RouteChangeMonitor;
 import io.namesrv.server.request.query.RouteQueryService;
@@ -31,10 +32,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The endpoints for topics and their routes. */
 public final class TopicEndpoints {
     private static final int SIMILAR_MAX = 5;
+    private static final int CANDIDATES_MAX = 200;
     private static final int WAIT_SECONDS = 30;
     private static final int WAIT_SECONDS_MAX = 300;
 
@@ -79,7 +82,7 @@ public final class TopicEndpoints {
 
     private final RouteInfoManager routes;
     private final RouteTableCache tables;
-    private final KVConfigManager kvConfig;
+
     private final RouteQueryService routeQueryService;
     private final VersionTimestamps versionTimestamps;
     private final RouteChangeMonitor routeMonitor;
@@ -87,13 +90,11 @@ public final class TopicEndpoints {
     public TopicEndpoints(
             RouteInfoManager routes,
             RouteTableCache tables,
-            KVConfigManager kvConfig,
             RouteQueryService routeQueryService,
             VersionTimestamps versionTimestamps,
             RouteChangeMonitor routeMonitor) {
         this.routes = routes;
         this.tables = tables;
-        this.kvConfig = kvConfig;
         this.routeQueryService = routeQueryService;
         this.versionTimestamps = versionTimestamps;
         this.routeMonitor = routeMonitor;
@@ -122,7 +123,8 @@ public final class TopicEndpoints {
         List<TopicListItem> selected = kind.isEmpty()
                 ? matching
                 : matching.stream().filter(topic -> topic.kind() == kind.get()).toList();
-        Page<Summary> page = Pagination.page(request, Pagination.sorted(request, selected, ORDERS), this::toSummary);
+        Page<Summary> page = Pagination.page(
+                request, Pagination.sorted(request, selected, ORDERS), this::toSummary, "q", "kind", "broker");
         return AdminResponse.json(new TopicPage(page, kinds)).with("ETag", tag);
     }
 
@@ -131,13 +133,13 @@ public final class TopicEndpoints {
      * sends a request for every key press in the search field.
      */
     private static List<TopicListItem> matching(AdminRequest request, List<TopicListItem> topics) {
-        String namePart = request.parameter("q").orElse("").toLowerCase(Locale.ROOT);
-        Optional<String> broker = request.parameter("broker");
-        if (namePart.isEmpty() && broker.isEmpty()) {
+        TextFilter filter = TextFilter.of(request);
+        Optional<String> broker = request.parameter("broker").map(UserText::strip);
+        if (!request.has("q") && broker.isEmpty()) {
             return topics;
         }
         return topics.stream()
-                .filter(topic -> topic.lowerName().contains(namePart))
+                .filter(topic -> filter.matches(topic.lowerName()))
                 .filter(topic -> broker.isEmpty() || topic.isOn(broker.get()))
                 .toList();
     }
@@ -211,7 +213,8 @@ public final class TopicEndpoints {
     }
 
     private AdminException notFound(String name) {
-        return AdminException.notFound("topic_not_found", "no route for this topic", similar(name));
+        return AdminException.notFound(
+                "topic_not_found", "no route for this topic", similar(name).orElse("no topic has a similar name"));
     }
 
     private Optional<Route> findRoute(String name, AddressView view) {
@@ -230,7 +233,7 @@ public final class TopicEndpoints {
                         route.brokerDatas().stream()
                                 .map(group -> new Group(group.cluster(), group.brokerName(), group.brokerAddrs()))
                                 .toList(),
-                        kvConfig.getKVConfig(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, name),
+                        Optional.of(response.orderTopicConf()).filter(conf -> !conf.isEmpty()),
                         new Wire(response.code(), response.bytes())));
     }
 
@@ -250,17 +253,35 @@ public final class TopicEndpoints {
     }
 
     /**
-     * Returns a hint that lists topics with similar names. Names are similar if one name contains the other, ignoring
-     * case.
+     * Returns a hint that lists topics with similar names. Names are similar if they differ by a typing mistake, or if
+     * one name contains the other, ignoring case.
      */
-    private String similar(String name) {
+    Optional<String> similar(String name) {
         String lowerName = name.toLowerCase(Locale.ROOT);
-        List<String> names = tables.copy().topics().stream()
+        List<TopicListItem> topics = tables.copy().topics();
+        List<String> candidates = topics.stream()
+                .filter(topic -> differsInOnePlace(topic.lowerName(), lowerName))
+                .map(TopicListItem::name)
+                .limit(CANDIDATES_MAX)
+                .toList();
+        Stream<String> overlapping = topics.stream()
                 .filter(topic -> topic.lowerName().contains(lowerName)
                         || (topic.name().length() > 2 && lowerName.contains(topic.lowerName())))
-                .map(TopicListItem::name)
+                .map(TopicListItem::name);
+        List<String> names = Stream.concat(SpellingSuggestion.among(candidates, name).stream(), overlapping)
+                .distinct()
                 .limit(SIMILAR_MAX)
                 .toList();
-        return names.isEmpty() ? "no topic has a similar name" : "similar names: " + String.join(", ", names);
+        return names.isEmpty() ? Optional.empty() : Optional.of("similar names: " + String.join(", ", names));
+    }
+
+    /** Returns whether the texts are equal except for two adjacent characters. Much faster than an edit distance. */
+    private static boolean differsInOnePlace(String first, String second) {
+        int prefix = 0;
+        while (prefix < Math.min(first.length(), second.length()) && first.charAt(prefix) == second.charAt(prefix)) {
+            prefix++;
+        }
+        int suffix = Math.max(first.length(), second.length()) - prefix - 2;
+        return suffix <= 0 || first.regionMatches(first.length() - suffix, second, second.length() - suffix, suffix);
     }
 }

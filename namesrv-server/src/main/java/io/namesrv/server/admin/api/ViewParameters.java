@@ -1,5 +1,7 @@
 package io.namesrv.server.admin.api;
 
+import io.namesrv.remoting.UserText;
+import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.route.view.AddressView;
@@ -14,8 +16,8 @@ final class ViewParameters {
 
     /** Returns a supplier of the selected view, because the views can change while a request waits. */
     static Supplier<AddressView> parse(AdminRequest request, AddressViews views) throws AdminException {
-        String name = request.parameter("view").orElse("");
-        String client = request.parameter("client").orElse("").strip();
+        String name = UserText.ascii(request.parameter("view").orElse(""));
+        String client = UserText.ascii(request.parameter("client").orElse(""));
         if (client.isEmpty()) {
             if (!name.isEmpty() && views.named(name).isEmpty()) {
                 throw AdminException.badRequest("view: expected one of " + String.join(", ", views.names()));
@@ -25,7 +27,7 @@ final class ViewParameters {
         if (!name.isEmpty()) {
             throw AdminException.badRequest("expected view or client, not both");
         }
-        InetAddress address = NetUtil.createInetAddressFromIpAddressString(client);
+        InetAddress address = NetUtil.createInetAddressFromIpAddressString(HostPort.canonicalHost(client));
         if (address == null) {
             throw AdminException.badRequest("client: expected an IP address");
         }

@@ -1,9 +1,11 @@
 package io.namesrv.server.admin.http;
 
+import io.namesrv.remoting.UserText;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -64,13 +66,14 @@ public record AdminRequest(
     }
 
     /**
-     * Returns the value that a query parameter selects by its label; empty if the parameter is missing.
+     * Returns the value that a query parameter selects by its label in lower case; empty if the parameter is missing.
      *
      * @throws AdminException with status 400 if no value has this label
      */
     public <T> Optional<T> choice(String name, List<T> values, Function<T, String> label) throws AdminException {
         List<String> labels = values.stream().map(label).toList();
-        Optional<Integer> index = parameter(name).map(labels::indexOf);
+        Optional<Integer> index =
+                parameter(name).map(text -> labels.indexOf(UserText.ascii(text).toLowerCase(Locale.ROOT)));
         if (index.isPresent() && index.get() < 0) {
             throw AdminException.badRequest(name + ": expected one of " + String.join(", ", labels));
         }

@@ -2,7 +2,7 @@ package io.namesrv.server.cli.command;
 
 import io.namesrv.server.admin.api.BrokerEndpoints;
 import io.namesrv.server.admin.api.BrokerEndpoints.Broker;
-import io.namesrv.server.admin.api.Pagination;
+import io.namesrv.server.admin.api.TextFilter;
 import io.namesrv.server.cli.output.AnsiStyle;
 import io.namesrv.server.cli.output.HumanReadable;
 import io.namesrv.server.cli.output.StyledText;
@@ -86,7 +86,7 @@ public final class BrokersCommand extends ListCommand<Broker> {
     private boolean matches(Event.Json event) {
         Stream<String> names =
                 Stream.of(event.cluster(), event.broker(), event.addr()).flatMap(Optional::stream);
-        return Pagination.contains(names, text.orElse(""));
+        return new TextFilter(text.orElse("")).matches(names);
     }
 
     private void addOfflineBroker(Event.Json event, Table table) {

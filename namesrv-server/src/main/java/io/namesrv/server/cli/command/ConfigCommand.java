@@ -24,14 +24,14 @@ public final class ConfigCommand extends ListCommand<SettingInfo> {
 
     @Override
     String query() {
-        return AdminClient.parameter("q", text);
+        return AdminClient.parameter("q", text) + (changed ? "&changed" : "");
     }
 
     @Override
     void addRow(SettingInfo setting, Table table) {
         boolean byDefault = setting.source().equals("default");
         if (changed && byDefault) {
-            return;
+            return; // earlier releases of the server ignore the parameter
         }
         table.row(
                 setting.key(),

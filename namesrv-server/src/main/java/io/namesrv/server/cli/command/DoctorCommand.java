@@ -31,6 +31,9 @@ public final class DoctorCommand extends AdminCommand {
                 printFindings(check);
             }
             summary.printTo(terminal());
+            report.checks().stream()
+                    .flatMap(check -> check.unusedSilences().stream())
+                    .forEach(entry -> terminal().line("note: checksSilenced: " + entry + " matches no finding"));
         }
         return report.total() == 0 ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }

@@ -1,6 +1,8 @@
 package io.namesrv.server.cli.command;
 
-import io.namesrv.server.admin.api.Pagination;
+import io.namesrv.server.admin.api.EventEndpoint;
+import io.namesrv.server.admin.api.Pagination.Page;
+import io.namesrv.server.admin.api.TextFilter;
 import io.namesrv.server.cli.output.AnsiStyle;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.event.Event;
@@ -9,6 +11,7 @@ import io.namesrv.server.json.RecordJson;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -43,7 +46,7 @@ public final class EventsCommand extends AdminCommand {
             names = "--kind",
             paramLabel = "KIND",
             completionCandidates = KindCandidates.class,
-            description = "show only one kind: ${COMPLETION-CANDIDATES}")
+            description = "show only these kinds, separated by commas:  ${COMPLETION-CANDIDATES}")
     private Optional<String> kind = Optional.empty();
 
     @Option(names = "--since", paramLabel = "SEQ", description = "show only events after this sequence number")
@@ -73,9 +76,10 @@ public final class EventsCommand extends AdminCommand {
                     PATH, query, Integer.MAX_VALUE, (body, items) -> terminal().json(body));
             return ExitCode.SUCCESS;
         }
-        // The latest event is needed even if none is printed, because the stream continues after it.
+        // The stream continues after the newest event of any kind. Otherwise it would report a gap if no event matches.
+        long newestSeq = follow ? newestSeq(client) : 0;
         Deque<Object> latest = new ArrayDeque<>();
-        client.readPages(
+        AdminClient.ListEnd end = client.readPages(
                 PATH,
                 query,
                 Integer.MAX_VALUE,
@@ -87,19 +91,28 @@ public final class EventsCommand extends AdminCommand {
                 }));
         latest.stream().limit(maximum).forEach(this::print);
         if (!follow) {
+            end.note().ifPresent(terminal()::error);
             return ExitCode.SUCCESS;
         }
         long lastSeq = latest.isEmpty()
                 ? since.orElse(0L)
                 : RecordJson.read(latest.getLast(), Event.Json.class).seq();
-        return new EventStreamReader(client, context(), this::onStreamEvent).readEvents(lastSeq);
+        return new EventStreamReader(client, context(), this::onStreamEvent).readEvents(Math.max(lastSeq, newestSeq));
+    }
+
+    private static long newestSeq(AdminClient client) throws CliException {
+        Page<?> page = RecordJson.read(client.parse(client.getOrThrow(PATH + "?limit=1&sort=-seq")), Page.class);
+        return page.items().isEmpty()
+                ? 0
+                : RecordJson.read(page.items().get(0), Event.Json.class).seq();
     }
 
     /** Prints an event if it matches the options. The stream contains all events, so the command must filter them. */
     private void onStreamEvent(Object parsed) {
         Event.Json event = RecordJson.read(parsed, Event.Json.class);
-        if (kind.orElse(event.kind()).equals(event.kind())
-                && Pagination.contains(event.searchableTexts(), text.orElse(""))) {
+        List<String> kinds = EventEndpoint.splitKinds(kind.orElse(""));
+        if ((kinds.isEmpty() || kinds.contains(event.kind()))
+                && new TextFilter(text.orElse("")).matches(event.searchableTexts())) {
             print(parsed);
         }
     }

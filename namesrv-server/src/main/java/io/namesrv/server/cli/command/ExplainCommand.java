@@ -1,5 +1,6 @@
 package io.namesrv.server.cli.command;
 
+import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.api.ExplainEndpoint.Explanation;
 import io.namesrv.server.admin.api.ExplainEndpoint.Step;
 import io.namesrv.server.cli.output.AnsiStyle;
@@ -26,14 +27,17 @@ public final class ExplainCommand extends AdminCommand {
 
     @Override
     int show(AdminClient client) throws CliException {
-        String path = viewOptions.addTo("/api/v1/explain?topic=" + AdminClient.urlEncode(topic));
+        String path = viewOptions.addTo("/api/v1/explain?topic=" + AdminClient.urlEncode(UserText.strip(topic)));
         Explanation explanation = fetch(client, path, Explanation.class);
         if (!json()) {
             Table steps = new Table("STEP", "RESULT", "DETAIL");
             for (Step step : explanation.steps()) {
                 StyledText mark =
                         step.ok() ? new StyledText("ok", AnsiStyle.GOOD) : new StyledText("no", AnsiStyle.BAD);
-                steps.row(step.step(), mark, oneLine(step.text()));
+                steps.row(
+                        step.step(),
+                        mark,
+                        step.broker().map(name -> name + ": ").orElse("") + oneLine(step.text()));
             }
             steps.printTo(terminal());
             String remark =

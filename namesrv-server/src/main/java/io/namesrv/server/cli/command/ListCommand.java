@@ -63,6 +63,9 @@ abstract class ListCommand<T> extends AdminCommand {
                 (body, items) -> items.forEach(item -> addRow(RecordJson.read(item, itemType), table)));
         addLastRows(end.lastPage(), table, Math.max(0, maximum - end.itemsRead()));
         table.printTo(terminal());
+        if (table.isEmpty()) {
+            end.note().ifPresent(terminal()::error);
+        }
         if (end.itemsRead() < end.total()) {
             terminal().error(end.itemsRead() + " of " + end.total());
         }

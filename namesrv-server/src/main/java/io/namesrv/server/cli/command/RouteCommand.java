@@ -1,10 +1,14 @@
 package io.namesrv.server.cli.command;
 
+import io.namesrv.remoting.UserText;
+import io.namesrv.server.admin.api.ExplainEndpoint.Explanation;
 import io.namesrv.server.admin.api.TopicEndpoints;
 import io.namesrv.server.admin.api.TopicEndpoints.Route;
 import io.namesrv.server.cli.output.AnsiStyle;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
+import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.route.view.AddressView;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +29,14 @@ public final class RouteCommand extends AdminCommand {
 
     @Override
     int show(AdminClient client) throws CliException {
-        Route route = fetch(client, viewOptions.addTo("/api/v1/topics/" + AdminClient.urlEncode(topic)), Route.class);
+        String name = AdminClient.urlEncode(UserText.strip(topic));
+        Route route = fetch(client, viewOptions.addTo("/api/v1/topics/" + name), Route.class);
+        if (viewOptions.hasClient()) {
+            String body = client.getOrThrow(viewOptions.addTo("/api/v1/explain?topic=" + name));
+            if (RecordJson.read(client.parse(body), Explanation.class).view().equals(AddressView.NONE.name())) {
+                terminal().error("no address view applies to this client, it gets the registered addresses");
+            }
+        }
         if (json()) {
             return ExitCode.SUCCESS;
         }

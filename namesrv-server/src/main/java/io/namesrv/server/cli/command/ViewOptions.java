@@ -10,6 +10,10 @@ final class ViewOptions {
     @Option(names = "--client", paramLabel = "IP", description = "as a client with this source address")
     private String client = "";
 
+    boolean hasClient() {
+        return !client.isEmpty();
+    }
+
     /** Adds the options to the path of a request to the admin server. */
     String addTo(String path) {
         if (view.isEmpty() && client.isEmpty()) {

@@ -45,6 +45,10 @@ public final class Table {
         return this;
     }
 
+    public boolean isEmpty() {
+        return rows.isEmpty();
+    }
+
     public void printTo(Terminal terminal) {
         int[] widths = new int[head.size()];
         measure(head, widths);

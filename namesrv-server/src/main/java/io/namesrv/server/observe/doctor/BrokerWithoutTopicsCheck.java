@@ -30,7 +30,8 @@ final class BrokerWithoutTopicsCheck extends StandingCheck {
     void inspect(Inspection inspection, Findings findings) {
         inspection.skipWithoutBrokers(findings);
         for (Cluster cluster : inspection.clusters()) {
-            List<Share> all = findings.hasSilences() ? withoutSilenced(cluster.shares(), findings) : cluster.shares();
+            List<Share> all =
+                    findings.silences().isEmpty() ? cluster.shares() : withoutSilenced(cluster.shares(), findings);
             Map<String, BitSet> sharesByGroup = sharesByGroup(all);
             Set<BitSet> seen = new HashSet<>();
             List<BitSet> models = sharesByGroup.values().stream()
@@ -57,7 +58,7 @@ final class BrokerWithoutTopicsCheck extends StandingCheck {
         List<Share> remaining = new ArrayList<>(shares.size());
         for (Share share : shares) {
             for (String topic : share.placement().topics()) {
-                if (!findings.isSilenced(topic)) {
+                if (!findings.silences().apply(topic)) {
                     remaining.add(share);
                     break;
                 }
@@ -105,7 +106,7 @@ final class BrokerWithoutTopicsCheck extends StandingCheck {
                 continue;
             }
             for (String topic : share.placement().topics()) {
-                if (!findings.isSilenced(topic)) {
+                if (!findings.silences().apply(topic)) {
                     missing.add(topic, share);
                 }
             }

@@ -11,6 +11,13 @@ import java.util.Optional;
  * @param total the number of findings that are not silenced
  * @param silenced the number of findings that {@code checksSilenced} hides
  * @param findings the first findings, sorted by object
+ * @param unusedSilences the entries of {@code checksSilenced} that hide nothing; empty if the check was skipped
  */
 public record CheckResult(
-        String name, String advice, Optional<String> skipped, long total, long silenced, List<Finding> findings) {}
+        String name,
+        String advice,
+        Optional<String> skipped,
+        long total,
+        long silenced,
+        List<Finding> findings,
+        List<String> unusedSilences) {}

@@ -2,11 +2,8 @@ package io.namesrv.server.observe.doctor;
 
 import io.namesrv.server.cluster.impact.Sample;
 import io.namesrv.server.config.CheckName;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /** Collects the findings of one check. Counts all findings, but creates only the first ones in alphabetical order. */
@@ -15,8 +12,7 @@ final class Findings {
     static final int LIMIT = 100;
 
     private final CheckName check;
-    private final Set<String> silencedNames = new HashSet<>();
-    private final List<String> silencedPrefixes = new ArrayList<>();
+    private final Silences silences;
     private final Sample<Function<String, Finding>> describers = new Sample<>(LIMIT);
     private Optional<String> skipped = Optional.empty();
     private long silenced;
@@ -24,31 +20,11 @@ final class Findings {
     /** @param silences the entries of {@code checksSilenced} */
     Findings(CheckName check, List<String> silences) {
         this.check = check;
-        for (String silence : silences) {
-            String[] parts = silence.split(":", 2);
-            if (!parts[0].equals(check.label())) {
-                continue;
-            }
-            String pattern = parts.length == 1 ? "*" : parts[1].strip();
-            if (pattern.endsWith("*")) {
-                silencedPrefixes.add(pattern.substring(0, pattern.length() - 1));
-            } else {
-                silencedNames.add(pattern);
-            }
-        }
+        this.silences = new Silences(check, silences);
     }
 
-    boolean hasSilences() {
-        return !silencedNames.isEmpty() || !silencedPrefixes.isEmpty();
-    }
-
-    boolean isSilenced(String object) {
-        for (String prefix : silencedPrefixes) {
-            if (object.startsWith(prefix)) {
-                return true;
-            }
-        }
-        return silencedNames.contains(object);
+    Silences silences() {
+        return silences;
     }
 
     void add(Finding finding) {
@@ -58,7 +34,7 @@ final class Findings {
     /** Adds a finding for each object. A check must not add the same object twice. */
     void addAll(List<String> objects, Function<String, Finding> describer) {
         for (String object : objects) {
-            if (isSilenced(object)) {
+            if (silences.apply(object)) {
                 silenced++;
             } else {
                 describers.add(object, describer);
@@ -76,6 +52,12 @@ final class Findings {
                 .map(entry -> entry.getValue().apply(entry.getKey()))
                 .toList();
         return new CheckResult(
-                check.label(), advice, skipped, describers.names().total(), silenced, findings);
+                check.label(),
+                advice,
+                skipped,
+                describers.names().total(),
+                silenced,
+                findings,
+                skipped.isPresent() ? List.of() : silences.unused());
     }
 }

@@ -4,12 +4,15 @@ import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Finds one kind of risk. All checks run on the same thread. */
 abstract class StandingCheck {
     private static final Logger log = LoggerFactory.getLogger(StandingCheck.class);
+
+    private static final String FAILED = "the check failed, see namesrv.log";
 
     private final LogRateLimiter failures = new LogRateLimiter(1, Duration.ofMinutes(10));
     private final CheckName name;
@@ -24,14 +27,19 @@ abstract class StandingCheck {
     /** Reports each object that has the problem. */
     abstract void inspect(Inspection inspection, Findings findings);
 
+    /** Runs the check. A check that fails has a finding, so that its alert does not clear and doctor does not pass. */
     final CheckResult run(Inspection inspection) {
-        Findings findings = new Findings(name, inspection.config().get(ConfigKeys.CHECKS_SILENCED));
+        List<String> silences = inspection.config().get(ConfigKeys.CHECKS_SILENCED);
         try {
+            Findings findings = new Findings(name, silences);
             inspect(inspection, findings);
+            return findings.toResult(advice);
         } catch (RuntimeException e) {
             failures.error(log, "check failed name={} reason={}", name.label(), e.toString());
-            findings.skip("the check failed, see namesrv.log");
+            Findings failure = new Findings(name, silences);
+            failure.skip(FAILED);
+            failure.add(new Finding(name.label(), FAILED, List.of(), List.of()));
+            return failure.toResult(advice);
         }
-        return findings.toResult(advice);
     }
 }

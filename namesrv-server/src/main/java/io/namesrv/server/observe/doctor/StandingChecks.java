@@ -40,7 +40,8 @@ public final class StandingChecks {
             ReloadingSslContexts tls,
             ConnectionStatsCache connections,
             RouteWatchers watchers,
-            Supplier<List<String>> servedNameServers) {
+            Supplier<List<String>> servedNameServers,
+            ViewRuleCheck viewRules) {
         this.routes = routes;
         this.kvConfig = kvConfig;
         this.comparisons = comparisons;
@@ -51,7 +52,8 @@ public final class StandingChecks {
                 new PeerBrokersCheck(comparisons),
                 new PeerSettingsCheck(comparisons),
                 new CertificateCheck(tls),
-                new LimitCheck(routes, kvConfig, connections, watchers));
+                new LimitCheck(routes, kvConfig, connections, watchers),
+                viewRules);
     }
 
     List<CheckResult> run(NamesrvConfig config, int port, Instant now) {

@@ -3,12 +3,12 @@ package io.namesrv.server.observe.status;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.server.route.liveness.ExpiredBrokerScanner;
 import io.namesrv.server.route.snapshot.LoadProgress;
-import io.namesrv.server.route.view.AddressViewsLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Evaluates the health checks of this server. The checks of {@code doctor} inspect the cluster instead. */
@@ -31,12 +31,19 @@ public final class HealthChecks {
     /** The result of a health check. {@code detail} is a short description of the result. */
     public record HealthCheck(String name, Severity severity, boolean ok, String detail) {}
 
+    /**
+     * Data that the server reloads while it runs, such as the accounts.
+     *
+     * @param problem returns why the latest version is not in effect; must not block
+     */
+    public record ReloadedSource(String name, Supplier<Optional<String>> problem) {}
+
     private final ServerPhase phase;
     private final ExpiredBrokerScanner scanner;
     private final ThroughputSampler sampler;
     private final List<RequestExecutor> executors;
     private final List<Path> damagedFiles;
-    private final Optional<AddressViewsLoader> viewsLoader;
+    private final List<ReloadedSource> sources;
 
     /** Creates the checks. {@code damagedFiles} are the files that were moved aside at the start. */
     public HealthChecks(
@@ -45,13 +52,13 @@ public final class HealthChecks {
             ThroughputSampler sampler,
             List<RequestExecutor> executors,
             List<Path> damagedFiles,
-            Optional<AddressViewsLoader> viewsLoader) {
+            List<ReloadedSource> sources) {
         this.phase = phase;
         this.scanner = scanner;
         this.sampler = sampler;
         this.executors = executors;
         this.damagedFiles = damagedFiles;
-        this.viewsLoader = viewsLoader;
+        this.sources = sources;
     }
 
     /** Returns the progress while routes are loaded from the snapshot. */
@@ -76,7 +83,7 @@ public final class HealthChecks {
         if (!damagedFiles.isEmpty()) {
             checks.add(new HealthCheck("files", Severity.DEGRADED, false, "damaged and moved aside: " + damagedFiles));
         }
-        viewsLoader.ifPresent(loader -> checks.add(views(loader.problem())));
+        sources.forEach(source -> checks.add(reload(source)));
         return checks;
     }
 
@@ -124,8 +131,9 @@ public final class HealthChecks {
                 suspended ? "suspended, too many brokers expired together" : "active");
     }
 
-    private static HealthCheck views(Optional<String> problem) {
-        return new HealthCheck("views", Severity.DEGRADED, problem.isEmpty(), problem.orElse("in effect"));
+    private static HealthCheck reload(ReloadedSource source) {
+        Optional<String> problem = source.problem().get();
+        return new HealthCheck(source.name(), Severity.DEGRADED, problem.isEmpty(), problem.orElse("in effect"));
     }
 
     private static HealthCheck snapshot(boolean failing) {

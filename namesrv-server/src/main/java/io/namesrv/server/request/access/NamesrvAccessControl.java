@@ -95,6 +95,11 @@ public final class NamesrvAccessControl implements AccessControl {
         }
     }
 
+    /** Returns why the accounts file is not in effect; empty if it is, or if there is none. */
+    public Optional<String> problem() {
+        return reloadingAccounts == null ? Optional.empty() : reloadingAccounts.problem();
+    }
+
     private @Nullable Accounts accounts() {
         return reloadingAccounts == null ? null : reloadingAccounts.current();
     }

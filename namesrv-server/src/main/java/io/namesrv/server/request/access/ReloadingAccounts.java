@@ -3,6 +3,7 @@ package io.namesrv.server.request.access;
 import io.namesrv.server.file.ReloadingFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,17 @@ final class ReloadingAccounts {
 
     Accounts current() {
         return reloadingFile.current();
+    }
+
+    /**
+     * Returns why the file is not in effect. The text ends after the line number, because {@code /healthz} needs no
+     * token on the metrics port, and the cause can quote a mistyped line with a secret key.
+     */
+    Optional<String> problem() {
+        return reloadingFile
+                .error()
+                .map(error -> error.replaceFirst(
+                        "(?s)(: line \\d+): .*", "$1 is invalid (mqnamesrv check-config shows the cause)"));
     }
 
     /** Checks the file and reloads it if necessary. Not thread-safe. */

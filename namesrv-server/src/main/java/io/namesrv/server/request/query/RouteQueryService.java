@@ -76,7 +76,8 @@ public final class RouteQueryService {
             Optional<TopicRouteData> route,
             Optional<TopicRouteData> registeredRoute,
             AddressView view,
-            long topicVersion) {}
+            long topicVersion,
+            String orderTopicConf) {}
 
     /** Returns the response that a client would receive for a topic, restricted to one zone if a zone is given. */
     public Preview preview(String topic, Optional<String> zoneName, AddressView view) {
@@ -93,7 +94,8 @@ public final class RouteQueryService {
                 route.exists() ? Optional.of(route.data(Optional.empty())) : Optional.empty(),
                 route.stored().route(),
                 route.view(),
-                route.version().number());
+                route.version().number(),
+                route.orderTopicConf());
     }
 
     /** Reads the route of a topic under the read lock. */

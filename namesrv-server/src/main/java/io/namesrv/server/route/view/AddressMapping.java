@@ -1,15 +1,17 @@
 package io.namesrv.server.route.view;
 
+import io.namesrv.core.data.MasterAddress;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.protocol.UntrustedText;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The rules that give a broker its address in one view. Rules by address are tried first, then rules by name, then the
@@ -84,11 +86,42 @@ record AddressMapping(
         return conflicts;
     }
 
-    /** Returns the line numbers of the per-broker rules that match none of these brokers. */
-    IntStream unusedLines(List<Broker> brokers) {
-        Set<Target> unused = new HashSet<>(byAddress.values());
-        byName.values().forEach(byId -> unused.addAll(byId.values()));
-        brokers.forEach(broker -> find(broker).ifPresent(unused::remove));
-        return unused.stream().mapToInt(Target::line).distinct().sorted();
+    /**
+     * Returns the line of each per-broker rule that applies to none of these brokers. The key is the address or the
+     * name in the rule, followed by {@code /ID} for a slave.
+     */
+    SortedMap<String, Integer> unusedRules(List<Broker> brokers) {
+        Map<String, Target> rules = new HashMap<>(byAddress);
+        byName.forEach((name, byId) ->
+                byId.forEach((id, target) -> rules.put(id == MasterAddress.ID ? name : name + "/" + id, target)));
+        Set<Target> used =
+                brokers.stream().flatMap(broker -> find(broker).stream()).collect(Collectors.toSet());
+        SortedMap<String, Integer> lines = new TreeMap<>();
+        rules.forEach((key, target) -> {
+            if (!used.contains(target)) {
+                lines.put(key, target.line());
+            }
+        });
+        return lines;
+    }
+
+    /** Describes the rule that was probably meant for a broker that has no rule of its own. */
+    Optional<String> findMisspeltRule(Broker broker) {
+        if (byName.containsKey(broker.name()) || findByAddress(broker.address()).isPresent()) {
+            return Optional.empty();
+        }
+        for (Map.Entry<String, Map<Long, Target>> rule : byName.entrySet()) {
+            Target target = rule.getValue().get(broker.id());
+            String name = rule.getKey();
+            if (target != null && name.equalsIgnoreCase(broker.name())) {
+                return Optional.of("the rule for " + name + " in line " + target.line()
+                        + " matches no broker of this group, because it differs in case");
+            }
+            if (target != null && HostPort.canonical(name).equals(broker.canonicalAddress())) {
+                return Optional.of("the rule for " + name + " in line " + target.line()
+                        + " matches no broker, because it belongs under addresses");
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -143,9 +143,12 @@ public final class AddressView {
 
     /** Describes which address a broker has in this view, and why. */
     public String explain(BrokerLiveInfo member) {
-        return mapping.find(Broker.of(member))
+        Broker broker = Broker.of(member);
+        String result = mapping.find(broker)
                 .map(target -> "becomes " + target.address() + " (line " + target.line() + ")")
                 .orElse("has no mapping and " + (mapping.omitUnmapped() ? "is omitted" : "keeps its address"));
+        return result
+                + mapping.findMisspeltRule(broker).map(hint -> "; " + hint).orElse("");
     }
 
     /** Returns the address of a broker in this view; empty if the broker is omitted. */

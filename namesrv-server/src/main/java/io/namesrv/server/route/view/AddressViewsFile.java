@@ -1,5 +1,6 @@
 package io.namesrv.server.route.view;
 
+import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigKey;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -92,6 +94,20 @@ public final class AddressViewsFile {
                 .distinct()
                 .map(warning -> describe(file, warning))
                 .toList();
+    }
+
+    /** Describes each rule that applies to no registered broker, with the file and the line, by {@code VIEW/RULE}. */
+    public static Map<String, String> unusedRules(Path file, List<AddressView> views, ClusterInfo clusters) {
+        List<Broker> brokers = Broker.allOf(clusters);
+        Map<String, String> unused = new LinkedHashMap<>();
+        for (AddressView view : views) {
+            view.mapping()
+                    .unusedRules(brokers)
+                    .forEach((rule, line) -> unused.put(
+                            view.name() + "/" + rule,
+                            describe(file, "line " + line + ": the rule matches no registered broker")));
+        }
+        return unused;
     }
 
     /** Returns an error message with the name of the setting, the path of the file, and the problem. */

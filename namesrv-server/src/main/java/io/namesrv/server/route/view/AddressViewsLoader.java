@@ -127,7 +127,10 @@ public final class AddressViewsLoader {
 
     private void logUnusedRules(List<Broker> brokers) {
         int[] lines = views.all().stream()
-                .flatMapToInt(view -> view.mapping().unusedLines(brokers))
+                .flatMapToInt(view -> view.mapping().unusedRules(brokers).values().stream()
+                        .mapToInt(line -> line)
+                        .distinct()
+                        .sorted())
                 .limit(LOGGED_LINES_MAX)
                 .toArray();
         if (lines.length > 0) {

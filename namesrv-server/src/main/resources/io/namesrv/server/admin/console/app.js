@@ -100,9 +100,9 @@ class Page {
   /**
    * Loads and draws data, and again after relevant events and reconnects. If loading fails, the previous data stays,
    * greyed out. A rejected request shows its error and the controls that can correct it. Returns a function that loads
-   * immediately.
+   * immediately. `read` sends the request.
    */
-  watch(path, draw, isRelevant = () => false, controls = () => null) {
+  watch(path, draw, isRelevant = () => false, controls = () => null, read = get) {
     let request = null;
     let timer = 0;
     let loadedAt = 0;
@@ -114,7 +114,7 @@ class Page {
       const own = new AbortController();
       request = own;
       this.#closed.signal.addEventListener('abort', () => own.abort(), {signal: own.signal});
-      const result = await get(path(), own.signal).catch(e => e);
+      const result = await read(path(), own.signal).catch(e => e);
       if (own.signal.aborted) return;
       const failed = result instanceof Error && !(result.status < 500);
       main.classList.toggle('outdated', failed);

@@ -12,6 +12,7 @@ const TITLES = {
   peer_settings_differ: t`Settings that differ between name servers`,
   certificate_expiring: t`Expiring certificates`,
   limit_nearly_reached: t`Nearly reached limits`,
+  view_rule_unused: t`View rules that match no broker`,
 };
 
 const title = name => [TITLES[name], ' ', h.code({class: 'muted'}, name)];
@@ -29,6 +30,8 @@ const finding = ({object, cause, affected, commands}) =>
     affected.length > 0 && hint(t`Affected: ${affected.join(', ')}`),
     commands.length > 0 && h.pre(copyable(commands.join('\n'), t`commands for ${object}`)),
   );
+
+const unusedSilence = entry => hint(t`The entry ${h.code(entry)} of checksSilenced matches no finding.`);
 
 function headline(report) {
   if (report.total) return count(report.total, 'finding');
@@ -52,6 +55,7 @@ export function checks(page) {
         [t`Silenced`, check => check.silenced > 0 && number(check.silenced), 'n'],
       ]),
       hint(t`Checked at ${time(report.at)}. To accept a finding, add it to the setting checksSilenced.`),
+      report.checks.flatMap(check => check.unusedSilences).map(unusedSilence),
       report.checks.filter(check => check.total).map(findingSection),
     );
   const load = page.watch(() => 'checks', draw);

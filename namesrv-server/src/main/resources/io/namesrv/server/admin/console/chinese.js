@@ -263,6 +263,8 @@ export const CHINESE = {
   'Brokers that differ between name servers': '各 NameServer 的 Broker 不一致',
   'Settings that differ between name servers': '各 NameServer 的配置不一致',
   'Expiring certificates': '即将过期的证书',
+  'View rules that match no broker': '未匹配任何 Broker 的视图规则',
+  'The entry {} of checksSilenced matches no finding.': 'checksSilenced 中的条目 {0} 未匹配任何问题。',
   'Nearly reached limits': '接近上限的资源',
   'Skipped': '已跳过',
   'Affected: {}': '影响范围：{0}',

@@ -1,4 +1,4 @@
-import {connection, namesrvAddr} from './api.js';
+import {connection, getAll, namesrvAddr} from './api.js';
 import {
   badge,
   brokerDataHint,
@@ -172,7 +172,8 @@ export function overview(page) {
     setBrokers(brokers);
     draw();
   };
-  page.watch(path, update, event => /^(broker_|perm_|daemon_|snapshot_loaded|topic_)/.test(event.kind));
+  const isRelevant = event => /^(broker_|perm_|daemon_|snapshot_loaded|topic_)/.test(event.kind);
+  page.watch(path, update, isRelevant, () => null, getAll);
   page.on('status', status => {
     const element = document.querySelector('#summary');
     if (!element || updateBars()) draw();

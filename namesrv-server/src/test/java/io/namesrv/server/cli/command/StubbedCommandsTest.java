@@ -14,6 +14,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how commands process responses, including some that a real name server rarely sends. */
 final class StubbedCommandsTest {
@@ -287,6 +290,7 @@ final class StubbedCommandsTest {
         assertThat(end.err()).contains("some events are missing").contains("HTTP status 401");
         assertThat(admin.requests())
                 .containsExactly(
+                        "/api/v1/events?limit=1&sort=-seq",
                         "/api/v1/events?limit=1000",
                         "/api/v1/stream Last-Event-ID=1",
                         "/api/v1/stream Last-Event-ID=2",
@@ -317,6 +321,56 @@ final class StubbedCommandsTest {
         assertThat(run("health", "--json").out()).contains("\"down\"");
         assertThat(run("health", "--ready").exitCode()).isEqualTo(1);
         assertThat(run("health", "--ready", "--json").exitCode()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "401,'',77",
+        "403,'',77",
+        "503,'',69",
+        "404,'',69",
+        "200,<html>,69",
+        "503,'{\"error\":{\"code\":\"busy\"}}',69",
+        "503,[-]scanner,1"
+    })
+    void health_exits_with_1_only_if_a_check_has_failed(int status, String body, int exitCode) {
+        admin.on("/livez", status, body);
+
+        assertThat(run("health").exitCode()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void stream_starts_after_the_newest_event_even_if_no_event_matches() {
+        admin.on("/api/v1/events", 200, page("null", event(7, "kv_changed", "a", "seven")))
+                .on("/api/v1/events", 200, page("null"))
+                .on(
+                        "/api/v1/stream",
+                        200,
+                        message(8, "perm_wiped", "a", "eight") + message(9, "kv_changed", "a", "nine"));
+
+        Result end =
+                run(new CliInvocation(home).maxPauses(0), "events", "-f", "--kind", "broker_evicted\uFF0C Perm_Wiped");
+
+        assertThat(admin.requests()).endsWith("/api/v1/stream Last-Event-ID=7");
+        assertThat(end.out().lines()).singleElement().asString().contains("eight");
+    }
+
+    @Test
+    void argument_with_an_at_sign_is_not_a_file() throws IOException {
+        String name = "@" + Files.writeString(home.resolve("list"), "orders");
+
+        run("route", name);
+
+        assertThat(admin.requests()).containsExactly("/api/v1/topics/" + AdminClient.urlEncode(name));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\u00A0%s\r", "\uFEFF%s"})
+    void pasted_admin_address_is_accepted(String form) {
+        admin.on("/livez", 200, "ok");
+
+        assertThat(new CliInvocation(home).run("health", "--admin", form.formatted(admin.address())))
+                .isEqualTo(new Result(0, "", ""));
     }
 
     @Test

@@ -3,7 +3,9 @@ package io.namesrv.server.daemon.cli;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
@@ -21,10 +23,11 @@ final class AddressViewToolsDaemonTest {
               - {name: far, networks: 192.0.2.0/24, brokers: {b1: "far:1"}, unmapped: omit}
             """;
 
+    private final FakeMonotonicClock clock = new FakeMonotonicClock();
     private final int adminPort = FreePorts.forServer();
 
     @RegisterExtension
-    final TestDaemon daemon = new TestDaemon();
+    final TestDaemon daemon = new TestDaemon().with(clock);
 
     @RegisterExtension
     final TestDaemon peer = new TestDaemon();
@@ -55,8 +58,8 @@ final class AddressViewToolsDaemonTest {
                         .lines())
                 .containsSubsequence(
                         "view ok address view far applies",
-                        "address ok 10.0.0.1:10911 becomes far:1 (line 3)",
-                        "address no 10.0.0.2:10911 has no mapping and is omitted");
+                        "address ok b1: 10.0.0.1:10911 becomes far:1 (line 3)",
+                        "address no b1: 10.0.0.2:10911 has no mapping and is omitted");
         assertThat(run("route", "t1", "--view", "near").err()).contains("view: expected one of none, local, far");
         assertThat(run("route", "t1", "--client", "laptop").err()).contains("client: expected an IP address");
         assertThat(run("route", "t1", "--client", "::1", "--view", "far").err())
@@ -90,5 +93,40 @@ final class AddressViewToolsDaemonTest {
                         "",
                         "127.0.0.1:" + port + " is the same name server as " + main
                                 + ": add the address of another one\n"));
+    }
+
+    @Test
+    void client_outside_of_all_views_is_reported() {
+        assertThat(run("route", "t1", "--client", "[2001:db8::7]").err())
+                .isEqualTo("no address view applies to this client, it gets the registered addresses\n");
+        assertThat(run("route", "t1", "--client", "\u00A0192\u30020.2.7").err()).isEmpty();
+    }
+
+    @Test
+    void rule_with_the_wrong_case_is_named_by_explain_and_after_a_minute_by_doctor() throws Exception {
+        restart(daemon, VIEWS.replace("b1:", "B1:"));
+        assertThat(run("explain", "t1", "--view", "far").out())
+                .contains(
+                        "b1: 10.0.0.1:10911 has no mapping and is omitted; the rule for B1 in line 3 matches no broker of this group, because it differs in case\n");
+        Result early = run("doctor");
+        assertThat(early.exitCode()).isZero();
+        assertThat(early.out()).contains("view_rule_unused       skipped: brokers can still register");
+
+        clock.advance(61_000);
+
+        await().untilAsserted(() -> assertThat(run("doctor").out())
+                .contains(
+                        "  far/B1: addressViewsFile: " + daemon.home().resolve("views.yml")
+                                + ": line 3: the rule matches no registered broker\n",
+                        "view_rule_unused       1 finding\n"));
+    }
+
+    @Test
+    void address_in_place_of_a_name_is_reported_immediately() throws Exception {
+        restart(daemon, VIEWS.replace("b1:", "\"10.0.0.1:10911\":"));
+
+        assertThat(run("explain", "t1", "--view", "far").out())
+                .contains("in line 3 matches no broker, because it belongs under addresses");
+        assertThat(run("doctor").out()).contains("views.yml: line 3: 10.0.0.1:10911 is an address, not a broker name");
     }
 }

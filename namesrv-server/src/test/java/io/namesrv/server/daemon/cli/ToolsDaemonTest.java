@@ -1,5 +1,7 @@
 package io.namesrv.server.daemon.cli;
 
+import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
@@ -14,6 +16,7 @@ import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the commands with a daemon, which they find through its settings. */
 final class ToolsDaemonTest {
@@ -102,7 +106,7 @@ final class ToolsDaemonTest {
                 t2     normal  RW        4     4        1
                 """);
         assertThat(out("topics", "T2").lines()).hasSize(2);
-        assertThat(out("topics", "--kind", "dlq").lines()).hasSize(1);
+        assertThat(run("topics", "--kind", "dlq").out().lines()).hasSize(1);
     }
 
     @Test
@@ -269,8 +273,69 @@ final class ToolsDaemonTest {
     void route_is_explained_step_by_step() throws Exception {
         daemon.register(master());
 
-        assertThat(out("explain", "t1")).contains("id 0 at 10.0.0.1:10911 is ALIVE", "code 0, route with ");
+        assertThat(out("explain", "t1")).contains("b1: id 0 at 10.0.0.1:10911 is ALIVE", "code 0, route with ");
         Result unknown = run("explain", "nobody");
         assertThat(unknown.out()).contains("no broker has registered this topic", "code 17");
+    }
+
+    @Test
+    void filter_that_matches_nothing_is_reported() throws Exception {
+        daemon.register(master());
+
+        assertThat(run("brokers", "b9").err()).isEqualTo("nothing matches q=b9\n");
+        assertThat(run("topics", "t", "--kind", "Retry").err()).isEqualTo("nothing matches q=t kind=Retry\n");
+        assertThat(run("events", "--kind", "perm_wiped"))
+                .isEqualTo(new Result(0, "", "nothing matches kind=perm_wiped\n"));
+        assertThat(new Http(PORT)
+                        .get("/api/v1/topics?broker=b9", "Authorization", "Bearer secret")
+                        .body())
+                .contains("\"note\":\"nothing matches broker=b9\"");
+        assertThat(new Http(PORT)
+                        .get("/api/v1/brokers?cluster=c9", "Authorization", "Bearer secret")
+                        .body())
+                .contains("\"note\":\"unknown parameter cluster is ignored (filters: q)\"");
+    }
+
+    @Test
+    void filter_ignores_invisible_blanks_and_compares_addresses_by_value() throws Exception {
+        daemon.register(master().addr("[2001:db8:0:0:0:0:0:7%eth0]:10911"), slave());
+
+        assertThat(out("brokers", "2001:DB8::7").lines().skip(1))
+                .singleElement()
+                .asString()
+                .contains("master");
+        assertThat(out("brokers", "\u00A010.0.0.2\uFF1A10911").lines().skip(1))
+                .singleElement()
+                .asString()
+                .contains("slave");
+    }
+
+    @Test
+    void limit_counts_only_the_changed_settings() {
+        assertThat(run("config", "--changed", "--limit", "3").out().lines().skip(1))
+                .hasSize(3);
+    }
+
+    @Test
+    void route_shows_an_order_configuration_only_if_clients_get_it() throws Exception {
+        daemon.register(master());
+        daemon.request(Request.of(PUT_KV_CONFIG)
+                .with("namespace", "ORDER_TOPIC_CONFIG")
+                .with("key", "t1")
+                .with("value", "b1:4"));
+        assertThat(out("route", "t1")).doesNotContain("b1:4");
+
+        daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("orderMessageEnable=true"));
+        assertThat(out("route", "t1")).contains("order    b1:4\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"timetabel", "itmetable", "timtable", "Timetablle"})
+    void misspelt_topic_gets_a_suggestion(String name) throws Exception {
+        daemon.register(master().topics(new Topic("timetable"), new Topic("timeline")));
+
+        assertThat(run("route", name).err()).isEqualTo("no route for this topic (similar names: timetable)\n");
+        assertThat(run("explain", name).out())
+                .contains("no broker has registered this topic (similar names: timetable)\n");
     }
 }

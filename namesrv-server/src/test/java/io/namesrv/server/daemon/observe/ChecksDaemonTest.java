@@ -109,6 +109,7 @@ class ChecksDaemonTest {
                 peer_settings_differ   skipped: comparePeers contains no other name server
                 certificate_expiring   ok
                 limit_nearly_reached   ok
+                view_rule_unused       ok
                 """.formatted(daemon.port()), ""));
         assertThat(new Http(port).get("/metrics").body())
                 .contains("rocketmq_namesrv_check_findings{check=\"topic_on_one_broker\"} 1.0");
@@ -308,6 +309,7 @@ class ChecksDaemonTest {
                 "uneven_queues | 150 findings",
                 "topic_on_one_broker:t1 | 149 findings, 1 silenced",
                 "topic_on_one_broker:t2, topic_on_one_broker:t14* | 138 findings, 12 silenced",
+                "topic_on_one_broker:*7, topic_on_one_broker:t*1*1 | 129 findings, 21 silenced",
                 "topic_on_one_broker | ok, 150 silenced"
             })
     void findings_are_silenced_by_check_and_object(String silences, String result) throws Exception {
@@ -318,6 +320,23 @@ class ChecksDaemonTest {
         daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("checksSilenced=" + silences));
 
         assertThat(run("doctor").out()).contains("\ntopic_on_one_broker    " + result + "\n");
+    }
+
+    @Test
+    void entry_that_silences_nothing_is_only_a_note() throws Exception {
+        daemon.register(broker(1, "t1", "pay-test"), broker(2, "t1"));
+        daemon.request(
+                Request.of(UPDATE_NAMESRV_CONFIG)
+                        .body(
+                                "checksSilenced=topic_on_one_broker:*-test,topic_on_one_broker:pay-test,topic_on_one_broker:audti,uneven_queues,peer_brokers_differ"));
+
+        CliInvocation.Result result = run("doctor");
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.out().lines().filter(line -> line.startsWith("note")))
+                .containsExactly(
+                        "note: checksSilenced: topic_on_one_broker:audti matches no finding",
+                        "note: checksSilenced: uneven_queues matches no finding");
     }
 
     @Test

@@ -23,6 +23,9 @@ class RunbooksDaemonTest {
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon().with("adminPort", PORT);
 
+    @RegisterExtension
+    final TestDaemon peer = new TestDaemon();
+
     private static List<String> lines() throws IOException {
         return Files.readAllLines(Path.of(System.getProperty("basedir", "."), "../docs/runbooks.md"));
     }
@@ -38,11 +41,12 @@ class RunbooksDaemonTest {
     @Test
     void runbook_commands_succeed_with_a_healthy_daemon() throws Exception {
         daemon.register(master());
+        peer.register(master());
         List<String> commands = lines().stream()
                 .filter(line -> line.startsWith(COMMAND))
                 .map(line -> line.substring(COMMAND.length()))
                 .map(line -> line.replace("ns1:9876", "127.0.0.1:" + daemon.port()))
-                .map(line -> line.replace("ns2:9876", "localhost:" + daemon.port()))
+                .map(line -> line.replace("ns2:9876", "localhost:" + peer.port()))
                 .distinct()
                 .toList();
         assertThat(commands).hasSizeGreaterThan(10);
@@ -51,7 +55,7 @@ class RunbooksDaemonTest {
             Result result =
                     new CliInvocation(daemon.home()).with("adminPort", PORT).run(command.split(" +", -1));
 
-            assertThat(result.err()).as(command).isEmpty();
+            assertThat(result.err()).as(command).matches("(nothing matches .*\n)?");
             assertThat(result.exitCode()).as(command + "\n" + result.out()).isZero();
         }
     }

@@ -187,7 +187,7 @@ final class AddressViewsFileTest {
     void rules_without_a_registered_broker_are_found() throws IOException {
         AddressMapping mapping = mapping("brokers:\n  b1: mq:1\n  bl: mq:2\naddresses:\n  old:1: mq:3");
 
-        assertThat(mapping.unusedLines(List.of(MASTER, SLAVE))).containsExactly(6, 8);
+        assertThat(mapping.unusedRules(List.of(MASTER, SLAVE)).values()).containsExactlyInAnyOrder(6, 8);
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.namesrv.server.support.TestDaemon;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -80,5 +81,15 @@ class HostileNamesBrowserTest {
 
     private void assertNoOverflow() {
         assertThat(browser.horizontalOverflow()).isZero();
+    }
+
+    @Test
+    void event_with_a_line_separator_in_a_name_is_not_dropped() throws Exception {
+        browser.open("");
+        browser.awaitHeading("No brokers registered");
+
+        daemon.register(master().name("line\u2028separator"));
+
+        browser.awaitText("broker registered");
     }
 }

@@ -73,4 +73,16 @@ class LargeClusterBrowserTest {
         browser.awaitText(DRAINED);
         assertThat(browser.text(".steps li:first-child .badge")).isEqualTo("Failed");
     }
+
+    @Test
+    void overview_has_the_brokers_of_all_pages() throws Exception {
+        daemon.with("brokersMax", 2000).with("brokersPerChannelMax", 2000).restart();
+        for (int i = 0; i < 1001; i++) {
+            daemon.register(master().name("b" + i).addr("b" + i + ".example.test:10911"));
+        }
+
+        browser.open("");
+
+        browser.awaitHeading("All 1,001 brokers are alive");
+    }
 }

@@ -1,0 +1,57 @@
+package io.namesrv.server.observe.doctor;
+
+import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.config.CheckName;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.route.view.AddressView;
+import io.namesrv.server.route.view.AddressViews;
+import io.namesrv.server.route.view.AddressViewsFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds rules of address views that apply to no registered broker. */
+public final class ViewRuleCheck extends StandingCheck {
+    /** Brokers register at least once a minute. */
+    private static final long REGISTRATION_MILLIS = 60_000;
+
+    private final AddressViews views;
+    private final RouteInfoManager routes;
+    private final MonotonicClock clock;
+    private final long startMillis;
+
+    public ViewRuleCheck(AddressViews views, RouteInfoManager routes, MonotonicClock clock) {
+        super(
+                CheckName.VIEW_RULE_UNUSED,
+                "If a rule is misspelt, the clients of the view get another address of the broker, or none. Correct"
+                        + " the rule. Remove or silence the rule of a broker that is stopped on purpose.");
+        this.views = views;
+        this.routes = routes;
+        this.clock = clock;
+        this.startMillis = clock.millis();
+    }
+
+    @Override
+    void inspect(Inspection inspection, Findings findings) {
+        Optional<Path> file = inspection.config().get(ConfigKeys.ADDRESS_VIEWS_FILE);
+        if (file.isEmpty() || views.all().isEmpty()) {
+            return;
+        }
+        for (AddressView view : views.all()) {
+            List<String> warnings = AddressViewsFile.warnings(file.get(), List.of(view));
+            if (!warnings.isEmpty()) {
+                String more = warnings.size() == 1 ? "" : "; check-config shows " + (warnings.size() - 1) + " more";
+                findings.add(new Finding(view.name(), warnings.get(0) + more, List.of(), List.of()));
+            }
+        }
+        if (inspection.layout().groups().isEmpty()) {
+            inspection.skipWithoutBrokers(findings);
+        } else if (clock.millis() - startMillis < REGISTRATION_MILLIS) {
+            findings.skip("brokers can still register in the first minute after the start");
+        } else {
+            AddressViewsFile.unusedRules(file.get(), views.all(), routes.clusterInfo())
+                    .forEach((rule, cause) -> findings.add(new Finding(rule, cause, List.of(), List.of())));
+        }
+    }
+}

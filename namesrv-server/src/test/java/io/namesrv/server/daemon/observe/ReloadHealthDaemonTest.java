@@ -1,0 +1,90 @@
+package io.namesrv.server.daemon.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.remoting.tls.TlsMode;
+import io.namesrv.remoting.tls.TlsOptions;
+import io.namesrv.remoting.tls.TlsOptions.Identity;
+import io.namesrv.server.cli.CliInvocation;
+import io.namesrv.server.support.Http;
+import io.namesrv.server.support.TestAuthority;
+import io.namesrv.server.support.TestDaemon;
+import io.netty.pkitesting.CertificateBuilder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests that a changed file that is not in effect is visible until it is valid again. */
+class ReloadHealthDaemonTest {
+    private final int port = FreePorts.forServer();
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with("adminPort", port);
+
+    @Test
+    void invalid_list_of_name_servers_is_reported() throws Exception {
+        Path file = Files.writeString(daemon.home().resolve("nsaddr"), "10.0.0.1:9876\n");
+        daemon.with("nsaddrFile", file).restart();
+
+        assertReported(
+                "nsaddr",
+                file,
+                "10.0.0.1:9876\n10.0.0.2\n",
+                "nsaddrFile: " + file + ":2: address without a port: 10.0.0.2");
+    }
+
+    @Test
+    void invalid_accounts_are_reported_without_their_secrets() throws Exception {
+        String accounts = "accounts:\n  - accessKey: operators\n    secretKey: hunter2hunter2\n    admin: true\n";
+        Path file = Files.writeString(daemon.home().resolve("acl.yml"), accounts);
+        daemon.with("aclEnable", true).with("aclFile", file).restart();
+
+        assertReported(
+                "accounts",
+                file,
+                "accounts:\n  - {accessKey: operators, secretKey:hunter2hunter2}\n",
+                "aclFile: " + file + ": line 2 is invalid");
+    }
+
+    @Test
+    void invalid_certificate_is_reported() throws Exception {
+        Path home = daemon.home();
+        TestAuthority.write(
+                new CertificateBuilder()
+                        .subject("CN=ns")
+                        .setIsCertificateAuthority(true)
+                        .buildSelfSigned(),
+                home,
+                "ns");
+        Identity identity = new Identity(
+                Optional.of(home.resolve("ns.key")), "", Optional.of(home.resolve("ns.pem")), false, Optional.empty());
+        daemon.with(new TlsOptions(
+                        TlsMode.PERMISSIVE, false, TlsOptions.ClientAuth.NONE, identity, false, Identity.NONE))
+                .restart();
+
+        assertReported("tls", home.resolve("ns.pem"), "no certificate\n", "tls.server.certPath");
+    }
+
+    private void assertReported(String source, Path file, String invalid, String cause) throws Exception {
+        Http http = new Http(port);
+        CliInvocation cli = new CliInvocation(daemon.home());
+        String valid = Files.readString(file);
+        String metric = "rocketmq_namesrv_reload_ok{source=\"" + source + "\"} ";
+
+        Files.writeString(file, invalid);
+        await().untilAsserted(() -> assertThat(cli.run("status").out()).contains("failed " + source + ": " + cause));
+        assertThat(http.get("/healthz").body())
+                .contains("\"status\":\"degraded\"")
+                .doesNotContain("hunter2");
+        assertThat(http.get("/metrics").body()).contains(metric + "0.0");
+        assertThat(cli.run("health", "--ready").exitCode()).isZero();
+
+        Files.writeString(file, valid);
+        await().until(() -> cli.run("status").exitCode() == 0);
+        assertThat(http.get("/metrics").body()).contains(metric + "1.0");
+    }
+}
