@@ -1,4 +1,4 @@
-# A value that is null or "" has its default. A list or map that is null is empty.
+# A section or single value that is null has its default, and so has an empty text. A list or map that is null is empty.
 
 # Number of name servers. Every broker must list all of them in namesrvAddr.
 replicas: 3

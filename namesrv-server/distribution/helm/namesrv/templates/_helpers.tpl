@@ -42,10 +42,15 @@ acl.secretName is set without peers.secretName
 {{- end }}
 {{- end }}
 
-{{/* The ports of the address views, as a YAML list. */}}
+{{/* The ports of the address views, as a YAML list. No pod would start with a port that is used twice. */}}
 {{- define "namesrv.viewPorts" -}}
+{{- $used := list "9876" "9557" (ternary .Values.settings.adminPort 19876 (hasKey .Values.settings "adminPort") | toString) }}
 {{- range .Values.addressViews.views }}
 {{- with .port }}
+{{- if has (toString .) $used }}
+{{- fail (printf "addressViews.views: port %v is already in use" .) }}
+{{- end }}
+{{- $used = append $used (toString .) }}
 - {{ . }}
 {{- end }}
 {{- end }}

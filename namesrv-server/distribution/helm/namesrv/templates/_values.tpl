@@ -64,6 +64,12 @@ grafanaDashboard: {}
 {{/* The resources. Kubernetes rejects a request above its limit, so a default request is lowered to the limit. */}}
 {{- define "namesrv.resources" -}}
 {{- $resources := deepCopy .Values.resources }}
+{{- range $kind := list "requests" "limits" }}
+{{- $memory := get (get $resources $kind | default dict) "memory" }}
+{{- if and $memory (lt (include "namesrv.quantity" $memory | float64) 1e6) }}
+{{- fail (printf "resources.%s.memory: %v is less than a megabyte (expected: a size such as 768Mi)" $kind $memory) }}
+{{- end }}
+{{- end }}
 {{- range $name, $request := $resources.requests }}
 {{- $limit := get (default dict $resources.limits) $name }}
 {{- if and $request $limit (gt (include "namesrv.quantity" $request | float64) (include "namesrv.quantity" $limit | float64)) }}
@@ -114,23 +120,33 @@ grafanaDashboard: {}
 {{- end }}
 {{- end }}
 
-{{/* Fails before an upgrade changes anything if Kubernetes would reject the StatefulSet, whose volumes are immutable. */}}
-{{- define "namesrv.checkVolumes" -}}
+{{/*
+Fails before an upgrade changes anything if the StatefulSet cannot be patched: its volumes are immutable, and a patch that
+removes one of two variables with the same name removes both.
+*/}}
+{{- define "namesrv.checkUpgrade" -}}
 {{- $name := include "namesrv.name" . }}
 {{- with and .Release.IsUpgrade (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) }}
 {{- $claim := (first (default list .spec.volumeClaimTemplates)).spec }}
 {{- $wanted := $.Values.persistence }}
 {{- $change := "" }}
 {{- if ne (not $claim) (not $wanted.enabled) }}
-{{- $change = printf "enabled from %v" (not $wanted.enabled) }}
+{{- $change = printf "change persistence.enabled from %v" (not $wanted.enabled) }}
 {{- else if not $claim }}
 {{- else if ne (include "namesrv.quantity" $claim.resources.requests.storage) (include "namesrv.quantity" $wanted.size) }}
-{{- $change = printf "size from %v" $claim.resources.requests.storage }}
+{{- $change = printf "change persistence.size from %v" $claim.resources.requests.storage }}
 {{- else if ne (default "" $claim.storageClassName) (default "" $wanted.storageClass) }}
-{{- $change = printf "storageClass from %q" (default "" $claim.storageClassName) }}
+{{- $change = printf "change persistence.storageClass from %q" (default "" $claim.storageClassName) }}
+{{- end }}
+{{- $seen := dict }}
+{{- range (first .spec.template.spec.containers).env }}
+{{- if hasKey $seen .name }}
+{{- $change = printf "merge the two variables %s" .name }}
+{{- end }}
+{{- $_ := set $seen .name true }}
 {{- end }}
 {{- with $change }}
-{{- fail (printf "cannot change persistence.%s while the StatefulSet exists; run \"kubectl delete statefulset %s -n %s --cascade=orphan\", which keeps the pods and volumes, and repeat the upgrade (see docs/install.md)" . $name $.Release.Namespace) }}
+{{- fail (printf "cannot %s while the StatefulSet exists; run \"kubectl delete statefulset %s -n %s --cascade=orphan\", which keeps the pods and volumes, and repeat the upgrade (see docs/install.md)" . $name $.Release.Namespace) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -1,5 +1,5 @@
 {{- include "namesrv.completeValues" . -}}
-{{- include "namesrv.checkVolumes" . -}}
+{{- include "namesrv.checkUpgrade" . -}}
 {{- $secrets := dict "acl" .Values.acl.secretName "peers" .Values.peers.secretName "tls" .Values.tls.secretName -}}
 apiVersion: apps/v1
 kind: StatefulSet
