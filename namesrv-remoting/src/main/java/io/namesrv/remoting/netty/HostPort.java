@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public final class HostPort {
     private static final Pattern HOST_NAME = Pattern.compile("(?=.{1,254}$)(?:\\w[\\w-]*+\\.?)++");
-    private static final Pattern NUMERIC_HOST = Pattern.compile("[0-9.]+");
+    private static final Pattern MISTYPED_IPV4 = Pattern.compile("[0-9.]+|(?:[0-9]+\\.){3}[0-9][^.]*");
 
     private HostPort() {}
 
@@ -31,7 +31,8 @@ public final class HostPort {
     public static String read(String text) {
         String address = UserText.ascii(text);
         Optional<String> host = parse(address).map(InetSocketAddress::getHostString);
-        if (host.filter(HostPort::isHost).isPresent()) {
+        if (host.filter(address.startsWith("[") ? NetUtil::isValidIpV6Address : HostPort::isHost)
+                .isPresent()) {
             return address;
         }
         String cause;
@@ -66,7 +67,7 @@ public final class HostPort {
         return NetUtil.isValidIpV4Address(host)
                 || NetUtil.isValidIpV6Address(host)
                 || (HOST_NAME.matcher(host).matches()
-                        && !NUMERIC_HOST.matcher(host).matches());
+                        && !MISTYPED_IPV4.matcher(host).matches());
     }
 
     /**

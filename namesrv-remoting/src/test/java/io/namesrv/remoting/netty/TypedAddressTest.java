@@ -34,6 +34,9 @@ final class TypedAddressTest {
             namesrvAddr=10.0.0.1:9876 | invalid host in
             ${NS1}:9876               | invalid host in
             10.0.0.256:9876           | invalid host in
+            10.0.0.1O:9876            | invalid host in
+            10.0.0.1-3:9876           | invalid host in
+            [ns1]:9876                | invalid host in
             10.0.1:9876               | invalid host in
             a..b:9876                 | invalid host in
             -a:9876                   | invalid host in

@@ -43,6 +43,12 @@ final class ConfigChecks {
                                 + UntrustedText.sanitizeForLog(name) + " (did you mean " + known + "?)"));
             }
         }
+        for (String host : config.get(ConfigKeys.ADMIN_HOSTS)) {
+            if (host.contains("/")) {
+                problems.warning("adminHosts: " + UntrustedText.sanitizeForLog(host)
+                        + " never matches (expected: a host name, not a URL)");
+            }
+        }
         for (ConfigKey<?> limit : LimitKeys.ALL) {
             if (config.text(limit).equals("0")) {
                 problems.warning(limit.name() + ": 0 disables this limit");

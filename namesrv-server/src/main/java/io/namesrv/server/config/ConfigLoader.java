@@ -5,6 +5,7 @@ import io.namesrv.server.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +168,7 @@ public final class ConfigLoader {
 
     /**
      * Returns whether the file of {@code -c} names another file for the run-time changes. Apache's NameServer and
-     * {@code mqnamesrv -p} write {@code configStorePath} into every file. Their value is the default, or the original of
+     * {@code mqnamesrv -p} write {@code configStorePath} into every file. Their value is the default of some user, or the original of
      * a copied file. Such a value is ignored with a warning, because the other file would override this one.
      */
     private boolean namesStore(Path file) throws ConfigException {
@@ -180,8 +181,10 @@ public final class ConfigLoader {
             return false;
         }
         String reason;
-        if (store.equals(Path.of(pathVariables.resolve(key.defaultText()))) && Files.isWritable(file)) {
+        if (store.toString().replace('\\', '/').endsWith("/namesrv/namesrv.properties") && isWritable(file)) {
             reason = "it is the default";
+        } else if (Files.isDirectory(store)) {
+            reason = "it is a directory";
         } else if (PropertiesFile.readSaved(store, false, new ConfigProblems())
                 .values()
                 .containsKey(key.name())) {
@@ -194,6 +197,16 @@ public final class ConfigLoader {
                         + " (remove the line, or set " + key.environmentName() + ")",
                 files.raw(key).source());
         return false;
+    }
+
+    /** Root can write to any file, but its owner does not want a change of a file without write permissions. */
+    private static boolean isWritable(Path file) {
+        try {
+            return Files.isWritable(file)
+                    && Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_WRITE);
+        } catch (IOException | UnsupportedOperationException ignored) {
+            return Files.isWritable(file);
+        }
     }
 
     /** Disables the admin server if another setting uses its default port. Any other port could belong to a neighbour. */

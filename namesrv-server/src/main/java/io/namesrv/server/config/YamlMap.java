@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -59,14 +60,16 @@ public final class YamlMap {
         String asBlanks = visible.replace("\u3000", "  ").replaceAll("\\p{Zs}", " ");
         String withoutExtraBlanks =
                 visible.replaceAll("(?<= )[\\p{Zs}&&[^ ]]++", "").replaceAll("\\p{Zs}", " ");
+        Map<String, BadYamlException> errors = new HashMap<>();
         for (String variant : new LinkedHashSet<>(List.of(text, asBlanks, withoutExtraBlanks))) {
             try {
                 return reader.read(parse(variant));
-            } catch (BadYamlException ignored) {
-                // The error of the text with ordinary blanks is the one that its author can see.
+            } catch (BadYamlException e) {
+                errors.put(variant, e);
             }
         }
-        return reader.read(parse(asBlanks));
+        // The author sees the text with ordinary blanks.
+        throw Objects.requireNonNull(errors.get(asBlanks));
     }
 
     private static YamlMap parse(String text) throws BadYamlException {
@@ -180,7 +183,11 @@ public final class YamlMap {
     public String required(String key) throws BadYamlException {
         String text = text(key);
         if (UserText.strip(text).isEmpty()) {
-            throw invalidValue(key, "missing");
+            Node value = values.get(key);
+            boolean isMarker = value != null
+                    && (value.getAnchor().isPresent()
+                            || value.getTag().getValue().startsWith("!"));
+            throw invalidValue(key, isMarker ? "a text that starts with ! or & needs quotes" : "missing");
         }
         return text;
     }

@@ -12,7 +12,6 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlVersionException;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
@@ -47,6 +46,14 @@ final class YamlSyntax {
     private static final List<Mistake> IN_LINE = List.of(
             new Mistake("^ *+\t", "invalid YAML (tabs are not allowed at the start of a line: replace them by blanks)"),
             new Mistake("^ *+```", "invalid YAML (remove the Markdown fence ``` around the text)"),
+            new Mistake("^ *+(?://|;|＃)", "invalid YAML (a comment starts with #)"),
+            new Mistake("^ *+[\\p{Pd}\\u2212•&&[^-]]", "invalid YAML (typographic dash or bullet: replace it by -)"),
+            new Mistake("^ *+\\[[\\p{XDigit}:.]++]:\\d", "invalid YAML (an IPv6 address needs quotes)"),
+            new Mistake("^ *+[\\w-]++ *+$", "invalid YAML (the key needs a colon after it)"),
+            new Mistake(": ++[\\w.-]++: ++\\d++ *+$", "invalid YAML (remove the blank between host and port)"),
+            new Mistake(
+                    ": ++\\*\\w[\\w-]*+ *+$",
+                    "invalid YAML (unknown alias: define it with & first, or put the text in quotes)"),
             new Mistake("^ *+-[^\\s-]", "invalid YAML (the dash needs a blank after it)"),
             new Mistake(
                     "^(?!.*:(?:\\s|:|$))(?: *+[\\w.-]++| *+- ++[a-zA-Z]++):",
@@ -59,6 +66,7 @@ final class YamlSyntax {
                     "invalid YAML (a text with special characters needs quotes)"));
 
     private static final Pattern SPECIAL_START = Pattern.compile("(?:^[ -]*+|: ++)[\\[{*&!|>%@`\"']");
+    private static final Pattern ALIAS = Pattern.compile("\\*\\w");
     private static final Pattern BEFORE_KEY = Pattern.compile(" *+(?:- ++)?");
     private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)#.*", Pattern.DOTALL);
 
@@ -98,10 +106,16 @@ final class YamlSyntax {
                     .count();
             throw new BadYamlException(
                     "line %d: invalid YAML (control character U+%04X)".formatted(line, e.getCodePoint()));
-        } catch (YamlVersionException ignored) {
-            throw new BadYamlException("invalid YAML (unknown version after %YAML)");
+
         } catch (YamlEngineException ignored) {
-            throw new BadYamlException("more than " + ALIASES_MAX + " aliases of lists and maps");
+            if (ALIAS.matcher(text).results().count() > ALIASES_MAX) {
+                throw new BadYamlException("more than " + ALIASES_MAX + " aliases of lists and maps");
+            }
+            // The parser names no line, for example for a list in the place of a key.
+            for (int line = 1; line <= lines.size(); line++) {
+                reject(line, IN_LINE);
+            }
+            throw new BadYamlException("invalid YAML");
         } catch (StackOverflowError ignored) {
             // The parser is recursive and has no limit for the depth.
             throw new BadYamlException("invalid YAML (nested too deeply)");

@@ -117,8 +117,9 @@ public final class ReloadingFile<T> {
             if (!Arrays.equals(content, lastContent)) {
                 lastContent = content;
                 lastContentSince = clock.millis();
-            } else if (!Arrays.equals(content, parsedContent)
-                    && (clock.millis() - lastContentSince >= TRUNCATED_WAIT_MILLIS || !looksTruncated(content))) {
+            } else if (Arrays.equals(content, parsedContent)) {
+                currentIdentity = source.identity(); // an editor can save the same content as a new file
+            } else if (clock.millis() - lastContentSince >= TRUNCATED_WAIT_MILLIS || !looksTruncated(content)) {
                 parsedContent = content;
                 changed = true;
                 current = parser.parse(content);

@@ -237,7 +237,7 @@ final class ConfigDocs {
             names another file than the properties file (source 4 above), the server reads from this other file only the
             settings that can change at run time. `mqnamesrv -p` and Apache's NameServer write `configStorePath` into
             every file. The server therefore ignores the key in a `-c` file, with a warning, if it names the settings file of
-            another server, or if it names the default and the `-c` file is writable.
+            another server, or if it ends like the default and the `-c` file is writable.
 
             ## Files
 

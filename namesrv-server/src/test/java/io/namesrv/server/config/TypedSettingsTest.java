@@ -125,9 +125,15 @@ final class TypedSettingsTest {
 
     @Test
     void printed_default_store_is_ignored_with_a_warning() throws Exception {
-        LoadedConfig printed = loaded(home, "configStorePath=" + home.resolve("namesrv/namesrv.properties"));
+        LoadedConfig printed = loaded(home, "configStorePath=" + home.resolve("other-user/namesrv/namesrv.properties"));
 
         assertThat(printed.config().get(ConfigKeys.CONFIG_STORE_PATH)).isEqualTo(home.resolve("given.properties"));
         assertThat(printed.warnings()).singleElement().asString().contains("is ignored, because it is the default");
+    }
+
+    @Test
+    void url_as_an_admin_host_is_reported() throws Exception {
+        assertThat(loaded(home, "adminHosts=http://ns1:19876/").warnings())
+                .containsExactly("adminHosts: http://ns1:19876/ never matches (expected: a host name, not a URL)");
     }
 }

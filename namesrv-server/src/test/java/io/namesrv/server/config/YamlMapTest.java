@@ -58,6 +58,12 @@ class YamlMapTest {
                 arguments("m:\n  b: *.example.com\n", 2, quotes),
                 arguments("m:\n  b: @x\n", 2, quotes),
                 arguments("```yaml\na: 1\n```\n", 1, "remove the Markdown fence ``` around the text"),
+                arguments("m:\n  [2001:db8::7]:10911: a:1\n", 2, "an IPv6 address needs quotes"),
+                arguments("l:\n  - a: 1\n    brokers\n      b: 2\n", 3, "the key needs a colon after it"),
+                arguments("l:\n  – a: 1\n    b: 2\n", 2, "typographic dash or bullet: replace it by -"),
+                arguments("m:\n  a: 1\n  // note\n  b: 2\n", 3, "a comment starts with #"),
+                arguments("a: 1\nb: *common\n", 2, "unknown alias: define it with & first, or put the text in quotes"),
+                arguments("a: 1\nb: a.example.com: 30911\n", 2, "remove the blank between host and port"),
                 arguments("a: 1\nb: x: y\n", 2, quotes),
                 arguments("a: 1\nb: x\0\n", 2, "control character U+0000"));
     }
@@ -111,5 +117,12 @@ class YamlMapTest {
         assertThat(parse(anchor + "- *m\n".repeat(256)).mapList("l")).hasSize(256);
         assertThatThrownBy(() -> parse(anchor + "- *m\n".repeat(257)))
                 .hasMessage("more than 256 aliases of lists and maps");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"!Secret4711", "&Secret4711"})
+    void value_that_yaml_reads_as_a_marker_needs_quotes(String value) {
+        assertThatThrownBy(() -> parse("key: " + value).required("key"))
+                .hasMessage("line 1: key: a text that starts with ! or & needs quotes");
     }
 }

@@ -40,7 +40,7 @@ public enum AccessPermission {
      */
     static Set<AccessPermission> parse(String text) {
         Set<AccessPermission> permissions = EnumSet.noneOf(AccessPermission.class);
-        for (String word : UserText.ascii(text).split("\\|", -1)) {
+        for (String word : UserText.ascii(text).split("[|,;]", -1)) {
             String name = word.strip().toUpperCase(Locale.ROOT);
             if (name.equals(ANY)) {
                 permissions.addAll(EnumSet.allOf(AccessPermission.class));

@@ -159,14 +159,14 @@ public final class AccountsFile {
 
     private static Trusted trusted(YamlMap entry) throws BadYamlException {
         entry.rejectUnknownKeys(TRUSTED_FIELDS);
-        String address = entry.text("address");
-        String certificate = entry.text("certificate");
+        String address = UserText.strip(entry.text("address"));
+        String certificate = UserText.strip(entry.text("certificate"));
         if (address.isBlank() && certificate.isBlank()) {
             throw entry.invalidValue("address", "missing (expected: address, certificate or both)");
         }
         return new Trusted(
                 entry.parsed("address", address.isBlank() ? "*" : address, AddressPattern::parse),
-                UserText.strip(certificate),
+                certificate,
                 permissions(entry));
     }
 
@@ -177,9 +177,11 @@ public final class AccountsFile {
         if (secretKey.length() < SECRET_MIN) {
             throw account.invalidValue("secretKey", "shorter than " + SECRET_MIN + " characters");
         }
+        String number = account.normalizedText("secretKey");
         return new Account(
                 accessKey,
                 variants(account, "secretKey").stream()
+                        .filter(variant -> variant.length() >= SECRET_MIN || variant.equals(number))
                         .map(RequestSignature::key)
                         .toList(),
                 account.parsed("whiteRemoteAddress", account.text("whiteRemoteAddress"), AddressPattern::parse),

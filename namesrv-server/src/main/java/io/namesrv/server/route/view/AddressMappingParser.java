@@ -6,6 +6,7 @@ import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.config.YamlMap;
 import io.namesrv.server.config.YamlMap.BadYamlException;
 import io.namesrv.server.route.view.AddressMapping.Target;
+import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +38,7 @@ final class AddressMappingParser {
     private static List<String> warnings(YamlMap view) throws BadYamlException {
         List<String> warnings = new ArrayList<>();
         for (String key : List.of("addresses", "brokers")) {
-            if (view.keys().contains(key) && !view.isMap(key)) {
+            if (view.keys().contains(key) && view.map(key).keys().isEmpty()) {
                 warnings.add("line " + view.line(key) + ": " + key + ": has no rules");
             }
         }
@@ -46,7 +47,7 @@ final class AddressMappingParser {
         }
         YamlMap brokers = view.map("brokers");
         for (String name : brokers.keys()) {
-            if (BrokerAddresses.isValid(name)) {
+            if (BrokerAddresses.isValid(name) || NetUtil.isValidIpV4Address(name)) {
                 warnings.add("line " + brokers.line(name) + ": " + name
                         + " is an address, not a broker name (move the rule to addresses)");
             }

@@ -241,4 +241,13 @@ class AccountsFileTest {
                     .containsKey("ops");
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"certificate: \u00A0", "certificate: \u200B", "address: \u00A0"})
+    void invisible_condition_trusts_nobody(String condition) {
+        byte[] content = ("trusted:\n  - " + condition + "\n    namesrvPerm: ANY\n").getBytes(StandardCharsets.UTF_8);
+
+        assertThatThrownBy(() -> AccountsFile.parse(Path.of("acl.yml"), content))
+                .hasMessageEndingWith("address: missing (expected: address, certificate or both)");
+    }
 }
