@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -119,14 +120,11 @@ public final class InspectionEndpoints {
         if (selected.isEmpty()) {
             throw AdminException.badRequest("broker or zone is required");
         }
-        Set<String> members = selected.stream()
-                .map(broker -> broker.brokerName() + "/" + broker.brokerId())
-                .collect(Collectors.toSet());
+        BiPredicate<String, Long> stops = matcher(selected.stream());
+        BiPredicate<String, Long> unconfirmed = matcher(brokers.stream().filter(BrokerLiveInfo::isProvisional));
         return inspector.withLayout(layout -> {
-            ImpactAnalysis analysis = new ImpactAnalysis(
-                    layout,
-                    (group, id) -> members.contains(group + "/" + id),
-                    config.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
+            ImpactAnalysis analysis =
+                    new ImpactAnalysis(layout, stops, unconfirmed, config.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
             return AdminResponse.json(new ImpactReport(analysis.run(limit), noticeTimes(selected, brokers.size())));
         });
     }
@@ -200,5 +198,11 @@ public final class InspectionEndpoints {
             delay += PauseAwareClock.GRACE_MILLIS;
         }
         return new NoticeTimes(CLIENT_REFRESH_MILLIS, timeout + delay + CLIENT_REFRESH_MILLIS);
+    }
+
+    private static BiPredicate<String, Long> matcher(Stream<BrokerLiveInfo> brokers) {
+        Set<String> members = brokers.map(broker -> broker.brokerName() + "/" + broker.brokerId())
+                .collect(Collectors.toSet());
+        return (group, id) -> members.contains(group + "/" + id);
     }
 }

@@ -121,12 +121,14 @@ public final class CompareCommand implements Callable<Integer> {
         }
         List<String> addresses = new ArrayList<>(servers);
         addresses.addAll(others);
-        if (RemotingClientOptions.parseAddresses(addresses).size() == 1) {
+        if (UserText.splitWords(String.join(",", addresses)).size() == 1) {
             addresses.add(0, localAddress());
             if (RemotingClientOptions.parseAddresses(addresses).size() == 1) {
                 throw new CliException(
                         addresses.get(0) + " is the name server on this machine: add the address of another one");
             }
+        } else if (RemotingClientOptions.parseAddresses(addresses).size() == 1) {
+            throw new CliException("all addresses are the same name server: add the address of another one");
         }
         return new ServerComparator(
                 RemotingClientOptions.parseAddresses(addresses),

@@ -1,6 +1,7 @@
 package io.namesrv.server.cli.command;
 
 import io.namesrv.core.Plurals;
+import io.namesrv.remoting.UserText;
 import io.namesrv.server.cli.output.DrainResultPrinter;
 import io.namesrv.server.cli.output.ImpactPrinter;
 import io.namesrv.server.cli.output.Terminal;
@@ -65,6 +66,7 @@ public final class DrainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CliException, InterruptedException {
+        broker = UserText.strip(broker);
         Terminal terminal = cliContext.terminal();
         try (BrokerDrain drain = new BrokerDrain(
                 RemotingClientOptions.parseAddresses(servers),

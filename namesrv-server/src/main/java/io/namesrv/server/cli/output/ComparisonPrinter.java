@@ -42,6 +42,9 @@ public final class ComparisonPrinter {
 
     private static StyledText verdict(ComparisonResult comparison) {
         int differences = comparison.differences().size();
+        if (comparison.equal() && comparison.isInconclusive()) {
+            return new StyledText("no difference found", AnsiStyle.WARNING);
+        }
         return comparison.equal()
                 ? new StyledText("equal", AnsiStyle.GOOD)
                 : new StyledText(Plurals.count(differences, "difference"), AnsiStyle.BAD);

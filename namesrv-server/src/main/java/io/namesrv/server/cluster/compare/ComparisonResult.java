@@ -99,6 +99,12 @@ public record ComparisonResult(
         return notes.stream().anyMatch(note -> note.kind().isUnknown());
     }
 
+    /** Returns whether something that affects clients could not be compared, although servers usually provide it. */
+    public boolean isInconclusive() {
+        return notes.stream()
+                .anyMatch(note -> note.kind().isUnknown() && note.kind() != DifferenceKind.NAMESPACES_UNKNOWN);
+    }
+
     /** Returns whether at least one server responded, even if only with an error. */
     public boolean reached() {
         return servers.stream().anyMatch(ServerSummary::reached);

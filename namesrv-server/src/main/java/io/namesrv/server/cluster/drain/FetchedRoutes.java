@@ -39,6 +39,7 @@ final class FetchedRoutes {
     synchronized Impact impact(String group, ClusterInfo clusters, Map<String, String> orderConfs) {
         // The permissions in routes already include the changes of operators.
         ClusterLayout layout = new ClusterLayout(clusters.brokerAddrTable(), topics, Set.of(), orderConfs, Set.of());
-        return new ImpactAnalysis(layout, (name, id) -> name.equals(group), orderConfsApply).run(Impact.DEFAULT_LIMIT);
+        return new ImpactAnalysis(layout, (name, id) -> name.equals(group), (name, id) -> false, orderConfsApply)
+                .run(Impact.DEFAULT_LIMIT);
     }
 }

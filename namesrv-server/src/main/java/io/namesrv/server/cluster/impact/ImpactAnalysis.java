@@ -35,7 +35,8 @@ public final class ImpactAnalysis {
         }
     }
 
-    private record Group(Members before, Members after, boolean drained) {}
+    /** @param affected whether a member of the group stops */
+    private record Group(Members before, Members after, boolean drained, boolean affected) {}
 
     private record Losses(
             List<Placement> unwritable,
@@ -43,7 +44,7 @@ public final class ImpactAnalysis {
             List<Placement> reduced,
             List<Placement> slaveOnly) {}
 
-    private static final Group REMOVED = new Group(Members.NONE, Members.NONE, false);
+    private static final Group REMOVED = new Group(Members.NONE, Members.NONE, false, false);
 
     private final ClusterLayout layout;
     private final boolean orderConfsApply;
@@ -56,24 +57,31 @@ public final class ImpactAnalysis {
      * Prepares an analysis.
      *
      * @param stops selects the brokers that stop, by group name and broker ID
+     * @param unconfirmed selects the brokers that may already be down, and so do not count as a replacement
      * @param orderConfsApply whether routes contain order configurations ({@code orderMessageEnable})
      */
-    public ImpactAnalysis(ClusterLayout layout, BiPredicate<String, Long> stops, boolean orderConfsApply) {
+    public ImpactAnalysis(
+            ClusterLayout layout,
+            BiPredicate<String, Long> stops,
+            BiPredicate<String, Long> unconfirmed,
+            boolean orderConfsApply) {
         this.layout = layout;
         this.orderConfsApply = orderConfsApply;
         layout.groups().forEach((name, group) -> {
             Set<Long> remaining = new HashSet<>();
+            boolean affected = false;
             for (long id : group.brokerAddrs().keySet()) {
                 if (stops.test(name, id)) {
                     stoppedBrokers.add(name + "/" + id);
-                } else {
+                    affected = true;
+                } else if (!unconfirmed.test(name, id)) {
                     remaining.add(id);
                 }
             }
-            if (group.brokerAddrs().size() > 1 && remaining.equals(Set.of(MasterAddress.ID))) {
+            if (affected && group.brokerAddrs().size() > 1 && remaining.equals(Set.of(MasterAddress.ID))) {
                 slavelessGroups.add(name);
             }
-            if (losesMajority(group.brokerAddrs().keySet(), remaining.size())) {
+            if (affected && losesMajority(group.brokerAddrs().keySet(), remaining.size())) {
                 minorityGroups.add(name);
             }
             groups.put(
@@ -81,7 +89,8 @@ public final class ImpactAnalysis {
                     new Group(
                             Members.of(group.brokerAddrs().keySet()),
                             Members.of(remaining),
-                            layout.isDrainedPermanently(name)));
+                            layout.isDrainedPermanently(name),
+                            affected));
         });
     }
 
@@ -133,15 +142,20 @@ public final class ImpactAnalysis {
     private boolean hasAffectedOrderConf(String topic) {
         return layout.orderConf(topic).queues().keySet().stream()
                 .map(name -> groups.getOrDefault(name, REMOVED))
-                .anyMatch(group -> group.before() != group.after());
+                .anyMatch(group -> group.affected() && group.before() != group.after());
     }
 
     private boolean losesOnlyMaster(String name) {
         Group group = groups.getOrDefault(name, REMOVED);
-        return group.before() == Members.MASTER && group.after() == Members.SLAVES;
+        return group.affected() && group.before() == Members.MASTER && group.after() == Members.SLAVES;
     }
 
     private void addLosses(Placement placement, Losses losses) {
+        if (placement.queues().stream()
+                .noneMatch(queue ->
+                        groups.getOrDefault(queue.brokerName(), REMOVED).affected())) {
+            return;
+        }
         Map<String, Integer> ordered = orderConfsApply && placement.pinned()
                 ? layout.orderConf(placement.topics().get(0)).queues()
                 : Map.of();

@@ -51,4 +51,21 @@ class ClusterLayoutTest {
         assertThat(copy.groups()).isEqualTo(Map.of("b1", GROUP));
         assertThat(List.of("b1", "b2", "b3")).filteredOn(copy::isDrained).containsExactly("b1", "b2");
     }
+
+    @Test
+    void unconfirmed_broker_is_no_replacement_and_no_loss() {
+        TopicQueueEntry onOther = new TopicQueueEntry(new QueueData("b2", 4, 4, 6, 0), PermOverride.NONE);
+        BrokerData other = new BrokerData("c1", "b2", new TreeMap<>(Map.of(0L, "10.0.0.2:10911")), false, "");
+        List<Topic> topics = List.of(
+                new Topic("both", List.of(queues(4, PermOverride.NONE).get(0), onOther)),
+                new Topic("only-other", List.of(onOther)));
+        ClusterLayout layout = new ClusterLayout(
+                new TreeMap<>(Map.of("b1", GROUP, "b2", other)), topics, Set.of(), Map.of(), Set.of());
+
+        Impact impact = new ImpactAnalysis(
+                        layout, (group, id) -> group.equals("b1"), (group, id) -> group.equals("b2"), false)
+                .run(10);
+
+        assertThat(impact.unwritable().items()).containsExactly("both");
+    }
 }
