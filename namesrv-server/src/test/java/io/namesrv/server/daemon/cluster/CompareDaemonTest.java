@@ -13,8 +13,13 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.core.testing.MostlyWaits;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.support.CommandResult;
+import io.namesrv.server.support.FakeNamesrv;
+import io.namesrv.server.support.OlderPeer;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
@@ -68,6 +73,28 @@ class CompareDaemonTest {
         assertThat(result.lines().get(1)).matches(address(first) + " +1 +3 +4 +\\d+\\.\\d +\\d+\\.\\d");
         assertThat(result.lines().get(4)).matches("together +1 +3 +4");
         assertThat(result.lines().get(6)).matches("equal: 4 topics compared in \\d+ ms");
+    }
+
+    @Test
+    void two_forms_of_one_address_do_not_add_the_local_server() {
+        assertThat(CommandResult.run("compare", address(first), "[::ffff:127.0.0.1]:" + first.port()))
+                .isEqualTo(new CommandResult(
+                        1, "", "all addresses are the same name server: add the address of another one\n"));
+    }
+
+    @Test
+    void server_that_denies_its_settings_is_not_called_equal() throws Exception {
+        try (FakeNamesrv denying = FakeNamesrv.unresponsive()) {
+            denying.respondWith(request -> request.code() == RequestCode.GET_NAMESRV_CONFIG
+                    ? CompletableFuture.completedFuture(RemotingCommand.error(ResponseCode.NO_PERMISSION, "denied"))
+                    : OlderPeer.EARLIER_RELEASE.respond(second, request));
+
+            CommandResult result = CommandResult.run("compare", address(first), denying.address());
+
+            assertThat(result.out())
+                    .contains("\nno difference found: 0 topics compared")
+                    .doesNotContain("equal");
+        }
     }
 
     @Test
