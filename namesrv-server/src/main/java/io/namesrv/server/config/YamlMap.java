@@ -148,6 +148,12 @@ public final class YamlMap {
     public void rejectUnknownKeys(Set<String> keys) throws BadYamlException {
         for (String key : values.keySet()) {
             if (!keys.contains(key)) {
+                String start = key.split("[:=：\\s]", 2)[0];
+                if (keys.contains(start)) {
+                    // The rest is the value, which can be a secret.
+                    throw new BadYamlException(
+                            "line " + line(key) + ": " + start + ": expected a colon and a blank after the key");
+                }
                 String hint = SpellingSuggestion.among(new TreeSet<>(keys), key)
                         .map(known -> "did you mean " + known + "?")
                         .orElse("expected: " + String.join(", ", new TreeSet<>(keys)));

@@ -125,4 +125,10 @@ class YamlMapTest {
         assertThatThrownBy(() -> parse("key: " + value).required("key"))
                 .hasMessage("line 1: key: a text that starts with ! or & needs quotes");
     }
+
+    @Test
+    void value_that_has_become_a_part_of_its_key_is_not_printed() {
+        assertThatThrownBy(() -> parse("{secretKey:made-up-secret}").rejectUnknownKeys(Set.of("secretKey")))
+                .hasMessage("line 1: secretKey: expected a colon and a blank after the key");
+    }
 }

@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,6 +52,7 @@ public final class NameServerList implements AutoCloseable {
     private final Resolver resolver;
     private final @Nullable ReloadingFile<List<String>> file;
     private final Map<String, List<String>> addressesByName = new ConcurrentHashMap<>();
+    private final Set<String> unresolved = new ConcurrentSkipListSet<>();
     private final LogRateLimiter dnsWarnings = new LogRateLimiter(1, Duration.ofMinutes(1));
     private final JobScheduler scheduler = new JobScheduler("namesrv-nsaddr");
     private boolean wasOverridden;
@@ -113,6 +116,9 @@ public final class NameServerList implements AutoCloseable {
         if (file != null) {
             return file.error();
         }
+        if (!unresolved.isEmpty()) {
+            return Optional.of("nsaddrDns: cannot resolve " + String.join(", ", unresolved));
+        }
         long count = resolved().count();
         return count <= SERVERS_MAX
                 ? Optional.empty()
@@ -160,7 +166,9 @@ public final class NameServerList implements AutoCloseable {
                                     .map(address -> NetUtil.toSocketAddressString(
                                             NetUtil.toAddressString(address), service.getPort()))
                                     .toList());
+            unresolved.remove(name);
         } catch (UnknownHostException e) {
+            unresolved.add(name);
             dnsWarnings.warn(
                     log,
                     "cannot resolve name servers, the previous ones stay in effect name={} reason={}",

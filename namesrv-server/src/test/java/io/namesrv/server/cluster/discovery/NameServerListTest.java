@@ -98,6 +98,7 @@ class NameServerListTest {
             dns.put("east.test", List.of("10.0.0.3"));
             dns.remove("west.test");
             assertThat(refreshed(list)).containsExactly("10.0.0.3:9876", "[fd00::9]:9877");
+            assertThat(list.problem()).contains("nsaddrDns: cannot resolve west.test:9877");
         }
     }
 
