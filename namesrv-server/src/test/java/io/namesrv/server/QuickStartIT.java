@@ -7,7 +7,6 @@ import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.DaemonProcess;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
-import io.namesrv.server.support.TestBroker.Topic;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +31,11 @@ final class QuickStartIT {
         try (DaemonProcess daemon =
                 new DaemonProcess(home, Path.of(".."), environment, List.of("sh", "bin/mqnamesrv"))) {
             try (DaemonConnection connection = new DaemonConnection(daemon.awaitStarted())) {
-                connection.request(
-                        TestBroker.master().topics(new Topic("orders")).register());
+                connection.request(TestBroker.master().register());
 
                 assertThat(connection
                                 .request(Request.of(RequestCode.GET_ROUTEINFO_BY_TOPIC)
-                                        .with("topic", "orders"))
+                                        .with("topic", "t1"))
                                 .body())
                         .contains(TestBroker.ADDR);
             }
