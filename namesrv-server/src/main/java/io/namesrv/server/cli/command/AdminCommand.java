@@ -3,6 +3,7 @@ package io.namesrv.server.cli.command;
 import io.namesrv.server.cli.output.Terminal;
 import io.namesrv.server.json.RecordJson;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
@@ -52,9 +53,16 @@ abstract class AdminCommand implements Callable<Integer> {
         return RecordJson.read(parsed, type);
     }
 
-    private int showOnce(AdminClient client) throws CliException {
+    /** Queries the first client that reaches the server. */
+    private int showOnce(List<AdminClient> clients) throws CliException {
+        AdminClient client = clients.get(0);
         try {
             return show(client);
+        } catch (CliException e) {
+            if (e.exitCode() != ExitCode.UNREACHABLE || clients.size() == 1) {
+                throw e;
+            }
+            return showOnce(clients.subList(1, clients.size()));
         } catch (RecordJson.ShapeException e) {
             throw client.unexpected("unexpected response (" + e.getMessage() + ")");
         }
@@ -63,15 +71,15 @@ abstract class AdminCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws CliException {
         Optional<Integer> seconds = options.watchInterval();
-        AdminClient client = options.client(cliContext, isProbe());
-        return seconds.isEmpty() ? showOnce(client) : repeat(client, Duration.ofSeconds(seconds.get()));
+        List<AdminClient> clients = options.clients(cliContext, isProbe());
+        return seconds.isEmpty() ? showOnce(clients) : repeat(clients, Duration.ofSeconds(seconds.get()));
     }
 
     /**
      * Repeats the query until standard output is closed. An error does not end the command, so that operators can watch
      * a restart.
      */
-    private int repeat(AdminClient client, Duration interval) {
+    private int repeat(List<AdminClient> clients, Duration interval) {
         int exitCode;
         boolean outputOpen;
         do {
@@ -79,7 +87,7 @@ abstract class AdminCommand implements Callable<Integer> {
                 terminal().clearScreen();
             }
             try {
-                exitCode = showOnce(client);
+                exitCode = showOnce(clients);
             } catch (CliException e) {
                 terminal().error(String.valueOf(e.getMessage()));
                 exitCode = e.exitCode();

@@ -9,6 +9,8 @@ import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,37 +64,41 @@ final class AdminOptions {
     }
 
     /**
-     * Creates a client for the selected admin server.
+     * Creates the clients for the selected server, in the order in which to try them.
      *
-     * @param probe whether the client prefers the metrics server, which needs no token
+     * @param probe whether to start with the metrics server, which needs no token
      */
-    AdminClient client(CliContext cliContext, boolean probe) throws CliException {
+    List<AdminClient> clients(CliContext cliContext, boolean probe) throws CliException {
         Optional<String> explicitToken = token.or(
                         () -> Optional.ofNullable(cliContext.environment().get(TOKEN_VARIABLE)))
                 .map(UserText::strip)
                 .filter(text -> !text.isEmpty());
         if (admin.isPresent()) {
-            return new AdminClient(readAddress(admin.get()), explicitToken);
+            return List.of(new AdminClient(readAddress(admin.get()), explicitToken));
         }
         Optional<NamesrvConfig> localConfig =
                 cliContext.localSettings(configFile, ConfigKeys.ADMIN_PORT, ConfigKeys.ADMIN_BIND_ADDRESS);
         if (localConfig.isEmpty()) {
-            return new AdminClient("127.0.0.1:" + DEFAULT_PORT, explicitToken);
+            return List.of(new AdminClient("127.0.0.1:" + DEFAULT_PORT, explicitToken));
         }
         NamesrvConfig settings = localConfig.get();
+        List<AdminClient> clients = new ArrayList<>();
         if (probe && settings.get(ConfigKeys.METRICS_PORT) > 0) {
-            return new AdminClient(
+            clients.add(new AdminClient(
                     HostPort.ofLocalServer(
                             settings.get(ConfigKeys.METRICS_BIND_ADDRESS), settings.get(ConfigKeys.METRICS_PORT)),
-                    Optional.empty());
+                    Optional.empty()));
         }
         if (settings.get(ConfigKeys.ADMIN_PORT) > 0) {
-            return new AdminClient(
+            clients.add(new AdminClient(
                     HostPort.ofLocalServer(
                             settings.get(ConfigKeys.ADMIN_BIND_ADDRESS), settings.get(ConfigKeys.ADMIN_PORT)),
-                    explicitToken.or(() -> readToken(settings)));
+                    explicitToken.or(() -> readToken(settings))));
         }
-        throw new CliException(ExitCode.UNREACHABLE, describeDisabled(settings));
+        if (clients.isEmpty()) {
+            throw new CliException(ExitCode.UNREACHABLE, describeDisabled(settings));
+        }
+        return clients;
     }
 
     private static String describeDisabled(NamesrvConfig settings) {
