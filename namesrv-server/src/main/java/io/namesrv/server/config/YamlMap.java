@@ -155,6 +155,10 @@ public final class YamlMap {
                             "line " + line(key) + ": " + start + ": expected a colon and a blank after the key");
                 }
                 String hint = SpellingSuggestion.among(new TreeSet<>(keys), key)
+                        .or(() -> keys.stream()
+                                .filter(known -> key.length() >= 4 && known.startsWith(key))
+                                .sorted()
+                                .findFirst())
                         .map(known -> "did you mean " + known + "?")
                         .orElse("expected: " + String.join(", ", new TreeSet<>(keys)));
                 throw invalidValue(key, "unknown (" + hint + ")");

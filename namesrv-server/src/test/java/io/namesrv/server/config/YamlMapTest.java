@@ -131,4 +131,10 @@ class YamlMapTest {
         assertThatThrownBy(() -> parse("{secretKey:made-up-secret}").rejectUnknownKeys(Set.of("secretKey")))
                 .hasMessage("line 1: secretKey: expected a colon and a blank after the key");
     }
+
+    @Test
+    void shortened_key_gets_a_suggestion() {
+        assertThatThrownBy(() -> parse("trust: 1").rejectUnknownKeys(Set.of("accounts", "trusted")))
+                .hasMessage("line 1: trust: unknown (did you mean trusted?)");
+    }
 }

@@ -180,8 +180,7 @@ class AccountsFileTest {
     @Test
     void line_of_an_unknown_key_is_named() {
         assertThatThrownBy(() -> parse("globalWhiteRemoteAddresses: []\ntrust:\n- address: 10.0.0.5\n"))
-                .hasMessage("aclFile: plain_acl.yml: line 2: trust: unknown"
-                        + " (expected: accounts, dataVersion, globalWhiteRemoteAddresses, trusted)");
+                .hasMessage("aclFile: plain_acl.yml: line 2: trust: unknown (did you mean trusted?)");
     }
 
     @Test
