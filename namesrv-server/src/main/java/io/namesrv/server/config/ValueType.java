@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -58,7 +59,11 @@ record ValueType<T>(
     static final ValueType<CidrSet> NETS = new ValueType<>(
             "nets",
             "addresses with or without a prefix, as 10.0.0.0/8",
-            text -> ifAccepted(join(",", UserText.splitWords(text), UserText::ascii), CidrSet::parse)
+            text -> ifAccepted(
+                            UserText.splitWords(text).stream()
+                                    .map(UserText::ascii)
+                                    .collect(Collectors.joining(",")),
+                            CidrSet::parse)
                     .filter(nets -> nets.isEmpty() == text.isEmpty()),
             CidrSet::parse);
 
@@ -175,10 +180,6 @@ record ValueType<T>(
             throw new IllegalArgumentException(addresses.size() + " addresses, expected up to " + maximum);
         }
         return Optional.of(String.join(";", addresses));
-    }
-
-    private static String join(String separator, List<String> elements, Function<String, String> mapper) {
-        return String.join(separator, elements.stream().map(mapper).toList());
     }
 
     /** Returns the text, unless the parser rejects it with an {@link IllegalArgumentException}. */

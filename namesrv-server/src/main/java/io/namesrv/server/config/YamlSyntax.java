@@ -81,7 +81,7 @@ final class YamlSyntax {
                 .toList();
     }
 
-    /** Returns the only document; empty if there is none. Empty documents do not count. */
+    /** Returns the document, or an empty result if the text has no content. Skips empty documents. */
     Optional<Node> parse() throws BadYamlException {
         String text = String.join("\n", lines) + "\n";
         try {

@@ -141,9 +141,12 @@ public final class ReloadingFile<T> {
      * after a line that was not the last one. A file that was renamed to this name is complete.
      */
     private boolean looksTruncated(byte[] content) {
+        if (!source.partsDoHarm() || !source.identity().equals(currentIdentity)) {
+            return false;
+        }
         String previous = TextFile.decode(currentContent).text();
         String text = TextFile.decode(content).text();
-        if (!source.partsDoHarm() || text.isBlank() || !source.identity().equals(currentIdentity)) {
+        if (text.isBlank()) {
             return false; // an empty file is invalid, and is reported
         }
         if (previous.endsWith("\n") && "\n]}\"".indexOf(text.charAt(text.length() - 1)) < 0) {

@@ -145,7 +145,11 @@ public final class NameServerList implements AutoCloseable {
             file.reload();
         } else {
             config.get(ConfigKeys.NSADDR_DNS).forEach(this::resolve);
-            problem().ifPresent(problem -> dnsWarnings.warn(log, "name server list is incomplete reason={}", problem));
+            if (unresolved.isEmpty()) { // resolve has logged a failed query
+                problem()
+                        .ifPresent(
+                                problem -> dnsWarnings.warn(log, "name server list is incomplete reason={}", problem));
+            }
         }
         if (!current().equals(previous)) {
             log.info("name server list changed servers={}", String.join(";", current()));

@@ -95,7 +95,7 @@ public final class NamesrvAccessControl implements AccessControl {
         }
     }
 
-    /** Returns why the accounts file is not in effect; empty if it is, or if there is none. */
+    /** Returns the error of the last reload; empty if the reload succeeded or the server has no accounts file. */
     public Optional<String> problem() {
         return reloadingAccounts == null ? Optional.empty() : reloadingAccounts.problem();
     }
