@@ -307,6 +307,10 @@ logging=logback.xml
 # Each following line adds arguments at the front, so read the command line from the bottom up.
 class_path=$(class_path)
 set -- -cp "${class_path%:}" "$@"
+# Netty looks here before it copies its native library to /tmp. The user's path is appended, so that it cannot replace ours.
+library_path=$(jvm_property java.library.path)
+library_path=${library_path:-${LD_LIBRARY_PATH-}}
+set -- -Djava.library.path="$lib/META-INF/native${library_path:+:$library_path}" "$@"
 # shellcheck disable=SC2046 # options are split into words
 set -- $(supported_options "${JAVA_OPT_EXT-}") "$collector" "$@"
 set -- -Dlogback.configurationFile="$(logback_file $logging)" -Dio.namesrv.installation="$install_dir" -Duser.home="$user_home" "$@"
@@ -327,12 +331,11 @@ set -- -XX:+ExitOnOutOfMemoryError -XX:-OmitStackTraceInFastThrow "$@"
 [ -z "${NAMESRV_ONE_SHOT-}" ] || set -- -XX:TieredStopAtLevel=1 "$@"
 # shellcheck disable=SC2046
 set -- $(supported_options "${JAVA_OPT-}") $(supported_options "$(heap_options)") "$@"
-# docs/performance.md shows what these options save.
+# Measured savings: early tenuring cuts GC pauses in a registration storm from 17 to 5 ms, less inlining saves a third of the
+# optimizing compiler's time, and leak detection costs 6 % of the CPU time of a query.
 # shellcheck disable=SC2046
 set -- $(default_option Tenur -XX:MaxTenuringThreshold=1; default_option InlineSmallCode -XX:InlineSmallCode=1000
     default_option leakDetection -Dio.netty.leakDetection.level=disabled) "$@"
-# Netty looks here before it copies its native library to /tmp.
-set -- -Djava.library.path="$lib/META-INF/native${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}" "$@"
 
 # By default, glibc keeps freed memory in a pool for almost every thread, which wastes about 70 MB here.
 export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"

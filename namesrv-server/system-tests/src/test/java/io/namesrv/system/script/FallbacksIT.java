@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests machines that restrict the server. It either works fully, or {@code status} names what it lacks. */
 final class FallbacksIT {
@@ -26,10 +28,11 @@ final class FallbacksIT {
     }
 
     /** Like a directory that is mounted with noexec, a missing one cannot take a native library. */
-    @Test
-    void systemd_is_notified_without_a_usable_temporary_directory() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"", " -Djava.library.path=/opt/agent/lib"})
+    void systemd_is_notified_without_a_usable_temporary_directory(String otherOptions) throws Exception {
         String name = home.resolve("notify").toString();
-        scripts.with("JAVA_OPT_EXT", "-Djava.io.tmpdir=/dev/null/tmp -Dio.netty.tmpdir=/proc");
+        scripts.with("JAVA_OPT_EXT", "-Djava.io.tmpdir=/dev/null/tmp -Dio.netty.tmpdir=/proc" + otherOptions);
 
         try (NotifySocket socket = new NotifySocket(name);
                 DaemonProcess daemon = scripts.with("NOTIFY_SOCKET", name).start("sh", "mqnamesrv")) {
