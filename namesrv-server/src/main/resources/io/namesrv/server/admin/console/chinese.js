@@ -89,6 +89,7 @@ export const CHINESE = {
   '{} alive': '{0}在线',
   'Removed brokers': '已移除的 Broker',
   'Unregistered': '已注销',
+  'Offline': '离线',
   'Lost': '失联',
   'All {} removed brokers': '全部 {0} 个已移除的 Broker',
   'To register a broker, set its {} to this server: ': '将 Broker 的 {0} 指向本节点即可注册：',

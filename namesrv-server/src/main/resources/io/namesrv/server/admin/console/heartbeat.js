@@ -89,7 +89,7 @@ export const legend = () =>
 
 /** Shows the state of a removed broker, given the event of its removal. */
 export const removalBadge = ({kind}) =>
-  kind === 'broker_unregistered' ? badge('muted', t`Unregistered`) : badge('warn', t`Lost`);
+  kind === 'broker_unregistered' ? badge('muted', t`Unregistered`) : badge('warn', t`Offline`);
 
 export const stateBadge = item => badge(...status(brokers.get(keyOf(item))));
 

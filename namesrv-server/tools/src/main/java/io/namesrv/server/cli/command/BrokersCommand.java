@@ -110,7 +110,7 @@ public final class BrokersCommand extends ListCommand<Broker> {
                 event.id(),
                 event.id().map(BrokerEndpoints::role),
                 event.addr(),
-                StyledText.ofState(unregistered ? "UNREGISTERED" : "LOST"),
+                StyledText.ofState(unregistered ? "UNREGISTERED" : "OFFLINE"),
                 HumanReadable.millis(Math.max(0, age.toMillis())),
                 StyledText.NONE,
                 StyledText.NONE,

@@ -27,7 +27,7 @@ public record StyledText(String text, AnsiStyle style) {
                 state,
                 switch (state) {
                     case "ALIVE", "ok" -> AnsiStyle.GOOD;
-                    case "NOT_AVAILABLE", "LOST", "down" -> AnsiStyle.BAD;
+                    case "NOT_AVAILABLE", "OFFLINE", "down" -> AnsiStyle.BAD;
                     default -> AnsiStyle.WARNING;
                 });
     }

@@ -114,7 +114,7 @@ final class StubbedCommandsTest {
                         CLUSTER  NAME  ID  ROLE    ADDRESS         STATE          SEEN  TIMEOUT  TOPICS  VERSION  WRITABLE  RELEASE  SERVICE
                         C1       a      0  master  10.0.0.1:1      ALIVE          5 ms    2m 0s       3        7  no        -        -
                         C1       b      0  master  10.0.0.1:10911  UNREGISTERED  3h 0m        -       -        -  -         -        -
-                        C1       c      0  master  10.0.0.1:10911  LOST          3h 0m        -       -        -  -         -        -
+                        C1       c      0  master  10.0.0.1:10911  OFFLINE       3h 0m        -       -        -  -         -        -
                         """, ""));
     }
 
