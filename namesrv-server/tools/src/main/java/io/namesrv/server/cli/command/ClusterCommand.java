@@ -62,7 +62,7 @@ abstract class ClusterCommand extends ConfiguredCommand {
             names = "--credentials",
             paramLabel = "FILE",
             description = "YAML file with the accessKey and secretKey to sign requests, as for mqadmin (default:"
-                    + " conf/tools.yml in the installation directory, if it exists)")
+                    + " conf/tools.yml in ROCKETMQ_HOME or, without that variable, in the installation)")
     private @Nullable Path credentials; // picocli completes file names only for the type Path, not for Optional<Path>
 
     @Option(names = "--json", description = "print the result as one JSON object")
