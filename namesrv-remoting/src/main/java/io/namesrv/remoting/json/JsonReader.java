@@ -222,8 +222,12 @@ public final class JsonReader {
 
     /** Reads a string, number or boolean as text. Fastjson also accepts all three where a string is expected. */
     public String stringOrText() {
-        int next = lexer.peek();
-        return next == '"' ? string() : scalar(next);
+        return switch (lexer.peek()) {
+            case '"' -> string();
+            case 't' -> lexer.literal("true");
+            case 'f' -> lexer.literal("false");
+            default -> lexer.number();
+        };
     }
 
     /**
@@ -309,13 +313,5 @@ public final class JsonReader {
             case 'f' -> lexer.literal("false");
             default -> lexer.skipNumber();
         }
-    }
-
-    private String scalar(int first) {
-        return switch (first) {
-            case 't' -> lexer.literal("true");
-            case 'f' -> lexer.literal("false");
-            default -> lexer.number();
-        };
     }
 }

@@ -2,13 +2,9 @@ package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.RejectionPolicy;
-import io.namesrv.remoting.protocol.HeaderCodec;
 import io.namesrv.remoting.protocol.HeaderLimits;
-import io.namesrv.remoting.protocol.MalformedHeaderException;
 import io.namesrv.remoting.protocol.RemotingCommand;
-import io.namesrv.remoting.protocol.SerializeType;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
@@ -81,15 +77,9 @@ final class BrokerGate extends ByteToMessageDecoder {
     }
 
     private static boolean isFromBroker(ByteBuf in, int headerLength) {
-        boolean json = in.getByte(in.readerIndex() + TYPE_OFFSET) == SerializeType.JSON.code();
-        try {
-            RemotingCommand request = HeaderCodec.of(
-                            json ? SerializeType.JSON : SerializeType.ROCKETMQ, HeaderLimits.DEFAULT)
-                    .decode(ByteBufUtil.getBytes(in, in.readerIndex() + HEADER_OFFSET, headerLength), new byte[0]);
-            return PeerType.UNKNOWN.after(request.code()) == PeerType.BROKER || RejectionPolicy.isGroupQuery(request);
-        } catch (MalformedHeaderException ignored) {
-            return false;
-        }
+        RemotingCommand request = FrameDecoder.peekHeader(in, headerLength, HeaderLimits.DEFAULT);
+        return request != null
+                && (PeerType.UNKNOWN.after(request.code()) == PeerType.BROKER || RejectionPolicy.isGroupQuery(request));
     }
 
     private void admit(ChannelHandlerContext ctx) {

@@ -233,15 +233,19 @@ final class FrameDecoder extends ByteToMessageDecoder {
         if (headerLength < 0 || headerLength > Math.min(headerMaxLength, in.readableBytes() - offset)) {
             return false;
         }
+        RemotingCommand request = peekHeader(in, headerLength, headerLimits);
+        return request != null && request.code() == RequestCode.REGISTER_BROKER;
+    }
+
+    /** Decodes the header of the next frame without consuming it. Returns null if the header is malformed. */
+    static @Nullable RemotingCommand peekHeader(ByteBuf in, int headerLength, HeaderLimits limits) {
         boolean json = in.getByte(in.readerIndex() + LENGTH_BYTES) == SerializeType.JSON.code();
+        byte[] header = ByteBufUtil.getBytes(in, in.readerIndex() + LENGTH_BYTES + HEADER_WORD_BYTES, headerLength);
         try {
-            byte[] header = ByteBufUtil.getBytes(in, in.readerIndex() + offset, headerLength);
-            return HeaderCodec.of(json ? SerializeType.JSON : SerializeType.ROCKETMQ, headerLimits)
-                            .decode(header, new byte[0])
-                            .code()
-                    == RequestCode.REGISTER_BROKER;
+            return HeaderCodec.of(json ? SerializeType.JSON : SerializeType.ROCKETMQ, limits)
+                    .decode(header, new byte[0]);
         } catch (MalformedHeaderException e) {
-            return false;
+            return null;
         }
     }
 

@@ -1,6 +1,6 @@
 package io.namesrv.remoting.protocol;
 
-import io.netty.buffer.ByteBufUtil;
+import io.namesrv.remoting.internal.Utf8;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -41,30 +41,38 @@ final class ExtFieldsBuilder {
         }
         if (++fieldCount > limits.fieldsMax()) {
             setDefect("more than " + limits.fieldsMax() + " header fields (extFieldsMax)");
-        } else if (isLonger(name, limits.fieldNameMax())) {
+        } else if (Utf8.isLonger(name, limits.fieldNameMax())) {
             setDefect(
                     "the name of a header field is longer than " + limits.fieldNameMax() + " bytes (extFieldNameMax)");
         } else if (value == null) {
             remove(name);
-        } else if (isLonger(value, limits.fieldValueMax()) && !isAllowedKvValue(name, value)) {
+        } else if (Utf8.isLonger(value, limits.fieldValueMax()) && !isAllowedKvValue(name, value)) {
             setDefect(tooLong(UntrustedText.sanitize(name, 64)));
         } else {
             add(name, value);
         }
     }
 
-    /** Returns the fields in their order in the header; empty if a limit was exceeded. */
-    Map<String, String> fields() {
-        return Collections.unmodifiableMap(fields);
-    }
-
-    /** Returns the reason to reject a request of this code because of its fields, or null if the fields are valid. */
-    @Nullable
-    RemotingCommandException defect(int code) {
+    /**
+     * Returns a command with the fields in their order in the header. If a limit was exceeded, the command has no
+     * fields, and carries the reason to reject it.
+     */
+    RemotingCommand toCommand(
+            SerializeType type,
+            int code,
+            LanguageCode language,
+            int version,
+            int opaque,
+            int flag,
+            @Nullable String remark,
+            byte[] body) {
         if (largeKvValue && code != RequestCode.PUT_KV_CONFIG) {
             setDefect(tooLong(KV_VALUE));
         }
-        return defect == null ? null : new RemotingCommandException(ResponseCode.SYSTEM_ERROR, defect);
+        RemotingCommandException rejection =
+                defect == null ? null : new RemotingCommandException(ResponseCode.SYSTEM_ERROR, defect);
+        Map<String, String> result = Collections.unmodifiableMap(fields);
+        return new RemotingCommand(type, code, language, version, opaque, flag, remark, result, body, null, rejection);
     }
 
     private void add(String name, String value) {
@@ -83,10 +91,10 @@ final class ExtFieldsBuilder {
     /**
      * Returns whether this field would be valid in a PUT_KV_CONFIG request, which has a separate limit for the field
      * {@code value}. The request code may still be unknown, because it can follow the ext fields in the header.
-     * {@link #defect} checks it later.
+     * {@link #toCommand} checks it later.
      */
     private boolean isAllowedKvValue(String name, String value) {
-        boolean allowed = name.equals(KV_VALUE) && !isLonger(value, limits.kvValueMax());
+        boolean allowed = name.equals(KV_VALUE) && !Utf8.isLonger(value, limits.kvValueMax());
         largeKvValue |= allowed;
         return allowed;
     }
@@ -99,9 +107,5 @@ final class ExtFieldsBuilder {
     private void setDefect(String remark) {
         defect = remark;
         fields = Map.of();
-    }
-
-    private static boolean isLonger(String text, int bytes) {
-        return text.length() > bytes || (text.length() > bytes / 3 && ByteBufUtil.utf8Bytes(text) > bytes);
     }
 }

@@ -4,6 +4,7 @@ import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.json.JsonReader;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -24,19 +25,14 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Encoding:</b> the members are written in UTF-8 and in alphabetical order, as in Apache's programs. Members that
  * are null are omitted. A lone surrogate becomes {@code ?}.
  */
-final class JsonHeaderCodec implements HeaderCodec {
-    private static final String HEX = "0123456789abcdef";
-
-    private final HeaderLimits limits;
-
-    JsonHeaderCodec(HeaderLimits limits) {
-        this.limits = limits;
-    }
+record JsonHeaderCodec(HeaderLimits limits) implements HeaderCodec {
 
     @Override
     public RemotingCommand decode(byte[] header, byte[] body) throws MalformedHeaderException {
         try {
-            return new Reader(newReader(header), new ExtFieldsBuilder(limits)).read(body);
+            JsonReader json =
+                    new JsonReader(header, 0, header.length, limits.jsonMaxDepth(), limits.jsonMaxNumberLength());
+            return new Reader(json, new ExtFieldsBuilder(limits)).read(body);
         } catch (JsonFormatException e) {
             throw new MalformedHeaderException("header: " + e.getMessage());
         }
@@ -75,11 +71,6 @@ final class JsonHeaderCodec implements HeaderCodec {
         out.writeByte('}');
     }
 
-    private JsonReader newReader(byte[] header) {
-
-        return new JsonReader(header, 0, header.length, limits.jsonMaxDepth(), limits.jsonMaxNumberLength());
-    }
-
     private static void ascii(ByteBuf out, String text) {
         ByteBufUtil.writeAscii(out, text);
     }
@@ -106,10 +97,7 @@ final class JsonHeaderCodec implements HeaderCodec {
             case '\n' -> ascii(out, "\\n");
             case '\r' -> ascii(out, "\\r");
             case '\t' -> ascii(out, "\\t");
-            default -> {
-                ascii(out, "\\u00");
-                out.writeByte(HEX.charAt(c >> 4)).writeByte(HEX.charAt(c & 15));
-            }
+            default -> ascii(out, "\\u" + HexFormat.of().toHexDigits(c));
         }
     }
 
@@ -135,19 +123,7 @@ final class JsonHeaderCodec implements HeaderCodec {
                 member(json.name());
             }
             json.end();
-            RemotingCommandException defect = fields.defect(code);
-            return new RemotingCommand(
-                    SerializeType.JSON,
-                    code,
-                    language,
-                    version,
-                    opaque,
-                    flag,
-                    remark,
-                    fields.fields(),
-                    body,
-                    null,
-                    defect);
+            return fields.toCommand(SerializeType.JSON, code, language, version, opaque, flag, remark, body);
         }
 
         private void member(String name) {

@@ -1,5 +1,6 @@
 package io.namesrv.remoting.protocol;
 
+import io.namesrv.remoting.internal.Utf8;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.nio.ByteBuffer;
@@ -27,12 +28,7 @@ import org.jspecify.annotations.Nullable;
  * cannot represent empty strings. Lengths are checked against the remaining bytes before anything is allocated, and no
  * bytes may follow the ext fields.
  */
-final class RocketMQHeaderCodec implements HeaderCodec {
-    private final HeaderLimits limits;
-
-    RocketMQHeaderCodec(HeaderLimits limits) {
-        this.limits = limits;
-    }
+record RocketMQHeaderCodec(HeaderLimits limits) implements HeaderCodec {
 
     @Override
     public RemotingCommand decode(byte[] header, byte[] body) throws MalformedHeaderException {
@@ -54,19 +50,7 @@ final class RocketMQHeaderCodec implements HeaderCodec {
         while (in.hasRemaining()) {
             readField(in, fields);
         }
-        RemotingCommandException defect = fields.defect(code);
-        return new RemotingCommand(
-                SerializeType.ROCKETMQ,
-                code,
-                language,
-                version,
-                opaque,
-                flag,
-                remark,
-                fields.fields(),
-                body,
-                null,
-                defect);
+        return fields.toCommand(SerializeType.ROCKETMQ, code, language, version, opaque, flag, remark, body);
     }
 
     private static void readField(ByteBuffer in, ExtFieldsBuilder fields) throws MalformedHeaderException {
@@ -104,7 +88,7 @@ final class RocketMQHeaderCodec implements HeaderCodec {
             return null;
         }
         try {
-            String text = StrictUtf8.decode(in.array(), in.arrayOffset() + in.position(), length);
+            String text = Utf8.decode(in.array(), in.arrayOffset() + in.position(), length);
             in.position(in.position() + length);
             return text;
         } catch (CharacterCodingException e) {

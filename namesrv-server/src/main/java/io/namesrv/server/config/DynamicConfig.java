@@ -1,14 +1,13 @@
 package io.namesrv.server.config;
 
 import io.namesrv.core.Listeners;
+import io.namesrv.remoting.internal.Utf8;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigException.Forbidden;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.DataFileLock;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -98,10 +97,7 @@ public final class DynamicConfig implements AutoCloseable {
      */
     public SortedMap<String, String> update(byte[] body) throws ConfigException {
         try {
-            return update(PropertiesEditor.parse(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(body))
-                    .toString()));
+            return update(PropertiesEditor.parse(Utf8.decode(body, 0, body.length)));
         } catch (CharacterCodingException e) {
             throw new ConfigException("the body is not UTF-8", e);
         } catch (BadContentException e) {

@@ -3,6 +3,7 @@ package io.namesrv.server.protocol;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.internal.Utf8;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.client.wire.TopicJson;
 import io.namesrv.server.config.ConfigKeys;
@@ -12,6 +13,8 @@ import io.namesrv.server.config.Strictness;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +34,10 @@ public final class NameValidator {
     private static final int QUEUES_MAX = 65536;
     private static final String PUNCTUATION = "%|_-+.:@#";
     private static final boolean[] STANDARD = standardCharacters();
+
+    /** A host without blanks, optionally in brackets, and a port. */
+    private static final Pattern ADDRESS =
+            Pattern.compile("(?:\\[[^\\[\\]\\p{javaWhitespace}]+]|[^\\[\\]\\p{javaWhitespace}]+):([0-9]{1,5})");
 
     private static final Logger log = LoggerFactory.getLogger(NameValidator.class);
 
@@ -152,15 +159,9 @@ public final class NameValidator {
                 return Optional.of("contains an unpaired surrogate");
             }
         }
-        return isLonger(text, maxBytes)
+        return Utf8.isLonger(text, maxBytes)
                 ? Optional.of("has more than " + maxBytes + " bytes" + limit)
                 : Optional.empty();
-    }
-
-    /** Returns whether a text has more than {@code maxBytes} bytes in UTF-8. */
-    public static boolean isLonger(String text, int maxBytes) {
-        return text.length() > maxBytes
-                || (text.length() > maxBytes / 3 && text.getBytes(StandardCharsets.UTF_8).length > maxBytes);
     }
 
     /**
@@ -168,31 +169,11 @@ public final class NameValidator {
      * an IPv6 address are optional.
      */
     public Optional<String> checkAddress(String address) {
-        Optional<String> reason = checkText(address, addressMax, " (addressMax)");
-        if (reason.isPresent()) {
-            return reason;
-        }
-        int colon = address.lastIndexOf(':');
-        String host = colon < 0 ? "" : address.substring(0, colon);
-        boolean hasOpeningBracket = host.startsWith("[");
-        boolean hasClosingBracket = host.endsWith("]");
-        boolean balancedBrackets = hasOpeningBracket == hasClosingBracket
-                && host.indexOf('[', 1) < 0
-                && (hasClosingBracket ? host.indexOf(']') == host.length() - 1 : host.indexOf(']') < 0);
-        boolean wellFormed = !host.isEmpty()
-                && !host.equals("[]")
-                && host.chars().noneMatch(Character::isWhitespace)
-                && balancedBrackets
-                && isPort(address.substring(colon + 1));
-        return wellFormed ? Optional.empty() : Optional.of("is not host:port");
-    }
-
-    private static boolean isPort(String text) {
-        if (text.isEmpty() || text.length() > 5 || !text.chars().allMatch(c -> c >= '0' && c <= '9')) {
-            return false;
-        }
-        int port = Integer.parseInt(text);
-        return port >= 1 && port <= 65535;
+        Matcher parts = ADDRESS.matcher(address);
+        return checkText(address, addressMax, " (addressMax)").or(() -> {
+            int port = parts.matches() ? Integer.parseInt(parts.group(1)) : 0;
+            return port >= 1 && port <= 65535 ? Optional.empty() : Optional.of("is not host:port");
+        });
     }
 
     /** Checks the numbers of queues, the permission and the system flags of a topic on one broker. */

@@ -4,6 +4,7 @@ import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.kv.KVUpdateResult;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.internal.Utf8;
 import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
@@ -108,7 +109,7 @@ public final class KVConfigProcessor {
                         ResponseCode.SYSTEM_ERROR, "namespace, key or value contains an unpaired surrogate");
             }
         }
-        if (NameValidator.isLonger(value.get(), valueBytesMax)) {
+        if (Utf8.isLonger(value.get(), valueBytesMax)) {
             throw new RemotingCommandException(
                     ResponseCode.SYSTEM_ERROR, "the value has more than " + valueBytesMax + " bytes (kvValueMax)");
         }

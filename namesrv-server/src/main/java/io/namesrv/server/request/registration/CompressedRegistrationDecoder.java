@@ -3,6 +3,7 @@ package io.namesrv.server.request.registration;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.remoting.GlobalInboundQuota;
+import io.namesrv.remoting.internal.Utf8;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.server.request.registration.RegistrationBodyParser.Body;
 import java.io.EOFException;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -29,8 +29,10 @@ import java.util.List;
  * <p>The stream does not contain the system flags of topics. NameServer 4.9.7 rejects the whole body if a topic does
  * not have exactly five fields. This decoder skips a topic with fewer fields, and ignores the attributes after the
  * fifth field.
+ *
+ * @param maxInflatedBytes the maximum size of an inflated body
  */
-public final class CompressedRegistrationDecoder {
+public record CompressedRegistrationDecoder(RegistrationBodyParser bodyParser, long maxInflatedBytes) {
     /** The version number of release 5.0.0, the first release that sends the mappings of static topics. */
     private static final int SINCE_MAPPINGS = 413;
 
@@ -39,19 +41,6 @@ public final class CompressedRegistrationDecoder {
     private static final int FILTER_SERVERS_MAX = 1 << 20;
     private static final int MAPPING_MAX = 4 << 20;
     private static final int REQUIRED_FIELDS = 5;
-
-    private final RegistrationBodyParser bodyParser;
-    private final long maxInflatedBytes;
-
-    /**
-     * Creates a decoder.
-     *
-     * @param maxInflatedBytes the maximum size of an inflated body
-     */
-    public CompressedRegistrationDecoder(RegistrationBodyParser bodyParser, long maxInflatedBytes) {
-        this.bodyParser = bodyParser;
-        this.maxInflatedBytes = maxInflatedBytes;
-    }
 
     /** Decodes a body. The sizes of the inflated body and of the decoded objects are added to the reservation. */
     Body decode(ByteBuffer body, int callerVersion, GlobalInboundQuota.DecodeReservation reservation) {
@@ -126,12 +115,8 @@ public final class CompressedRegistrationDecoder {
     }
 
     private static String utf8(ByteBuffer bytes) {
-        String text = new String(bytes.array(), bytes.arrayOffset(), bytes.remaining(), StandardCharsets.UTF_8);
         try {
-            // The slower strict decoder is needed only if the text contains a replacement character.
-            return text.indexOf('\uFFFD') < 0
-                    ? text
-                    : StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+            return Utf8.decode(bytes.array(), bytes.arrayOffset(), bytes.remaining());
         } catch (CharacterCodingException e) {
             throw new JsonFormatException("a topic is not UTF-8");
         }

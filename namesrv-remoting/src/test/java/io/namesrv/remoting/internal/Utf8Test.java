@@ -1,4 +1,4 @@
-package io.namesrv.remoting.protocol;
+package io.namesrv.remoting.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class StrictUtf8Test {
+class Utf8Test {
     @ParameterizedTest
     @ValueSource(strings = {"", "plain", "é 名字 \uD83D\uDE00", "a replacement \uFFFD of its own"})
     void valid_text_is_decoded(String text) throws CharacterCodingException {
         byte[] bytes = ("<" + text + ">").getBytes(StandardCharsets.UTF_8);
 
-        assertThat(StrictUtf8.decode(bytes, 1, bytes.length - 2)).isEqualTo(text);
+        assertThat(Utf8.decode(bytes, 1, bytes.length - 2)).isEqualTo(text);
     }
 
     @ParameterizedTest
@@ -24,14 +24,13 @@ class StrictUtf8Test {
     void invalid_utf8_is_an_error(String hex) {
         byte[] bytes = HexFormat.of().parseHex("41" + hex + "42");
 
-        assertThatExceptionOfType(CharacterCodingException.class)
-                .isThrownBy(() -> StrictUtf8.decode(bytes, 0, bytes.length));
+        assertThatExceptionOfType(CharacterCodingException.class).isThrownBy(() -> Utf8.decode(bytes, 0, bytes.length));
     }
 
     @Test
     void truncated_sequence_at_the_end_is_an_error() {
         byte[] bytes = "é".getBytes(StandardCharsets.UTF_8);
 
-        assertThatExceptionOfType(CharacterCodingException.class).isThrownBy(() -> StrictUtf8.decode(bytes, 0, 1));
+        assertThatExceptionOfType(CharacterCodingException.class).isThrownBy(() -> Utf8.decode(bytes, 0, 1));
     }
 }

@@ -1,22 +1,23 @@
-package io.namesrv.remoting.protocol;
+package io.namesrv.remoting.internal;
 
+import io.netty.buffer.ByteBufUtil;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Decodes UTF-8 strictly: invalid input is an error and is never replaced by U+FFFD. */
-final class StrictUtf8 {
+/** Decodes and measures UTF-8. */
+public final class Utf8 {
     private static final char REPLACEMENT = '\uFFFD';
 
-    private StrictUtf8() {}
+    private Utf8() {}
 
     /**
-     * Decodes {@code length} bytes, starting at {@code offset}.
+     * Decodes {@code length} bytes, starting at {@code offset}. Invalid input is never replaced by U+FFFD.
      *
      * @throws CharacterCodingException for overlong forms, surrogates, code points above U+10FFFF and truncated
      *     sequences
      */
-    static String decode(byte[] bytes, int offset, int length) throws CharacterCodingException {
+    public static String decode(byte[] bytes, int offset, int length) throws CharacterCodingException {
         String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
         if (text.indexOf(REPLACEMENT) >= 0) {
             // Either the peer sent U+FFFD, or invalid input was replaced by it. The decoder rejects invalid input.
@@ -26,5 +27,10 @@ final class StrictUtf8 {
                     .toString();
         }
         return text;
+    }
+
+    /** Returns whether a text has more than {@code maxBytes} bytes in UTF-8. */
+    public static boolean isLonger(String text, int maxBytes) {
+        return text.length() > maxBytes || (text.length() > maxBytes / 3 && ByteBufUtil.utf8Bytes(text) > maxBytes);
     }
 }
