@@ -26,7 +26,6 @@ public final class ConfigKey<T> {
     }
 
     private final int index = NEXT_INDEX.getAndIncrement();
-    private final ConfigSection section;
     private final String name;
     private final ValueType<T> type;
     private final String defaultText;
@@ -37,8 +36,8 @@ public final class ConfigKey<T> {
     private String doc = "";
 
     /** Creates a key. The default is given as in a file; paths can contain {@code ${user.home}}. */
-    ConfigKey(ConfigSection section, String name, ValueType<T> type, Object defaultValue) {
-        this.section = section;
+    ConfigKey(String name, ValueType<T> type, Object defaultValue) {
+
         this.name = name;
         this.type = type;
         this.defaultText = defaultValue.toString();
@@ -86,10 +85,6 @@ public final class ConfigKey<T> {
     /** Returns a small, unique number that increases in the order of declaration. */
     int index() {
         return index;
-    }
-
-    ConfigSection section() {
-        return section;
     }
 
     ValueType<T> type() {

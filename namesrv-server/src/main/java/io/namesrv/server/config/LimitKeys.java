@@ -136,7 +136,7 @@ public final class LimitKeys {
     private LimitKeys() {}
 
     private static <T> ConfigKey<T> key(String name, ValueType<T> type, Object defaultValue) {
-        ConfigKey<T> key = new ConfigKey<>(ConfigSection.LIMITS, name, type, defaultValue);
+        ConfigKey<T> key = new ConfigKey<>(name, type, defaultValue);
         DECLARED.add(key);
         return key;
     }

@@ -77,7 +77,7 @@ final class RawSettings {
     private String resolvePath(ConfigKey<?> key, RawValue rawValue, String path) throws ConfigException {
         String resolved = pathVariables.resolve(path);
         String unresolved = rawValue.text().replace("${user.home}", pathVariables.userHome());
-        if (key.section() == ConfigSection.TLS || unresolved.equals(resolved) || !exists(unresolved)) {
+        if (TlsKeys.ALL.contains(key) || unresolved.equals(resolved) || !exists(unresolved)) {
             return resolved;
         }
         boolean both = exists(resolved);

@@ -41,9 +41,8 @@ final class TlsKeys {
             .doc("the private key of the server (PEM), the password of the key, and the certificate chain of the "
                     + "server (PEM). The key can have the format PKCS#8, PKCS#1 or SEC1.");
     static final ConfigKey<String> SERVER_PASSWORD =
-            key("tls.server.keyPassword", TEXT, "").secret().doc("");
-    static final ConfigKey<Optional<Path>> SERVER_CERTIFICATE =
-            key("tls.server.certPath", OPTIONAL_PATH, "").doc("");
+            key("tls.server.keyPassword", TEXT, "").secret();
+    static final ConfigKey<Optional<Path>> SERVER_CERTIFICATE = key("tls.server.certPath", OPTIONAL_PATH, "");
     static final ConfigKey<TlsOptions.ClientAuth> CLIENT_AUTH = key(
                     "tls.server.need.client.auth",
                     oneOf(TlsOptions.ClientAuth.class, "none", "optional", "require"),
@@ -52,20 +51,17 @@ final class TlsKeys {
     static final ConfigKey<Boolean> VERIFY_CLIENT = key("tls.server.authClient", BOOL, false)
             .doc("`authClient`: if true, the server verifies client certificates. `trustCertPath`: file with the "
                     + "trusted certificate authorities (PEM); default: the authorities that the JVM trusts");
-    static final ConfigKey<Optional<Path>> SERVER_TRUST =
-            key("tls.server.trustCertPath", OPTIONAL_PATH, "").doc("");
+    static final ConfigKey<Optional<Path>> SERVER_TRUST = key("tls.server.trustCertPath", OPTIONAL_PATH, "");
     static final ConfigKey<Optional<Path>> CLIENT_KEY = key("tls.client.keyPath", OPTIONAL_PATH, "")
             .doc("the private key, its password and the certificate chain that the server uses for its own "
                     + "connections to brokers and other name servers");
     static final ConfigKey<String> CLIENT_PASSWORD =
-            key("tls.client.keyPassword", TEXT, "").secret().doc("");
-    static final ConfigKey<Optional<Path>> CLIENT_CERTIFICATE =
-            key("tls.client.certPath", OPTIONAL_PATH, "").doc("");
+            key("tls.client.keyPassword", TEXT, "").secret();
+    static final ConfigKey<Optional<Path>> CLIENT_CERTIFICATE = key("tls.client.certPath", OPTIONAL_PATH, "");
     static final ConfigKey<Boolean> VERIFY_SERVER = key("tls.client.authServer", BOOL, false)
             .doc("`authServer`: if true, the server verifies the certificates of the brokers and name servers to "
                     + "which it connects. `trustCertPath`: file with the trusted certificate authorities");
-    static final ConfigKey<Optional<Path>> CLIENT_TRUST =
-            key("tls.client.trustCertPath", OPTIONAL_PATH, "").doc("");
+    static final ConfigKey<Optional<Path>> CLIENT_TRUST = key("tls.client.trustCertPath", OPTIONAL_PATH, "");
     static final ConfigKey<List<String>> PROTOCOLS = key(
                     "tls.protocols",
                     knownNames(
@@ -98,7 +94,7 @@ final class TlsKeys {
     private TlsKeys() {}
 
     private static <T> ConfigKey<T> key(String name, ValueType<T> type, Object defaultValue) {
-        ConfigKey<T> key = new ConfigKey<>(ConfigSection.TLS, name, type, defaultValue);
+        ConfigKey<T> key = new ConfigKey<>(name, type, defaultValue);
         DECLARED.add(key);
         return key;
     }

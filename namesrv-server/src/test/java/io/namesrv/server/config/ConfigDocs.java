@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,15 +22,35 @@ import java.util.stream.Stream;
 final class ConfigDocs {
     private static final int COLUMNS = 110;
 
-    private static final Set<ConfigSection> SECTIONS = EnumSet.complementOf(EnumSet.of(ConfigSection.TLS));
+    /** The titles of the sections, by their first setting. */
+    private static final Map<ConfigKey<?>, String> TITLES = Map.of(
+            ConfigKeys.ROCKETMQ_HOME, "Home and files",
+            ConfigKeys.ORDER_MESSAGE_ENABLE, "Routes",
+            ConfigKeys.SCAN_NOT_ACTIVE_BROKER_INTERVAL, "Expired brokers",
+            ConfigKeys.ROUTE_SNAPSHOT_ENABLE, "Route snapshot",
+            ConfigKeys.CLIENT_REQUEST_THREAD_POOL_NUMS, "Request processing",
+            ConfigKeys.BIND_ADDRESS, "Network",
+            ConfigKeys.CLIENT_ALLOW_CIDRS, "Access control",
+            ConfigKeys.ADMIN_PORT, "Admin server, metrics and logs",
+            LimitKeys.FRAME_MAX_LENGTH, "Limits",
+            ConfigKeys.PRODUCT_ENV_NAME, "Accepted for compatibility with Apache's files");
 
     private ConfigDocs() {}
 
-    private static List<ConfigKey<?>> keys(ConfigSection section) {
-        return ConfigKeys.ALL.stream()
-                .filter(key -> key.section() == section)
-                .sorted(Comparator.comparingInt(ConfigKey::index))
-                .toList();
+    /** Returns the settings of each section in the order of their declaration. The limits precede the last section. */
+    private static List<List<ConfigKey<?>>> sections() {
+        List<ConfigKey<?>> keys = new ArrayList<>(ConfigKeys.ALL);
+        keys.removeAll(LimitKeys.ALL);
+        keys.sort(Comparator.comparingInt(ConfigKey::index));
+        keys.addAll(keys.indexOf(ConfigKeys.PRODUCT_ENV_NAME), LimitKeys.ALL);
+        List<List<ConfigKey<?>>> sections = new ArrayList<>();
+        for (ConfigKey<?> key : keys) {
+            if (TITLES.containsKey(key)) {
+                sections.add(new ArrayList<>());
+            }
+            sections.get(sections.size() - 1).add(key);
+        }
+        return sections;
     }
 
     /** Returns the generated texts by path, relative to the root of the repository. */
@@ -59,9 +78,9 @@ final class ConfigDocs {
                 # Java properties; write a backslash as \\\\. In the section Limits, 0 disables a limit.
                 # docs/configuration.md has examples and explanations.
                 """);
-        for (ConfigSection section : SECTIONS) {
-            out.append("\n\n### ").append(titleOf(section)).append('\n');
-            for (ConfigKey<?> key : keys(section)) {
+        for (List<ConfigKey<?>> section : sections()) {
+            out.append("\n\n### ").append(TITLES.get(section.get(0))).append('\n');
+            for (ConfigKey<?> key : section) {
                 out.append('\n');
                 appendComment(key.doc() + constraints(key), out);
                 out.append('#')
@@ -105,14 +124,14 @@ final class ConfigDocs {
 
     private static String markdown() {
         StringBuilder out = new StringBuilder(INTRODUCTION);
-        for (ConfigSection section : SECTIONS) {
-            out.append("\n### ").append(titleOf(section)).append("\n\n");
-            if (section == ConfigSection.LIMITS) {
+        for (List<ConfigKey<?>> section : sections()) {
+            out.append("\n### ").append(TITLES.get(section.get(0))).append("\n\n");
+            if (section.equals(LimitKeys.ALL)) {
                 out.append(LIMITS);
             }
             out.append("| key | type | default | range | at run time | meaning |\n");
             out.append("| --- | --- | --- | --- | --- | --- |\n");
-            keys(section).forEach(key -> appendRow(key, out));
+            section.forEach(key -> appendRow(key, out));
         }
         out.append(TLS);
         TlsKeys.ALL.stream().filter(key -> !key.doc().isEmpty()).forEach(key -> appendTlsRow(key, out));
@@ -252,20 +271,4 @@ final class ConfigDocs {
 
             A range such as "1 or more" ends at 2147483647. Only `long` settings named `...Max` can be larger.
             """;
-
-    private static String titleOf(ConfigSection section) {
-        return switch (section) {
-            case FILES -> "Home and files";
-            case ROUTES -> "Routes";
-            case EXPIRY -> "Expired brokers";
-            case SNAPSHOT -> "Route snapshot";
-            case REQUESTS -> "Request processing";
-            case NETWORK -> "Network";
-            case ACCESS -> "Access control";
-            case ADMIN -> "Admin server, metrics and logs";
-            case LIMITS -> "Limits";
-            case COMPATIBILITY -> "Accepted for compatibility with Apache's files";
-            case TLS -> "TLS";
-        };
-    }
 }

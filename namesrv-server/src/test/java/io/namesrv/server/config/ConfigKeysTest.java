@@ -188,9 +188,8 @@ class ConfigKeysTest {
 
     @Test
     void error_message_hides_a_secret_value() {
-        ConfigKey<Integer> pin = new ConfigKey<>(ConfigSection.ACCESS, "pin", ValueType.NON_NEGATIVE, 0)
-                .secret()
-                .doc("A secret.");
+        ConfigKey<Integer> pin =
+                new ConfigKey<>("pin", ValueType.NON_NEGATIVE, 0).secret().doc("A secret.");
 
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> parse(pin, "hunter2"))
