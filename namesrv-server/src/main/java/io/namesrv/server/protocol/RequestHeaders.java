@@ -1,6 +1,7 @@
 package io.namesrv.server.protocol;
 
 import io.namesrv.core.data.ActingMasterSupport;
+import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.Registration;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.ExtFields;
@@ -45,6 +46,11 @@ public final class RequestHeaders {
                     broker.clusterName(), broker.brokerName(), broker.brokerId(), broker.brokerAddr());
         }
 
+        public static BrokerIdentity of(BrokerLiveInfo broker) {
+            return new BrokerIdentity(
+                    broker.clusterName(), broker.brokerName(), broker.brokerId(), broker.brokerAddr());
+        }
+
         public static BrokerIdentity from(ExtFields fields) throws RemotingCommandException {
             return new BrokerIdentity(
                     fields.required("clusterName"),
@@ -63,6 +69,12 @@ public final class RequestHeaders {
                     fields.getOrDefault("brokerName", ""),
                     -1,
                     fields.getOrDefault("brokerAddr", ""));
+        }
+
+        public String logFields() {
+            return "cluster=" + UntrustedText.sanitizeForLog(clusterName) + " broker="
+                    + UntrustedText.sanitizeForLog(brokerName) + " id=" + brokerId + " address="
+                    + UntrustedText.sanitizeForLog(brokerAddr);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.namesrv.server.wiring;
 
+import io.namesrv.core.data.TopicSysFlag;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.ProcessorTable;
@@ -166,7 +167,7 @@ final class NamesrvProcessors {
                 context.dynamicConfig(),
                 context.clock());
         table.async(RequestCode.GET_ROUTEINFO_BY_TOPIC, route::getRouteInfoByTopic, executors.routes())
-                .fastPath(RequestCode.GET_ROUTEINFO_BY_TOPIC, route.fastPath())
+                .fastPath(RequestCode.GET_ROUTEINFO_BY_TOPIC, route::findCached)
                 .register(
                         RequestCode.GET_BROKER_CLUSTER_INFO,
                         new MissingTopicsField(routeModule.usage(), context.clock())
@@ -193,9 +194,12 @@ final class NamesrvProcessors {
                 .async(RequestCode.DELETE_TOPIC_IN_NAMESRV, changes.audited(topic::deleteTopic), bulk)
                 .register(
                         RequestCode.GET_TOPICS_BY_CLUSTER, routeModule.usage().listing(topic::getTopicsByCluster), bulk)
-                .register(RequestCode.GET_UNIT_TOPIC_LIST, topic::getUnitTopicList, bulk)
-                .register(RequestCode.GET_HAS_UNIT_SUB_TOPIC_LIST, topic::getHasUnitSubTopicList, bulk)
-                .register(RequestCode.GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST, topic::getHasUnitSubUnUnitTopicList, bulk);
+                .register(RequestCode.GET_UNIT_TOPIC_LIST, topic.topicsWithFlag(TopicSysFlag::isUnit), bulk)
+                .register(RequestCode.GET_HAS_UNIT_SUB_TOPIC_LIST, topic.topicsWithFlag(TopicSysFlag::hasUnitSub), bulk)
+                .register(
+                        RequestCode.GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST,
+                        topic.topicsWithFlag(TopicSysFlag::hasUnitSubUnUnit),
+                        bulk);
     }
 
     private KVConfigProcessor addKeyValueRequests() {

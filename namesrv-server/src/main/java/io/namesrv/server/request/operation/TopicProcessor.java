@@ -5,10 +5,10 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RegisterTopicResult;
 import io.namesrv.core.data.RegisterTopicResult.Done;
 import io.namesrv.core.data.RegisterTopicResult.LimitReached;
-import io.namesrv.core.data.TopicSysFlag;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.RequestProcessor;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
@@ -74,23 +74,10 @@ public final class TopicProcessor {
         return listTopics(() -> routes.topicsByCluster(cluster));
     }
 
-    public RemotingCommand getUnitTopicList(Connection connection, RemotingCommand request)
-            throws RemotingCommandException {
-        return listTopicsWithFlag(TopicSysFlag::isUnit);
-    }
-
-    public RemotingCommand getHasUnitSubTopicList(Connection connection, RemotingCommand request)
-            throws RemotingCommandException {
-        return listTopicsWithFlag(TopicSysFlag::hasUnitSub);
-    }
-
-    public RemotingCommand getHasUnitSubUnUnitTopicList(Connection connection, RemotingCommand request)
-            throws RemotingCommandException {
-        return listTopicsWithFlag(TopicSysFlag::hasUnitSubUnUnit);
-    }
-
-    private RemotingCommand listTopicsWithFlag(IntPredicate test) throws RemotingCommandException {
-        return listTopics(() -> routes.topicsWithSysFlag(test, config.get(ConfigKeys.ROUTE_ORDER)));
+    /** Returns the processor for a list of unit topics, whose system flags pass a test. */
+    public RequestProcessor topicsWithFlag(IntPredicate test) {
+        return (connection, request) ->
+                listTopics(() -> routes.topicsWithSysFlag(test, config.get(ConfigKeys.ROUTE_ORDER)));
     }
 
     private RemotingCommand listTopics(Supplier<List<String>> topics) throws RemotingCommandException {

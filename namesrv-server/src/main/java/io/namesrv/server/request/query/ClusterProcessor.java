@@ -11,36 +11,22 @@ import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.route.view.AddressView;
-import io.namesrv.server.route.view.AddressViews;
 import java.util.Comparator;
 import java.util.Optional;
 
 /** Handles the queries that return brokers regardless of a topic: clusters (106) and system topics (304). */
-public final class ClusterProcessor {
-    private final RouteInfoManager routes;
-    private final RouteQueryService queryService;
-    private final AddressViews views;
-    private final RouteResponseCache cache;
-
-    public ClusterProcessor(RouteInfoManager routes, RouteQueryService queryService, RouteResponseCache cache) {
-        this.routes = routes;
-        this.queryService = queryService;
-        this.views = queryService.addressViews();
-        this.cache = cache;
-    }
+public record ClusterProcessor(RouteInfoManager routes, RouteQueryService queryService, RouteResponseCache cache) {
 
     public RemotingCommand getBrokerClusterInfo(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        AddressView view = views.forRequest(connection, request).get();
-        views.countResponse(view);
+        AddressView view = countedView(connection, request);
         Dialect dialect = request.fields().bool("acceptStandardJsonOnly") ? Dialect.STANDARD : Dialect.BARE_KEYS;
         return RemotingCommand.success(cache.clusterInfo(view, dialect));
     }
 
     public RemotingCommand getSystemTopicList(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
-        AddressView view = views.forRequest(connection, request).get();
-        views.countResponse(view);
+        AddressView view = countedView(connection, request);
         RouteOrder order = queryService.order();
         SystemTopics topics = routes.systemTopicList(order);
         if (!view.isNone()) {
@@ -54,5 +40,12 @@ public final class ClusterProcessor {
             topics = new SystemTopics(topics.names(), address);
         }
         return RemotingCommand.success(ResponseBodyEncoder.systemTopics(topics));
+    }
+
+    private AddressView countedView(Connection connection, RemotingCommand request) throws RemotingCommandException {
+        AddressView view =
+                queryService.addressViews().forRequest(connection, request).get();
+        queryService.addressViews().countResponse(view);
+        return view;
     }
 }

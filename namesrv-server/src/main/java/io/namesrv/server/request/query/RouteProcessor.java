@@ -2,7 +2,6 @@ package io.namesrv.server.request.query;
 
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.DeferredResponse;
-import io.namesrv.remoting.FastPathHandler;
 import io.namesrv.remoting.RejectionPolicy;
 import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.FastHeaderParser;
@@ -24,35 +23,19 @@ import org.jspecify.annotations.Nullable;
  * Handles route queries (105). The I/O thread serves most of them from the {@link RouteResponseCache}. The others, such
  * as queries with a zone or a version, reach {@link #getRouteInfoByTopic} on the routes executor.
  */
-public final class RouteProcessor {
+public record RouteProcessor(
+        RouteQueryService queryService,
+        RouteWatchers watchers,
+        RouteResponseCache cache,
+        StartupGate startupGate,
+        TopicUsage usage) {
     private static final long WAIT_MILLIS_MAX = 30_000;
 
-    private final RouteQueryService queryService;
-    private final RouteWatchers watchers;
-    private final RouteResponseCache cache;
-    private final StartupGate startupGate;
-    private final TopicUsage usage;
-
-    public RouteProcessor(
-            RouteQueryService queryService,
-            RouteWatchers watchers,
-            RouteResponseCache cache,
-            StartupGate startupGate,
-            TopicUsage usage) {
-        this.queryService = queryService;
-        this.watchers = watchers;
-        this.cache = cache;
-        this.startupGate = startupGate;
-        this.usage = usage;
-    }
-
-    /** Returns the handler that responds from the cache on the I/O thread. */
-    public FastPathHandler fastPath() {
-        return startupGate.guard(this::findCached);
-    }
-
-    private @Nullable PreparedResponse findCached(Connection connection, FastHeaderParser request) {
-        PreparedResponse response = cache.find(connection, request);
+    /** Responds from the cache on the I/O thread, once the waiting time has passed. */
+    public @Nullable PreparedResponse findCached(Connection connection, FastHeaderParser request) {
+        PreparedResponse response = startupGate.remainingMillis() > 0
+                ? null
+                : cache.find(queryService.addressViews().select(connection), request);
         if (response != null) {
             int field = 0;
             while (!request.isName(field, RouteResponseCache.TOPIC)) {

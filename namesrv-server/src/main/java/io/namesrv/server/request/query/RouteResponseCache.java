@@ -4,8 +4,6 @@ import io.namesrv.core.data.RouteLayout;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.route.RouteInfoManager;
-import io.namesrv.remoting.Connection;
-import io.namesrv.remoting.FastPathHandler;
 import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.ResponseCode;
@@ -32,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * form the key. The other inputs of a route are the broker groups and the settings, so an entry is valid for one version
  * of the groups and one epoch. A response therefore contains all changes that were completed before the query arrived.
  */
-public final class RouteResponseCache implements FastPathHandler {
+public final class RouteResponseCache {
     static final byte[] TOPIC = ascii("topic");
     private static final byte[] STANDARD_JSON = ascii("acceptStandardJsonOnly");
     private static final byte[] VIEW = ascii(QueryFields.ADDRESS_VIEW);
@@ -87,11 +85,6 @@ public final class RouteResponseCache implements FastPathHandler {
      * Returns the route, or an error response if the topic does not exist. Returns null if {@link
      * RouteProcessor#getRouteInfoByTopic} must handle the query.
      */
-    @Override
-    public @Nullable PreparedResponse find(Connection connection, FastHeaderParser request) {
-        return find(views.select(connection), request);
-    }
-
     @Nullable
     PreparedResponse find(AddressView connectionView, FastHeaderParser request) {
         AddressView view = connectionView;

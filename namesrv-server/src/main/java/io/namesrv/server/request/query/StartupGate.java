@@ -1,7 +1,6 @@
 package io.namesrv.server.request.query;
 
 import io.namesrv.core.MonotonicClock;
-import io.namesrv.remoting.FastPathHandler;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
@@ -26,11 +25,6 @@ public final class StartupGate {
         waitMillis = config.get(ConfigKeys.NEED_WAIT_FOR_SERVICE)
                 ? config.get(ConfigKeys.WAIT_SECONDS_FOR_SERVICE).toMillis()
                 : 0;
-    }
-
-    /** Wraps a fast path handler, so that all queries bypass the fast path until the waiting time has passed. */
-    public FastPathHandler guard(FastPathHandler handler) {
-        return (connection, request) -> remainingMillis() > 0 ? null : handler.find(connection, request);
     }
 
     /** Returns the time in milliseconds until route queries are accepted, or 0 if they are accepted now. */

@@ -47,15 +47,8 @@ public final class RegistrationResponder {
     private final RegistrationAnomalies anomalies;
 
     /** The order configurations of all topics, as a map and as JSON. */
-    private static final class EncodedTable {
-        final Map<String, String> table;
-        final byte[] json;
-
-        EncodedTable(Map<String, String> table, byte[] json) {
-            this.table = table;
-            this.json = json;
-        }
-    }
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record EncodedTable(Map<String, String> table, byte[] json) {}
 
     private volatile EncodedTable orderTopicConf = new EncodedTable(Map.of(), new byte[0]);
 
@@ -186,7 +179,7 @@ public final class RegistrationResponder {
     }
 
     private boolean warn(String message, BrokerIdentity broker, Connection connection) {
-        return warnings.warn(log, "{} {} from={}", message, logFields(broker), connection);
+        return warnings.warn(log, "{} {} from={}", message, broker.logFields(), connection);
     }
 
     static void logClampedTimeout(Registration registration, UndecodedRegistration request, Connection connection) {
@@ -198,7 +191,7 @@ public final class RegistrationResponder {
                     "heartbeatTimeoutMillis out of range, adjusted requested={} used={} {} from={}",
                     requested,
                     registration.broker().timeoutMillis(),
-                    logFields(request.broker()),
+                    request.broker().logFields(),
                     connection);
         }
     }
@@ -208,18 +201,12 @@ public final class RegistrationResponder {
         if (traffic.isDebugEnabled()) {
             traffic.debug(
                     "register broker {} topics={} skipped={} edits={} from={}",
-                    logFields(broker),
+                    broker.logFields(),
                     topics.topics(),
                     topics.skipped(),
                     result.change().rowCount(),
                     connection);
         }
-    }
-
-    private static String logFields(BrokerIdentity broker) {
-        return "cluster=" + UntrustedText.sanitizeForLog(broker.clusterName()) + " broker="
-                + UntrustedText.sanitizeForLog(broker.brokerName()) + " id=" + broker.brokerId() + " address="
-                + UntrustedText.sanitizeForLog(broker.brokerAddr());
     }
 
     private byte[] orderTopicConf() {

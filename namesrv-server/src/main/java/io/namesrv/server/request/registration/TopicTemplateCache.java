@@ -21,21 +21,14 @@ final class TopicTemplateCache {
     /** A topic is not cached as a template if its JSON has more than this number of bytes. */
     private static final int TEMPLATE_BYTES_MAX = 1024;
 
-    private static final class Template {
-        /** The bytes from the opening brace to the opening quote of the name. */
-        final byte[] prefix;
-
-        /** The bytes from the closing quote of the name to the closing brace. */
-        final byte[] suffix;
-
-        final TopicConfig topic;
-
-        Template(byte[] prefix, byte[] suffix, TopicConfig topic) {
-            this.prefix = prefix;
-            this.suffix = suffix;
-            this.topic = topic;
-        }
-    }
+    /**
+     * The JSON of a topic without its name.
+     *
+     * @param prefix the bytes from the opening brace to the opening quote of the name
+     * @param suffix the bytes from the closing quote of the name to the closing brace
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Template(byte[] prefix, byte[] suffix, TopicConfig topic) {}
 
     private final @Nullable Template[] templates = new @Nullable Template[TEMPLATES_MAX];
     private int lastMatch;

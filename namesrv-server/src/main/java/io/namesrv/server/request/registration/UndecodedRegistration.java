@@ -8,8 +8,12 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
-/** A registration (103) with a parsed header and an unparsed body. */
-final class UndecodedRegistration {
+/**
+ * A registration (103) with a parsed header and an unparsed body.
+ *
+ * @param fingerprint a value that is equal for identical registrations
+ */
+record UndecodedRegistration(RemotingCommand command, Fingerprint fingerprint) {
     /** The parts of a registration that are compared to detect a change. */
     record Fingerprint(RegisterBroker header, int callerVersion, int bodyLength, long bodyChecksum) {}
 
@@ -18,17 +22,6 @@ final class UndecodedRegistration {
 
     /** The minimum size of a large compressed body, in bytes. Topic tables shrink to about a tenth. */
     private static final int LARGE_COMPRESSED_BODY = 4 << 10;
-
-    private final RegisterBroker header;
-    private final RemotingCommand request;
-    private final Fingerprint fingerprint;
-
-    private UndecodedRegistration(RegisterBroker header, RemotingCommand request) {
-        this.header = header;
-        this.request = request;
-        this.fingerprint =
-                request.readBody(body -> new Fingerprint(header, request.version(), body.limit(), checksum(body)));
-    }
 
     /**
      * Returns a 64-bit checksum that consists of two CRCs with different polynomials. Unlike a hash in Java code, CRCs
@@ -44,7 +37,10 @@ final class UndecodedRegistration {
     }
 
     static UndecodedRegistration from(RemotingCommand request) throws RemotingCommandException {
-        return new UndecodedRegistration(RegisterBroker.from(request.fields()), request);
+        RegisterBroker header = RegisterBroker.from(request.fields());
+        return new UndecodedRegistration(
+                request,
+                request.readBody(body -> new Fingerprint(header, request.version(), body.limit(), checksum(body))));
     }
 
     /** Returns the checksum of the body as brokers compute it: CRC-32 with the sign bit cleared. */
@@ -53,11 +49,7 @@ final class UndecodedRegistration {
     }
 
     RegisterBroker header() {
-        return header;
-    }
-
-    RemotingCommand command() {
-        return request;
+        return fingerprint.header();
     }
 
     /**
@@ -70,15 +62,10 @@ final class UndecodedRegistration {
 
     /** Returns whether decoding can take several milliseconds. */
     boolean isLarge() {
-        return request.readBody(body -> body.limit() >= (looksCompressed(body) ? LARGE_COMPRESSED_BODY : LARGE_BODY));
+        return command.readBody(body -> body.limit() >= (looksCompressed(body) ? LARGE_COMPRESSED_BODY : LARGE_BODY));
     }
 
     BrokerIdentity broker() {
-        return header.broker();
-    }
-
-    /** Returns a value that is equal for identical registrations. */
-    Fingerprint fingerprint() {
-        return fingerprint;
+        return header().broker();
     }
 }

@@ -19,6 +19,7 @@ import io.namesrv.core.data.ScanResult;
 import io.namesrv.core.data.WritePermResult;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +137,7 @@ public final class RouteChangePublisher {
         for (BrokerLiveInfo broker : result.expired()) {
             log.warn(
                     "broker expired {} silentMs={} timeoutMs={} misses={}/{} state={}",
-                    logFields(broker),
+                    BrokerIdentity.of(broker).logFields(),
                     broker.silentMillis(now),
                     broker.timeoutMillis(),
                     broker.misses(),
@@ -146,7 +147,7 @@ public final class RouteChangePublisher {
         for (BrokerLiveInfo broker : result.removal().brokers()) {
             log.warn(
                     "broker evicted {} silentMs={} timeoutMs={}",
-                    logFields(broker),
+                    BrokerIdentity.of(broker).logFields(),
                     broker.silentMillis(now),
                     broker.timeoutMillis());
         }
@@ -224,19 +225,12 @@ public final class RouteChangePublisher {
         log.info(
                 "{} {} dataVersion={}/{}/{} cause={} from={}",
                 event,
-                logFields(broker),
+                BrokerIdentity.of(broker).logFields(),
                 broker.dataVersion().stateVersion(),
                 broker.dataVersion().timestamp(),
                 broker.dataVersion().counter(),
                 change.cause(),
                 peer);
-    }
-
-    private static String logFields(BrokerLiveInfo broker) {
-        return "cluster=" + UntrustedText.sanitizeForLog(broker.clusterName())
-                + " broker=" + UntrustedText.sanitizeForLog(broker.brokerName())
-                + " id=" + broker.brokerId()
-                + " address=" + UntrustedText.sanitizeForLog(broker.brokerAddr());
     }
 
     private static String describe(MemberEdit edit) {
