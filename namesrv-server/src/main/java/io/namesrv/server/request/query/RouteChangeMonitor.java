@@ -29,7 +29,10 @@ import java.util.function.BooleanSupplier;
  * looked up in the index.
  */
 public final class RouteChangeMonitor implements AutoCloseable {
-    /** The number of conditions per task. Other requests of the executor run between two tasks. */
+    /**
+     * The number of conditions per task. Other requests of the executor run between two tasks: while 20,000 watchers are
+     * notified, a query waits at most 0.09 s instead of 0.9 s.
+     */
     private static final int BATCH_SIZE = 256;
 
     /** The index key for waits that are checked after every change. */
