@@ -38,7 +38,6 @@ public record RouteModule(
         VersionTimestamps timestamps,
         RemovalHistory removals,
         RouteChangePublisher changePublisher,
-
         TopicUsage usage,
         DrainHistory drains,
         SilenceMonitor silence,
@@ -72,7 +71,7 @@ public record RouteModule(
                         timestamps, // first, because the response to an HTTP wait contains the time
                         (change, origin) -> watchers.monitor().onRouteChange(change),
                         new RouteChangeMetrics(context.metrics()),
-                        removals,
+                        removals.topics(),
                         drains,
                         new RouteEventRecorder(context.eventLog(), routes)));
         KVConfigRouteListener.subscribe(kvConfig, routes, changePublisher);
@@ -98,7 +97,7 @@ public record RouteModule(
                 new PeerRepair(
                         context.dynamicConfig(),
                         peers,
-                        new BrokerLoader(routes, changePublisher, drains, removals),
+                        new BrokerLoader(routes, changePublisher, drains, removals.topics()),
                         new OperatorChangeLoader(routes, kvConfig, state.keyTimes(), changePublisher, drains),
                         context.eventLog()));
     }

@@ -11,7 +11,7 @@ import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.peer.repair.PeerRepair;
 import io.namesrv.server.request.operation.AdminOperations;
-import io.namesrv.server.route.change.RemovalHistory;
+import io.namesrv.server.route.change.LostBrokers;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
@@ -29,7 +29,7 @@ import java.util.function.Function;
  * load data from peers.
  * Each change is recorded as an event, with the address of the caller.
  */
-public record ActionEndpoints(AdminOperations adminOperations, RemovalHistory removals, PeerRepair repair) {
+public record ActionEndpoints(AdminOperations adminOperations, LostBrokers lostBrokers, PeerRepair repair) {
 
     record PermissionChange(String broker, int topics) {}
 
@@ -64,10 +64,10 @@ public record ActionEndpoints(AdminOperations adminOperations, RemovalHistory re
 
     private AdminResponse dismiss(AdminRequest request) {
         String broker = request.path().get(4);
-        int dismissed = removals.dismiss(broker, request.peer());
+        int dismissed = lostBrokers.dismiss(broker, request.peer());
         if (dismissed == 0) {
             broker = UserText.strip(broker);
-            dismissed = removals.dismiss(broker, request.peer());
+            dismissed = lostBrokers.dismiss(broker, request.peer());
         }
         if (dismissed == 0) {
             throw BrokerEndpoints.brokerNotFound("no lost broker matches " + broker);

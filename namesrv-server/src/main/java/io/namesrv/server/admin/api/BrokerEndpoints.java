@@ -134,8 +134,9 @@ public record BrokerEndpoints(
         GroupStates states = statesOf(copy);
         Page<Broker> page = Pagination.page(
                 request, Pagination.sorted(request, brokers, ORDERS), broker -> toJson(broker, states), "q");
-        List<Event.Json> gone =
-                sources.removals().lossEvents().stream().map(Event::toJson).toList();
+        List<Event.Json> gone = sources.removals().brokers().events().stream()
+                .map(Event::toJson)
+                .toList();
         Map<String, String> groups = new TreeMap<>();
         gone.forEach(event -> event.broker()
                 .ifPresent(name -> groups.put(name, states.of(name).label())));

@@ -3,7 +3,7 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.server.json.Sample;
 import io.namesrv.server.observe.doctor.Cluster.Share;
-import io.namesrv.server.route.change.RemovalHistory.RemovedQueues;
+import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -117,10 +117,8 @@ final class BrokerWithoutTopicsCheck {
         }
         List<String> commands = new ArrayList<>();
         missing.first()
-                .forEach((topic, share) -> commands.addAll(suggester
-                        .updateTopic(topic, share.model())
-                        .with("-b", cluster.masterOf(group))
-                        .ifSafe()));
+                .forEach((topic, share) ->
+                        commands.addAll(suggester.updateTopic(topic, share.model(), cluster.masterOf(group))));
         Phrase cause = Phrase.of(
                 "{} lacks {} of the topics of cluster {}.",
                 group,

@@ -3,7 +3,7 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupStates;
-import io.namesrv.server.route.change.RemovalHistory.RemovedQueues;
+import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

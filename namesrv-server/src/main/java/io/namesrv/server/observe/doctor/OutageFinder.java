@@ -13,8 +13,8 @@ import io.namesrv.server.observe.layout.Outage.Kind;
 import io.namesrv.server.peer.directory.PeerBrokers;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
-import io.namesrv.server.route.change.RemovalHistory.LostBroker;
-import io.namesrv.server.route.change.RemovalHistory.Reason;
+import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import io.namesrv.server.route.change.RemovalReason;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,7 +100,7 @@ public final class OutageFinder {
         }
         rhythms.observe(brokers);
         brokers.forEach(broker -> observe(broker, now).ifPresent(all::add));
-        for (LostBroker lost : sources.removals().lostBrokers()) {
+        for (LostBroker lost : sources.removals().brokers().list()) {
 
             BrokerIdentity broker = new BrokerIdentity(lost.cluster(), lost.name(), lost.id(), lost.address());
             all.add(new Observation(
@@ -132,7 +132,7 @@ public final class OutageFinder {
         return Optional.of(new Observation(identity, kind, since, patience, ""));
     }
 
-    static Kind kindOf(Reason removal) {
+    static Kind kindOf(RemovalReason removal) {
         return switch (removal) {
             case EVICTED -> Kind.EVICTED;
             case CONNECTION_CLOSED -> Kind.DISCONNECTED;

@@ -89,13 +89,10 @@ final class QueueChecks {
     }
 
     private static List<QueueData> activeQueues(Cluster cluster, Cluster.Share share) {
-        List<QueueData> active = new ArrayList<>(share.queues().size());
-        for (TopicQueueEntry queue : share.queues()) {
-            if (isInUse(cluster, queue.declared())) {
-                active.add(queue.declared());
-            }
-        }
-        return active;
+        return share.queues().stream()
+                .map(TopicQueueEntry::declared)
+                .filter(queues -> isInUse(cluster, queues))
+                .toList();
     }
 
     private static boolean hasSameNumbers(QueueData one, QueueData other) {
@@ -113,10 +110,7 @@ final class QueueChecks {
             QueueData target = new QueueData(group, read, write, queues.perm(), queues.topicSysFlag());
             if (!hasSameNumbers(queues, target)) {
                 smaller.add(group);
-                commands.addAll(suggester
-                        .updateTopic(topic, target)
-                        .with("-b", cluster.masterOf(group))
-                        .ifSafe());
+                commands.addAll(suggester.updateTopic(topic, target, cluster.masterOf(group)));
             }
         }
         Phrase cause = Phrase.of(
@@ -161,11 +155,7 @@ final class QueueChecks {
                 int count = queues.writeQueueNums();
                 QueueData target =
                         new QueueData(group.brokerName(), count, count, queues.perm(), queues.topicSysFlag());
-                commands.addAll(inspection
-                        .suggester()
-                        .updateTopic(topic, target)
-                        .with("-b", group.minBrokerAddr())
-                        .ifSafe());
+                commands.addAll(inspection.suggester().updateTopic(topic, target, group.minBrokerAddr()));
             }
         }
         QueueData first = affected.get(0);

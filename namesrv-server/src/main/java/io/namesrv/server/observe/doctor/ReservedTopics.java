@@ -4,7 +4,7 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.remoting.UserText;
 import io.namesrv.server.observe.layout.GroupStates;
-import io.namesrv.server.route.change.RemovalHistory.RemovedQueues;
+import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

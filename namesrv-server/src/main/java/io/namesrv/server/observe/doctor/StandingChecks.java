@@ -9,7 +9,8 @@ import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupQueues;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
-import io.namesrv.server.route.change.RemovalHistory.RemovedQueues;
+import io.namesrv.server.route.change.RemovalHistory;
+import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -137,7 +138,8 @@ public final class StandingChecks {
 
     private Map<String, List<RemovedQueues>> lostQueues() {
         Map<String, List<RemovedQueues>> lost = new HashMap<>();
-        sources.removals().forEachTopicOfLostGroups((topic, row) -> {
+        RemovalHistory removals = sources.removals();
+        removals.topics().forEachOfGroups(removals.brokers().groups(), (topic, row) -> {
             if (ReservedTopics.kindOf(topic, row) == TopicKind.NORMAL) {
                 lost.computeIfAbsent(topic, first -> new ArrayList<>(1)).add(row);
             }
@@ -163,11 +165,7 @@ public final class StandingChecks {
                 rows,
                 isStatic ? Set.of(topic) : Set.of(),
                 orderConf == null ? Map.of() : Map.of(topic, orderConf));
-        Set<String> lostGroups = sources.removals().lostGroups();
-        List<RemovedQueues> lost = sources.removals().removedQueues(topic).stream()
-                .filter(row -> row.reason().isLossOfGroup()
-                        && lostGroups.contains(row.queues().brokerName()))
-                .toList();
+        List<RemovedQueues> lost = sources.removals().lostQueues(topic);
         Suggester suggester = sources.servers().suggester();
         Map<String, List<RemovedQueues>> lostQueues = lost.isEmpty() ? Map.of() : Map.of(topic, lost);
         Inspection inspection =

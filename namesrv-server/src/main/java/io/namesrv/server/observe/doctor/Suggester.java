@@ -1,6 +1,7 @@
 package io.namesrv.server.observe.doctor;
 
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.TopicSysFlag;
 import io.namesrv.server.process.ShellQuoting;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -20,9 +21,6 @@ record Suggester(String ownAddress, String allAddresses, boolean served, boolean
 
     /** Makes the shell reject the command, instead of changing only one of several servers. */
     private static final String UNKNOWN_SERVERS = "\"${NAMESRV_ADDR:?set it to all name servers}\"";
-
-    private static final int UNIT_FLAG = 1;
-    private static final int UNIT_SUB_FLAG = 2;
 
     private static final Pattern SAFE_IN_QUOTES = Pattern.compile("(?!-)[\\p{L}\\w.:%|;\\[\\]-]+");
 
@@ -63,8 +61,13 @@ record Suggester(String ownAddress, String allAddresses, boolean served, boolean
                 .with("-w", queues.writeQueueNums())
                 .with("-p", queues.perm());
         // updateTopic clears the flags that it does not get.
-        command = (queues.topicSysFlag() & UNIT_FLAG) != 0 ? command.with("-u", true) : command;
-        return (queues.topicSysFlag() & UNIT_SUB_FLAG) != 0 ? command.with("-s", true) : command;
+        command = TopicSysFlag.isUnit(queues.topicSysFlag()) ? command.with("-u", true) : command;
+        return TopicSysFlag.hasUnitSub(queues.topicSysFlag()) ? command.with("-s", true) : command;
+    }
+
+    /** Returns the command that creates or changes a topic on the broker at an address, if it is safe. */
+    List<String> updateTopic(String topic, QueueData queues, String address) {
+        return updateTopic(topic, queues).with("-b", address).ifSafe();
     }
 
     /** Returns the command for {@code DRAIN} or {@code UNDO_DRAIN}. */

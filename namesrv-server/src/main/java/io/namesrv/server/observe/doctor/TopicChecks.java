@@ -12,14 +12,13 @@ import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Placement;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.request.usage.TopicUsage.MissingTopic;
-import io.namesrv.server.route.change.RemovalHistory.RemovedQueues;
+import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -54,15 +53,13 @@ final class TopicChecks {
                 .forEach(topic ->
                         similar.put(topic, SimilarTopics.find(sources.routes().allTopicList(), topic)));
         TopicDiagnosis diagnosis = new TopicDiagnosis(inspection, false);
-        Set<String> lostGroups = sources.removals().lostGroups();
+
         for (MissingTopic queried : missing) {
             String topic = queried.topic();
-            List<RemovedQueues> rows = sources.removals().removedQueues(topic);
-            if (rows.stream()
-                    .anyMatch(row -> row.reason().isLossOfGroup()
-                            && lostGroups.contains(row.queues().brokerName()))) {
+            if (!sources.removals().lostQueues(topic).isEmpty()) {
                 continue; // the check of unavailable topics reports it
             }
+            List<RemovedQueues> rows = sources.removals().topics().find(topic);
             Finding finding = rows.isEmpty()
                     ? ReservedTopics.explain(topic, inspection.states())
                             .map(verdict -> new Finding(

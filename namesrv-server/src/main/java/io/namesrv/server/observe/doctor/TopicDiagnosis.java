@@ -17,7 +17,7 @@ import io.namesrv.server.json.Sample;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
-import io.namesrv.server.route.change.RemovalHistory.RemovedQueues;
+import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -380,11 +380,7 @@ final class TopicDiagnosis {
         return states.masterOf(group)
                 .filter(master -> states.of(group) == GroupState.IN_SERVICE)
                 .filter(master -> TopicKind.of(topic, name -> name.equals(queues.brokerName())) == TopicKind.NORMAL)
-                .map(master -> inspection
-                        .suggester()
-                        .updateTopic(topic, queues)
-                        .with("-b", master)
-                        .ifSafe())
+                .map(master -> inspection.suggester().updateTopic(topic, queues, master))
                 .orElse(List.of());
     }
 }

@@ -13,7 +13,7 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.json.Names;
 import io.namesrv.server.observe.doctor.TopicDiagnosis.Obstacle;
 import io.namesrv.server.observe.layout.GroupState;
-import io.namesrv.server.route.change.RemovalHistory.RemovedQueues;
+import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -123,7 +123,7 @@ final class TopicJudge {
     }
 
     private Verdict absent() {
-        List<RemovedQueues> removed = inspection.sources().removals().removedQueues(topic);
+        List<RemovedQueues> removed = inspection.sources().removals().topics().find(topic);
         Optional<Verdict> reserved = ReservedTopics.explain(topic, inspection.states());
         if (reserved.isPresent() && lost.isEmpty()) {
             return reserved.get();

@@ -10,7 +10,7 @@ import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.peer.repair.Round.Mode;
-import io.namesrv.server.route.change.RemovalHistory;
+import io.namesrv.server.route.change.RemovedTopics;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import java.io.IOException;
 import java.time.Instant;
@@ -49,12 +49,12 @@ public final class BrokerLoader {
     private final RouteInfoManager routes;
     private final RouteChangePublisher publisher;
     private final DrainHistory drains;
-    private final RemovalHistory removals;
+    private final RemovedTopics removals;
     /** group and peer → transfer. */
     private final Map<List<String>, Transfer> transfers = new HashMap<>();
 
     public BrokerLoader(
-            RouteInfoManager routes, RouteChangePublisher publisher, DrainHistory drains, RemovalHistory removals) {
+            RouteInfoManager routes, RouteChangePublisher publisher, DrainHistory drains, RemovedTopics removals) {
         this.routes = routes;
         this.publisher = publisher;
         this.drains = drains;
@@ -189,7 +189,7 @@ public final class BrokerLoader {
     }
 
     private void apply(PeerView peer, String group, List<BrokerOffer> offers, GroupRows rows, Round round) {
-        Set<String> absent = new HashSet<>(removals.deletedTopics(group).keySet());
+        Set<String> absent = new HashSet<>(removals.deleted(group).keySet());
         Predicate<String> wasDeleted = deletedHere(peer, group, offers);
         boolean ignoresDrain = drains.isLatest(DrainHistory.Change.ENDED, group, peer);
         RouteSnapshot admitted = rows.of(
@@ -246,7 +246,7 @@ public final class BrokerLoader {
      * since, or if the topic has appeared at the peer since the last transfer.
      */
     private Predicate<String> deletedHere(PeerView peer, String group, List<BrokerOffer> offers) {
-        Map<String, Instant> deleted = removals.deletedTopics(group);
+        Map<String, Instant> deleted = removals.deleted(group);
         Set<String> absent = Optional.ofNullable(transfers.get(List.of(group, peer.address())))
                 .map(Transfer::absent)
                 .orElse(Set.of());

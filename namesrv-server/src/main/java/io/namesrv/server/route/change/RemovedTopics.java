@@ -1,5 +1,6 @@
 package io.namesrv.server.route.change;
 
+import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Edit;
 import io.namesrv.core.data.RouteChange.GroupEdit;
@@ -10,8 +11,6 @@ import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
-import io.namesrv.server.route.change.RemovalHistory.Reason;
-import io.namesrv.server.route.change.RemovalHistory.RemovedQueues;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -30,15 +29,23 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers the queues that topics had before they were removed from broker groups. Thread-safe. */
-final class RemovedTopics {
+public final class RemovedTopics implements RouteChangePublisher.Listener {
     private static final int ROWS_MAX = 10_000;
     private static final int GROUP_REMOVALS_MAX = 2000;
+
+    /**
+     * The queues that a topic had on one broker group.
+     *
+     * @param queues the queues as the broker declared them
+     * @param by the author of the change
+     */
+    public record RemovedQueues(String cluster, QueueData queues, RemovalReason reason, String by, Instant at) {}
 
     /** The topics of the groups that one transaction has removed. Refers to the rows of the change. */
     private static final class GroupRemoval {
         private final GroupQueuesRemoval rows;
         private final Map<String, String> clusterOfGroup;
-        private final Reason reason;
+        private final RemovalReason reason;
         private final String by;
         private final Instant at;
 
@@ -48,7 +55,11 @@ final class RemovedTopics {
         private @Nullable Map<String, List<TopicQueueEntry>> index;
 
         GroupRemoval(
-                GroupQueuesRemoval rows, Map<String, String> clusterOfGroup, Reason reason, String by, Instant at) {
+                GroupQueuesRemoval rows,
+                Map<String, String> clusterOfGroup,
+                RemovalReason reason,
+                String by,
+                Instant at) {
             this.rows = rows;
             this.clusterOfGroup = clusterOfGroup;
             this.reason = reason;
@@ -107,7 +118,7 @@ final class RemovedTopics {
         }
         for (Event event : events) {
             EventDetails details = event.details();
-            Reason reason = Reason.of(details).orElse(null);
+            RemovalReason reason = RemovalReason.of(details).orElse(null);
             if (reason == null || details.topic() == null || details.queues() == null) {
                 continue;
             }
@@ -131,7 +142,8 @@ final class RemovedTopics {
         return Objects.requireNonNullElse(text, "");
     }
 
-    void update(RouteChange change, ChangeOrigin origin) {
+    @Override
+    public void changed(RouteChange change, ChangeOrigin origin) {
         GroupClusters clusters = new GroupClusters(change, routes);
         Instant now = clock.instant();
         for (Edit edit : change.edits()) {
@@ -141,9 +153,10 @@ final class RemovedTopics {
                 put(
                         queue.topic(),
                         new RemovedQueues(
-                                cluster, entry.declared(), Reason.ofTopic(change.cause()), origin.peer(), now));
+                                cluster, entry.declared(), RemovalReason.ofTopic(change.cause()), origin.peer(), now));
             } else if (edit instanceof GroupQueuesRemoval removal) {
-                add(new GroupRemoval(removal, clusters.removed(), Reason.ofBroker(change.cause()), origin.peer(), now));
+                add(new GroupRemoval(
+                        removal, clusters.removed(), RemovalReason.ofBroker(change.cause()), origin.peer(), now));
             } else if (edit instanceof GroupEdit group && group.before().isEmpty()) {
                 markReturned(group.after().orElseThrow().brokerName());
             }
@@ -188,8 +201,11 @@ final class RemovedTopics {
         }
     }
 
-    /** See {@link RemovalHistory#removedQueues}. */
-    List<RemovedQueues> find(String topic) {
+    /**
+     * Returns the latest removal for each group that had the topic and no longer has it, ordered by group. If a group
+     * has returned without the topic, the reason is {@link RemovalReason#NO_LONGER_REGISTERED}.
+     */
+    public List<RemovedQueues> find(String topic) {
         Map<String, RemovedQueues> latest;
         List<GroupRemoval> removals;
         synchronized (this) {
@@ -210,11 +226,17 @@ final class RemovedTopics {
         return latest.values().stream().map(this::withCurrentReason).toList();
     }
 
-    synchronized Map<String, Instant> deleted(String group) {
+    /** Returns when operators deleted the topics that a group has not registered again. */
+    public Map<String, Instant> deleted(String group) {
         Map<String, Instant> deleted = new HashMap<>();
-        rows.forEach((topic, ofTopic) -> Optional.ofNullable(ofTopic.get(group))
-                .filter(row -> row.reason() == Reason.DELETED)
-                .ifPresent(row -> deleted.put(topic, row.at())));
+        synchronized (this) {
+            rows.forEach((topic, ofTopic) -> Optional.ofNullable(ofTopic.get(group))
+                    .filter(row -> row.reason() == RemovalReason.DELETED)
+                    .ifPresent(row -> deleted.put(topic, row.at())));
+        }
+        if (!deleted.isEmpty()) {
+            routes.topicsOfBroker(group).forEach(deleted::remove);
+        }
         return deleted;
     }
 
@@ -222,12 +244,15 @@ final class RemovedTopics {
         boolean hasReturned =
                 row.reason().isLossOfGroup() && routes.topicCount(row.queues().brokerName()) > 0;
         return hasReturned
-                ? new RemovedQueues(row.cluster(), row.queues(), Reason.NO_LONGER_REGISTERED, row.by(), row.at())
+                ? new RemovedQueues(row.cluster(), row.queues(), RemovalReason.NO_LONGER_REGISTERED, row.by(), row.at())
                 : row;
     }
 
     /** Reports the rows of the latest removal of each group. Holds no lock while it calls {@code action}. */
-    void forEachOfGroups(Set<String> groups, BiConsumer<String, RemovedQueues> action) {
+    public void forEachOfGroups(Set<String> groups, BiConsumer<String, RemovedQueues> action) {
+        if (groups.isEmpty()) {
+            return;
+        }
         Map<String, GroupRemoval> latest = new HashMap<>();
         List<Map.Entry<String, RemovedQueues>> restored = new ArrayList<>();
         synchronized (this) {

@@ -20,7 +20,6 @@ import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
-import io.namesrv.server.route.change.RemovalHistory.Reason;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -145,7 +144,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             }
             EventDetails event = describeMemberEdit(edit, change.cause());
             if (edit.after().isEmpty() && (change.cause() != Cause.REGISTER || isIdTakenByMember(broker))) {
-                event = event.because(Reason.ofBroker(change.cause()).label());
+                event = event.because(RemovalReason.ofBroker(change.cause()).label());
             }
             eventLog.record(event.broker(broker).by(origin.peerOf(edit)));
         }
@@ -197,9 +196,9 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
         }
 
         private EventDetails describeRemoval(TopicQueueEntry entry) {
-            Reason reason = clusters.removed().containsKey(entry.brokerName())
-                    ? Reason.ofBroker(change.cause())
-                    : Reason.ofTopic(change.cause());
+            RemovalReason reason = clusters.removed().containsKey(entry.brokerName())
+                    ? RemovalReason.ofBroker(change.cause())
+                    : RemovalReason.ofTopic(change.cause());
             return describe(EventType.TOPIC_DELETED, entry, removalText(reason) + ", had " + describeQueues(entry))
                     .because(reason.label());
         }
@@ -225,8 +224,9 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 record(EventDetails.of(type, text));
                 return;
             }
-            Reason reason =
-                    clusters.removed().isEmpty() ? Reason.ofTopic(change.cause()) : Reason.ofBroker(change.cause());
+            RemovalReason reason = clusters.removed().isEmpty()
+                    ? RemovalReason.ofTopic(change.cause())
+                    : RemovalReason.ofBroker(change.cause());
             record(EventDetails.of(type, text).because(reason.label()));
         }
 
@@ -249,7 +249,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 + entry.declared().readQueueNums() + " read queues, permission " + entry.perm();
     }
 
-    private static String removalText(Reason reason) {
+    private static String removalText(RemovalReason reason) {
         return switch (reason) {
             case DELETED -> "deleted by an operator";
             case NO_LONGER_REGISTERED -> "no longer registered by the broker";

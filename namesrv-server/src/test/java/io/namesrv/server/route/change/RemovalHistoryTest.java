@@ -18,9 +18,8 @@ import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
-import io.namesrv.server.route.change.RemovalHistory.LostBroker;
-import io.namesrv.server.route.change.RemovalHistory.Reason;
-import io.namesrv.server.route.change.RemovalHistory.RemovedQueues;
+import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,17 +74,17 @@ class RemovalHistoryTest {
     }
 
     private void publish(RouteChange change) {
-        history.changed(change, new ChangeOrigin("alice"));
+        history.topics().changed(change, new ChangeOrigin("alice"));
         new RouteEventRecorder(events, routes).changed(change, new ChangeOrigin("alice"));
     }
 
     private List<String> lost() {
-        return history.lostBrokers().stream().map(LostBroker::address).toList();
+        return history.brokers().list().stream().map(LostBroker::address).toList();
     }
 
     private List<String> topicsOfLostGroups() {
         List<String> topics = new ArrayList<>();
-        history.forEachTopicOfLostGroups((topic, row) -> topics.add(topic));
+        history.topics().forEachOfGroups(history.brokers().groups(), (topic, row) -> topics.add(topic));
         return topics;
     }
 
@@ -95,8 +94,8 @@ class RemovalHistoryTest {
         kill(1);
         long version = history.version();
 
-        assertThat(history.lostBrokers())
-                .containsExactly(new LostBroker("c", "a", 0, "h:1", Reason.CONNECTION_CLOSED, now));
+        assertThat(history.brokers().list())
+                .containsExactly(new LostBroker("c", "a", 0, "h:1", RemovalReason.CONNECTION_CLOSED, now));
         assertThat(topicsOfLostGroups()).containsExactly("t");
         assertThat(history.version()).isEqualTo(version);
 
@@ -177,10 +176,10 @@ class RemovalHistoryTest {
         kill(1);
         kill(2);
 
-        assertThat(history.dismiss("a/1", "bob")).isEqualTo(1);
+        assertThat(history.brokers().dismiss("a/1", "bob")).isEqualTo(1);
         assertThat(lost()).containsExactly("h:1");
-        assertThat(history.dismiss("a", "bob")).isEqualTo(1);
-        assertThat(history.dismiss("a", "bob")).isZero();
+        assertThat(history.brokers().dismiss("a", "bob")).isEqualTo(1);
+        assertThat(history.brokers().dismiss("a", "bob")).isZero();
         assertThat(topicsOfLostGroups()).isEmpty();
     }
 
@@ -189,26 +188,26 @@ class RemovalHistoryTest {
         register("a", 0, 1, "t");
         publish(routes.wipeWritePermOfBroker("a", ConnectionId.NONE).change());
         publish(routes.deleteTopic("t", ConnectionId.NONE));
-        assertThat(history.removedQueues("t"))
-                .containsExactly(new RemovedQueues("c", QUEUES, Reason.DELETED, "alice", now));
+        assertThat(history.topics().find("t"))
+                .containsExactly(new RemovedQueues("c", QUEUES, RemovalReason.DELETED, "alice", now));
 
         kill(1);
         register("a", 0, 1, "t");
-        assertThat(history.removedQueues("t")).isEmpty();
+        assertThat(history.topics().find("t")).isEmpty();
     }
 
     @Test
     void topic_with_which_its_group_does_not_return_is_no_longer_registered() {
         register("a", 0, 1, "t", "u");
         kill(1);
-        assertThat(history.removedQueues("t"))
-                .containsExactly(new RemovedQueues("c", QUEUES, Reason.CONNECTION_CLOSED, "alice", now));
+        assertThat(history.topics().find("t"))
+                .containsExactly(new RemovedQueues("c", QUEUES, RemovalReason.CONNECTION_CLOSED, "alice", now));
 
         register("a", 0, 1, "u");
-        assertThat(history.removedQueues("u")).isEmpty();
-        assertThat(history.removedQueues("t"))
+        assertThat(history.topics().find("u")).isEmpty();
+        assertThat(history.topics().find("t"))
                 .extracting(RemovedQueues::reason)
-                .containsExactly(Reason.NO_LONGER_REGISTERED);
+                .containsExactly(RemovalReason.NO_LONGER_REGISTERED);
     }
 
     @Test
@@ -221,7 +220,7 @@ class RemovalHistoryTest {
         register("c", 0, 3, "c1", "c2");
         kill(3);
 
-        assertThat(history.removedQueues("b1")).isEmpty();
+        assertThat(history.topics().find("b1")).isEmpty();
         assertThat(topicsOfLostGroups()).containsExactlyInAnyOrder("a1", "a2", "c1", "c2");
     }
 
@@ -236,7 +235,7 @@ class RemovalHistoryTest {
         publish(routes.deleteTopic("deleted", ConnectionId.NONE));
         Stream.of(1, 2, 3, 4).forEach(this::kill);
         register("switched", 0, 5);
-        history.dismiss("dismissed", "bob");
+        history.brokers().dismiss("dismissed", "bob");
 
         restart();
         assertThat(lost()).isEmpty();
@@ -246,8 +245,8 @@ class RemovalHistoryTest {
 
         assertThat(lost()).containsExactly("h:4", "h:1");
         assertThat(topicsOfLostGroups()).containsExactly("t");
-        assertThat(history.removedQueues("deleted"))
+        assertThat(history.topics().find("deleted"))
                 .extracting(RemovedQueues::reason)
-                .containsExactly(Reason.DELETED);
+                .containsExactly(RemovalReason.DELETED);
     }
 }

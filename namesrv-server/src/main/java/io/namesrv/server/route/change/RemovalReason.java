@@ -1,0 +1,44 @@
+package io.namesrv.server.route.change;
+
+import io.namesrv.core.data.RouteChange.Cause;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.json.Labeled;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Why a broker, or the queues of a topic, were removed. */
+public enum RemovalReason implements Labeled {
+    EVICTED,
+    CONNECTION_CLOSED,
+    UNREGISTERED,
+    /** An operator deleted the topic. */
+    DELETED,
+    /** The group registers without the topic, or another member of the group took the ID of the broker. */
+    NO_LONGER_REGISTERED;
+
+    static Optional<RemovalReason> of(EventDetails event) {
+        return Stream.of(values())
+                .filter(reason -> reason.label().equals(event.reason()))
+                .findFirst();
+    }
+
+    /** Returns why a change has removed a broker, and with the last broker the topics of its group. */
+    static RemovalReason ofBroker(Cause cause) {
+        return switch (cause) {
+            case EXPIRED -> EVICTED;
+            case CONNECTION_CLOSED -> CONNECTION_CLOSED;
+            case UNREGISTER -> UNREGISTERED;
+            default -> NO_LONGER_REGISTERED;
+        };
+    }
+
+    /** Returns why a change has removed a single topic from a group. */
+    static RemovalReason ofTopic(Cause cause) {
+        return cause == Cause.TOPIC_DELETED ? DELETED : NO_LONGER_REGISTERED;
+    }
+
+    /** Returns whether a topic with this reason was removed together with its broker group. */
+    public boolean isLossOfGroup() {
+        return this != DELETED && this != NO_LONGER_REGISTERED;
+    }
+}
