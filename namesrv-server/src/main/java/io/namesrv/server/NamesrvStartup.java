@@ -147,13 +147,22 @@ public final class NamesrvStartup {
         arguments.warnings().forEach(log::warn);
         Optional<Path> file = arguments.configFile();
         try {
-            LoadedConfig loaded = load(file);
+            ConfigLoader loader = new ConfigLoader(ConfigLoader.systemProperties(), System.getenv());
+            LoadedConfig loaded = file.isPresent() ? loader.load(file.get()) : loader.load();
             loaded.file().ifPresent(path -> console.print("load config properties file OK, " + path));
-            run(fitLimits(loaded), tls(), SerializeType.configured(ConfigLoader.systemProperties(), System.getenv()));
+            MemoryBudget.FittedConfig fitted;
+            ReloadingSslContexts tls;
+            try {
+                fitted = MemoryBudget.fit(loaded, Runtime.getRuntime().maxMemory(), RemotingServer.directMemoryMax());
+                tls = new ReloadingSslContexts(TlsOptionsLoader.ofProcess());
+            } catch (ConfigException | IOException e) {
+                // The TLS files are unusable, or the configured limits need more memory than the JVM has.
+                fail(e, NOT_INITIALIZED, PreflightCheck.errors(file));
+                return;
+            }
+            run(fitted, tls, SerializeType.configured(ConfigLoader.systemProperties(), System.getenv()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (InitializationException e) {
-            fail(e, NOT_INITIALIZED, PreflightCheck.errors(file));
         } catch (ConfigException e) {
             fail(e, exitCode(validate(file)), PreflightCheck.errors(file));
         } catch (IOException e) {
@@ -171,11 +180,6 @@ public final class NamesrvStartup {
                 .orElse(List.of());
     }
 
-    private static LoadedConfig load(Optional<Path> file) throws ConfigException {
-        ConfigLoader loader = new ConfigLoader(ConfigLoader.systemProperties(), System.getenv());
-        return file.isPresent() ? loader.load(file.get()) : loader.load();
-    }
-
     /**
      * Prints why the server cannot start, and exits.
      *
@@ -190,29 +194,6 @@ public final class NamesrvStartup {
         console.printErrors(errors);
         ProcessExit.flushLogs();
         System.exit(exitCode);
-    }
-
-    /** Thrown if the TLS files are unusable, or if the configured limits need more memory than the JVM has. */
-    private static final class InitializationException extends Exception {
-        InitializationException(Exception cause) {
-            super(cause.getMessage(), cause);
-        }
-    }
-
-    private static MemoryBudget.FittedConfig fitLimits(LoadedConfig loaded) throws InitializationException {
-        try {
-            return MemoryBudget.fit(loaded, Runtime.getRuntime().maxMemory(), RemotingServer.directMemoryMax());
-        } catch (ConfigException e) {
-            throw new InitializationException(e);
-        }
-    }
-
-    private static ReloadingSslContexts tls() throws InitializationException {
-        try {
-            return new ReloadingSslContexts(TlsOptionsLoader.ofProcess());
-        } catch (IOException e) {
-            throw new InitializationException(e);
-        }
     }
 
     private void run(MemoryBudget.FittedConfig fitted, ReloadingSslContexts tls, SerializeType serializeType)

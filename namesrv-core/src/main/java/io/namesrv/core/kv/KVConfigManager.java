@@ -176,23 +176,16 @@ public final class KVConfigManager {
         try {
             writer.execute(this::writeQueued);
         } catch (RuntimeException | Error e) {
-            failQueued(e);
+            for (List<Change> changes = takeQueued(); !changes.isEmpty(); changes = takeQueued()) {
+                changes.forEach(failed -> failed.completion().completeExceptionally(e));
+            }
         }
         return change.completion();
     }
 
     /** Persists queued changes until the queue is empty. Runs on the {@code writer} executor, never concurrently. */
     private void writeQueued() {
-        while (true) {
-            List<Change> changes;
-            synchronized (queueLock) {
-                if (queue.isEmpty()) {
-                    writing = false;
-                    return;
-                }
-                changes = queue;
-                queue = new ArrayList<>();
-            }
+        for (List<Change> changes = takeQueued(); !changes.isEmpty(); changes = takeQueued()) {
             write(changes);
         }
     }
@@ -228,13 +221,13 @@ public final class KVConfigManager {
         }
     }
 
-    private void failQueued(Throwable e) {
-        List<Change> changes;
+    /** Empties the queue. If it is already empty, the next change starts a new writing task. */
+    private List<Change> takeQueued() {
         synchronized (queueLock) {
-            changes = queue;
+            List<Change> changes = queue;
             queue = new ArrayList<>();
-            writing = false;
+            writing = !changes.isEmpty();
+            return changes;
         }
-        changes.forEach(change -> change.completion().completeExceptionally(e));
     }
 }

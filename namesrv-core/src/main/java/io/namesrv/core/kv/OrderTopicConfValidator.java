@@ -1,6 +1,9 @@
 package io.namesrv.core.kv;
 
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Validates the configuration of an order topic: {@code broker:queues(;broker:queues)*}. Producers that receive this
@@ -15,6 +18,8 @@ public final class OrderTopicConfValidator {
     /** The maximum number of queues per broker. */
     private static final int QUEUES_MAX = 65536;
 
+    private static final Pattern ENTRY = Pattern.compile("([^:]++):0*([0-9]{1,5})");
+
     private OrderTopicConfValidator() {}
 
     /**
@@ -22,45 +27,16 @@ public final class OrderTopicConfValidator {
      * string. Returns an empty result if the value is valid.
      */
     public static Optional<String> findInvalidEntry(String value) {
-        if (value.isEmpty()) {
-            return Optional.empty();
-        }
-        int start = 0;
-        while (true) {
-            int semicolon = value.indexOf(';', start);
-            String entry = value.substring(start, semicolon < 0 ? value.length() : semicolon);
-            if (!isNameAndNumber(entry)) {
-                return Optional.of(entry);
-            }
-            if (semicolon < 0) {
-                return Optional.empty();
-            }
-            start = semicolon + 1;
-        }
+        return Stream.of(value.split(";", -1))
+                .filter(entry -> !value.isEmpty() && !isNameAndNumber(entry))
+                .findFirst();
     }
 
     private static boolean isNameAndNumber(String entry) {
-        int colon = entry.indexOf(':');
-        if (colon < 0) {
-            return false;
-        }
-        String name = entry.substring(0, colon);
+        Matcher parts = ENTRY.matcher(entry);
         // Clients use the name unchanged, so a name with surrounding spaces matches no broker.
-        return !name.isEmpty() && name.equals(name.strip()) && isNumber(entry.substring(colon + 1));
-    }
-
-    private static boolean isNumber(String text) {
-        int number = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c < '0' || c > '9') {
-                return false;
-            }
-            number = 10 * number + (c - '0');
-            if (number > QUEUES_MAX) {
-                return false;
-            }
-        }
-        return !text.isEmpty();
+        return parts.matches()
+                && parts.group(1).equals(parts.group(1).strip())
+                && Integer.parseInt(parts.group(2)) <= QUEUES_MAX;
     }
 }

@@ -82,76 +82,41 @@ public record ClientOptions(
 
     /** Returns a copy with another limit for pending requests. */
     public ClientOptions withPendingMax(int newPendingMax) {
-        return new ClientOptions(
-                connectTimeout,
-                idle,
-                newPendingMax,
-                answerMax,
-                serializeType,
-                protocolVersion,
-                nativeTransport,
-                credentials,
-                peerType);
+        return with(idle, newPendingMax, answerMax, serializeType, credentials, peerType);
     }
 
     /** Returns a copy with another maximum response size in bytes. */
     public ClientOptions withAnswerMax(int newResponseMax) {
-        return new ClientOptions(
-                connectTimeout,
-                idle,
-                pendingMax,
-                newResponseMax,
-                serializeType,
-                protocolVersion,
-                nativeTransport,
-                credentials,
-                peerType);
+        return with(idle, pendingMax, newResponseMax, serializeType, credentials, peerType);
     }
 
     /** Returns a copy with another idle time. */
     public ClientOptions withIdle(Duration newIdle) {
-        return new ClientOptions(
-                connectTimeout,
-                newIdle,
-                pendingMax,
-                answerMax,
-                serializeType,
-                protocolVersion,
-                nativeTransport,
-                credentials,
-                peerType);
+        return with(newIdle, pendingMax, answerMax, serializeType, credentials, peerType);
     }
 
     /** Returns a copy with another header format. */
     public ClientOptions withSerializeType(SerializeType newType) {
-        return new ClientOptions(
-                connectTimeout,
-                idle,
-                pendingMax,
-                answerMax,
-                newType,
-                protocolVersion,
-                nativeTransport,
-                credentials,
-                peerType);
+        return with(idle, pendingMax, answerMax, newType, credentials, peerType);
     }
 
     /** Returns a copy with other credentials, or without any. */
     public ClientOptions withCredentials(Optional<Credentials> newCredentials) {
-        return new ClientOptions(
-                connectTimeout,
-                idle,
-                pendingMax,
-                answerMax,
-                serializeType,
-                protocolVersion,
-                nativeTransport,
-                newCredentials,
-                peerType);
+        return with(idle, pendingMax, answerMax, serializeType, newCredentials, peerType);
     }
 
     /** Returns a copy whose requests state another type. */
     public ClientOptions withPeerType(PeerType newType) {
+        return with(idle, pendingMax, answerMax, serializeType, credentials, newType);
+    }
+
+    private ClientOptions with(
+            Duration idle,
+            int pendingMax,
+            int answerMax,
+            SerializeType serializeType,
+            Optional<Credentials> credentials,
+            PeerType peerType) {
         return new ClientOptions(
                 connectTimeout,
                 idle,
@@ -161,7 +126,7 @@ public record ClientOptions(
                 protocolVersion,
                 nativeTransport,
                 credentials,
-                newType);
+                peerType);
     }
 
     /** Returns the request with these options applied, ready to send. */

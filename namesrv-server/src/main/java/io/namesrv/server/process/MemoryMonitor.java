@@ -8,6 +8,7 @@ import java.lang.management.MemoryUsage;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import javax.management.JMException;
 import javax.management.NotificationEmitter;
 import javax.management.NotificationListener;
@@ -79,26 +80,9 @@ public final class MemoryMonitor implements Runnable, AutoCloseable {
         }
     }
 
-    /**
-     * Garbage collection statistics.
-     *
-     * @param number the number of collections
-     * @param millis the total duration of the collections in milliseconds
-     */
-    public record Collections(long number, long millis) {}
-
-    /** Returns the statistics since the start of the JVM; absent before {@link #start}. */
-    public Optional<Collections> collections() {
-        List<GarbageCollectorMXBean> currentCollectors = collectors;
-        return currentCollectors.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Collections(
-                        currentCollectors.stream()
-                                .mapToLong(GarbageCollectorMXBean::getCollectionCount)
-                                .sum(),
-                        currentCollectors.stream()
-                                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
-                                .sum()));
+    /** Returns the sum of a figure over all garbage collectors. The result is empty before {@link #start}. */
+    public Optional<Long> sum(ToLongFunction<GarbageCollectorMXBean> figure) {
+        return collectors.stream().map(figure::applyAsLong).reduce(Long::sum);
     }
 
     private void onCollection() {

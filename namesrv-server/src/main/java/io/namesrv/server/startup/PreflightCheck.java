@@ -5,6 +5,7 @@ import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.admin.AdminService;
+import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.ConfigValidator;
@@ -52,11 +53,9 @@ public final class PreflightCheck {
 
     /** Returns why {@code listenPort} cannot be opened, if the cause is the admin server of another name server. */
     public static List<String> listenPortErrors(NamesrvConfig config) {
-        return PortCheck.otherAdminServer(
-                        ConfigKeys.LISTEN_PORT.name(),
-                        config.get(ConfigKeys.BIND_ADDRESS),
-                        config.get(ConfigKeys.LISTEN_PORT))
-                .stream()
+        String address = config.get(ConfigKeys.BIND_ADDRESS);
+        ConfigKey<Integer> port = ConfigKeys.LISTEN_PORT;
+        return PortCheck.otherAdminServer(port.name(), address, config.get(port)).stream()
                 .toList();
     }
 
@@ -82,52 +81,32 @@ public final class PreflightCheck {
     }
 
     private List<Finding> findings() {
-        checkSerializeType();
-        checkTls();
-        checkAccounts();
-        config.get(ConfigKeys.NSADDR_FILE).ifPresent(this::checkNameServerList);
+        attempt(() -> SerializeType.configured(properties, environment));
+        attempt(() -> new ReloadingSslContexts(TlsOptionsLoader.load(properties, environment, this::warning)));
+        config.accountsFile().ifPresent(file -> attempt(() -> checkAccounts(file)));
+        config.get(ConfigKeys.NSADDR_FILE).ifPresent(file -> attempt(() -> NameServerList.open(file)));
         checkFiles();
         checkPorts();
         return List.copyOf(findings);
     }
 
-    private void checkSerializeType() {
-        try {
-            SerializeType ignored = SerializeType.configured(properties, environment);
-        } catch (IllegalArgumentException e) {
-            error(String.valueOf(e.getMessage()));
-        }
+    private interface Step {
+        void run() throws IOException;
     }
 
-    private void checkTls() {
+    /** Runs a step of the start, and reports each line of its failure as an error. */
+    private void attempt(Step step) {
         try {
-            ReloadingSslContexts ignored =
-                    new ReloadingSslContexts(TlsOptionsLoader.load(properties, environment, this::warning));
-        } catch (IOException e) {
+            step.run();
+        } catch (IOException | IllegalArgumentException e) {
             String.valueOf(e.getMessage()).lines().forEach(this::error);
         }
     }
 
-    private void checkNameServerList(Path file) {
-        try {
-            var ignored = NameServerList.open(file);
-        } catch (IOException e) {
-            error(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void checkAccounts() {
-        Optional<Path> file = config.accountsFile();
-        if (file.isEmpty()) {
-            return;
-        }
-        try {
-            AccountsFile.check(file.get());
-            if (AccountsFile.isWorldReadable(file.get())) {
-                warning("aclFile: " + file.get() + " " + AccountsFile.WORLD_READABLE_WARNING);
-            }
-        } catch (IOException e) {
-            error(String.valueOf(e.getMessage()));
+    private void checkAccounts(Path file) throws IOException {
+        AccountsFile.check(file);
+        if (AccountsFile.isWorldReadable(file)) {
+            warning("aclFile: " + file + " " + AccountsFile.WORLD_READABLE_WARNING);
         }
     }
 
@@ -203,32 +182,20 @@ public final class PreflightCheck {
             ports.checkRemoting(ConfigKeys.LISTEN_PORT.name(), config.get(ConfigKeys.LISTEN_PORT));
             if (config.get(ConfigKeys.ADMIN_PORT) > 0) {
                 ports.checkHttp(ConfigKeys.ADMIN_PORT, ConfigKeys.ADMIN_BIND_ADDRESS);
-                checkToken();
+                attempt(() -> AdminService.checkToken(config).ifPresent(this::error));
             }
             if (config.get(ConfigKeys.METRICS_PORT) > 0) {
                 ports.checkHttp(ConfigKeys.METRICS_PORT, ConfigKeys.METRICS_BIND_ADDRESS);
             }
-            config.get(ConfigKeys.ADDRESS_VIEWS_FILE).ifPresent(file -> checkViews(file, ports));
+            config.get(ConfigKeys.ADDRESS_VIEWS_FILE).ifPresent(file -> attempt(() -> checkViews(file, ports)));
         }
     }
 
-    private void checkViews(Path file, PortCheck ports) {
-        try {
-            List<AddressView> views = AddressViewsFile.read(file, config);
-            AddressViewsFile.warnings(file, views).forEach(this::warning);
-            for (AddressView view : views) {
-                view.port().ifPresent(port -> ports.checkRemoting(ConfigKeys.ADDRESS_VIEWS_FILE.name(), port));
-            }
-        } catch (IOException e) {
-            error(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void checkToken() {
-        try {
-            AdminService.checkToken(config).ifPresent(this::error);
-        } catch (IOException e) {
-            error(String.valueOf(e.getMessage()));
+    private void checkViews(Path file, PortCheck ports) throws IOException {
+        List<AddressView> views = AddressViewsFile.read(file, config);
+        AddressViewsFile.warnings(file, views).forEach(this::warning);
+        for (AddressView view : views) {
+            view.port().ifPresent(port -> ports.checkRemoting(ConfigKeys.ADDRESS_VIEWS_FILE.name(), port));
         }
     }
 

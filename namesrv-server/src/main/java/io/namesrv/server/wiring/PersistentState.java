@@ -33,7 +33,6 @@ public record PersistentState(
         KVConfigManager kvConfig,
         KeyTimesFile keyTimes,
         DataFileLock dataFileLock,
-
         ExecutorService fileWriter) {
     private static final Logger log = LoggerFactory.getLogger(PersistentState.class);
 

@@ -23,7 +23,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -43,17 +42,15 @@ public final class ResponseBodyParser {
         Map<String, List<String>> filterServers = new TreeMap<>();
         SortedMap<String, TopicQueueMappingInfo> mappings = new TreeMap<>();
         String[] orderTopicConf = {""};
-        readObject(body, Set.of("queueDatas", "brokerDatas"), (name, json) -> {
-            switch (name) {
-                case "queueDatas" -> readElements(json, () -> queues.add(readQueue(json)));
-                case "brokerDatas" -> readElements(json, () -> readGroup(json, "", groups));
-                case "filterServerTable" -> readEntries(json, addr -> filterServers.put(addr, readStrings(json)));
-                case "orderTopicConf" -> orderTopicConf[0] = json.string();
-                case "topicQueueMappingByBroker" ->
-                    readEntries(json, broker -> mappings.put(broker, TopicJson.readMapping(json, () -> {})));
-                default -> json.skip();
-            }
-        });
+        Map<String, Consumer<JsonReader>> readers = Map.of(
+                "queueDatas", json -> readElements(json, () -> queues.add(readQueue(json))),
+                "brokerDatas", json -> readElements(json, () -> readGroup(json, "", groups)),
+                "filterServerTable", json -> readEntries(json, addr -> filterServers.put(addr, readStrings(json))),
+                "orderTopicConf", json -> orderTopicConf[0] = json.string(),
+                "topicQueueMappingByBroker",
+                        json -> readEntries(
+                                json, broker -> mappings.put(broker, TopicJson.readMapping(json, () -> {}))));
+        readObject(body, Set.of("queueDatas", "brokerDatas"), readers);
         return new TopicRoute(
                         new TopicRouteData(
                                 List.copyOf(queues),
@@ -68,14 +65,11 @@ public final class ResponseBodyParser {
     public static ClusterInfo clusterInfo(byte[] body) {
         List<BrokerData> groups = new ArrayList<>();
         SortedMap<String, SortedSet<String>> clusters = new TreeMap<>();
-        readObject(body, Set.of("brokerAddrTable", "clusterAddrTable"), (name, json) -> {
-            switch (name) {
-                case "brokerAddrTable" -> readEntries(json, broker -> readGroup(json, broker, groups));
-                case "clusterAddrTable" ->
-                    readEntries(json, cluster -> clusters.put(cluster, toSortedSet(readStrings(json))));
-                default -> json.skip();
-            }
-        });
+        Map<String, Consumer<JsonReader>> readers = Map.of(
+                "brokerAddrTable", json -> readEntries(json, broker -> readGroup(json, broker, groups)),
+                "clusterAddrTable",
+                        json -> readEntries(json, name -> clusters.put(name, toSortedSet(readStrings(json)))));
+        readObject(body, readers.keySet(), readers);
         SortedMap<String, BrokerData> byName = new TreeMap<>();
         groups.forEach(group -> byName.put(group.brokerName(), group));
         return new ClusterInfo(Collections.unmodifiableSortedMap(byName), Collections.unmodifiableSortedMap(clusters));
@@ -84,39 +78,22 @@ public final class ResponseBodyParser {
     /** Parses the response to code 901 (GET_BROKER_MEMBER_GROUP). Empty if the group has no members. */
     public static Optional<BrokerData> memberGroup(byte[] body) {
         List<BrokerData> groups = new ArrayList<>();
-        readObject(body, Set.of(), (name, json) -> {
-            if (name.equals("brokerMemberGroup")) {
-                readGroup(json, "", groups);
-            } else {
-                json.skip();
-            }
-        });
+        readObject(body, Set.of(), Map.of("brokerMemberGroup", json -> readGroup(json, "", groups)));
         return groups.stream().findFirst();
     }
 
     /** Parses the response to code 206 (GET_ALL_TOPIC_LIST_FROM_NAMESERVER). */
     public static List<String> topicList(byte[] body) {
         List<String> topics = new ArrayList<>();
-        readObject(body, Set.of("topicList"), (name, json) -> {
-            if (name.equals("topicList")) {
-                topics.addAll(readStrings(json));
-            } else {
-                json.skip();
-            }
-        });
+        readObject(body, Set.of("topicList"), Map.of("topicList", json -> topics.addAll(readStrings(json))));
         return List.copyOf(topics);
     }
 
     /** Parses the response to code 219 (GET_KVLIST_BY_NAMESPACE). */
     public static SortedMap<String, String> kvTable(byte[] body) {
         SortedMap<String, String> table = new TreeMap<>();
-        readObject(body, Set.of("table"), (name, json) -> {
-            if (name.equals("table")) {
-                readEntries(json, key -> table.put(key, json.stringOrText()));
-            } else {
-                json.skip();
-            }
-        });
+        Consumer<JsonReader> entries = json -> readEntries(json, key -> table.put(key, json.stringOrText()));
+        readObject(body, Set.of("table"), Map.of("table", entries));
         return Collections.unmodifiableSortedMap(table);
     }
 
@@ -195,13 +172,13 @@ public final class ResponseBodyParser {
     }
 
     /** Reads a complete body, which must be a JSON object that contains the required members. */
-    private static void readObject(byte[] body, Set<String> required, BiConsumer<String, JsonReader> member) {
+    private static void readObject(byte[] body, Set<String> required, Map<String, Consumer<JsonReader>> readers) {
         JsonReader json = new JsonReader(body, MAX_DEPTH);
         Set<String> missing = new HashSet<>(required);
         json.beginObject();
         while (json.nextNonNullMember()) {
             missing.remove(json.name());
-            member.accept(json.name(), json);
+            readers.getOrDefault(json.name(), JsonReader::skip).accept(json);
         }
         json.end();
         if (!missing.isEmpty()) {

@@ -79,7 +79,7 @@ public record DiscoveryEndpoints(RouteInfoManager routes, KVConfigManager kvConf
     }
 
     private AdminResponse proxies(AdminRequest request) {
-        if (!request.hasOnly()) {
+        if (!request.query().parameters().isEmpty()) {
             throw AdminException.badRequest("unknown parameter (expected: none)");
         }
         List<TargetGroup> groups = new ArrayList<>();

@@ -1,7 +1,6 @@
 package io.namesrv.server.admin.api;
 
 import io.namesrv.core.data.TopicKind;
-import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicState;
 import java.util.Comparator;
 import java.util.Locale;
@@ -25,11 +24,6 @@ record TopicListItem(TopicState state, String lowerName, TopicKind kind) {
     }
 
     boolean isOn(String brokerName) {
-        for (TopicQueueEntry queue : state.queues()) {
-            if (queue.brokerName().equals(brokerName)) {
-                return true;
-            }
-        }
-        return false;
+        return state.queues().stream().anyMatch(queue -> queue.brokerName().equals(brokerName));
     }
 }

@@ -16,6 +16,7 @@ import io.namesrv.server.route.snapshot.LoadProgress;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.netty.util.Version;
 import java.io.IOException;
+import java.lang.management.GarbageCollectorMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -210,13 +211,13 @@ public final class StatusReport {
 
     private Memory memory(RouteTableStats stats) {
         Runtime runtime = Runtime.getRuntime();
-        Optional<MemoryMonitor.Collections> collections = memory.collections();
+
         return new Memory(
                 runtime.totalMemory() - runtime.freeMemory(),
                 runtime.maxMemory(),
                 stats.bytes(),
-                collections.map(MemoryMonitor.Collections::number),
-                collections.map(MemoryMonitor.Collections::millis));
+                memory.sum(GarbageCollectorMXBean::getCollectionCount),
+                memory.sum(GarbageCollectorMXBean::getCollectionTime));
     }
 
     private Map<String, Queue> queues() {

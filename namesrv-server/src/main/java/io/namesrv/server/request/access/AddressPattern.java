@@ -3,11 +3,13 @@ package io.namesrv.server.request.access;
 import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.UserText;
 import io.netty.util.NetUtil;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * An address pattern in the syntax of {@code plain_acl.yml}: {@code 10.0.0.5}, {@code 10.0.0.*}, {@code 10.0.0.1-100}
@@ -68,7 +70,7 @@ interface AddressPattern {
         List<List<Range>> allowed = Arrays.stream(parts)
                 .map(part -> ipv4 ? ranges(part, 10, 0xFF) : ranges(part, 16, 0xFFFF))
                 .toList();
-        return address -> matches(allowed, parts(address.getAddress()));
+        return address -> matches(allowed, address.getAddress());
     }
 
     /** Replaces {@code ::} in an IPv6 address by the omitted zeros. */
@@ -98,27 +100,13 @@ interface AddressPattern {
         return new Range(first, last);
     }
 
-    private static int[] parts(byte[] address) {
-        int[] parts = new int[address.length == 4 ? 4 : 8];
-        for (int i = 0; i < parts.length; i++) {
-            parts[i] = address.length == 4
-                    ? address[i] & 0xFF
-                    : (address[2 * i] & 0xFF) << 8 | (address[2 * i + 1] & 0xFF);
-        }
-        return parts;
-    }
-
-    /** @param parts the allowed numbers for each of the four or eight parts of an address */
-    private static boolean matches(List<List<Range>> parts, int[] addressParts) {
-        if (addressParts.length != parts.size()) {
-            return false;
-        }
-        for (int i = 0; i < addressParts.length; i++) {
-            int part = addressParts[i];
-            if (parts.get(i).stream().noneMatch(range -> range.contains(part))) {
-                return false;
-            }
-        }
-        return true;
+    /** Compares each byte of an IPv4 address, or each two bytes of an IPv6 address, with the ranges of its part. */
+    private static boolean matches(List<List<Range>> parts, byte[] address) {
+        int width = address.length == 4 ? 1 : 2;
+        return parts.size() * width == address.length
+                && IntStream.range(0, parts.size()).allMatch(i -> {
+                    int part = new BigInteger(1, address, i * width, width).intValue();
+                    return parts.get(i).stream().anyMatch(range -> range.contains(part));
+                });
     }
 }
