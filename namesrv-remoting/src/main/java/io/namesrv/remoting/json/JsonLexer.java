@@ -18,7 +18,6 @@ final class JsonLexer {
     private int position;
 
     JsonLexer(byte[] text, int offset, int length, int maxNumberLength, @Nullable StringInterner interner) {
-
         this.text = text;
         this.position = offset;
         this.end = offset + length;

@@ -51,7 +51,6 @@ final class FastPathResponseBatch {
     }
 
     private void append(PreparedResponse response, FastHeaderParser request) {
-
         int bytes = encoder.maxHeaderBytes() + response.body().length;
         ByteBuf buffer = frames;
         if (buffer != null && buffer.readableBytes() + bytes > MAX_BYTES) {

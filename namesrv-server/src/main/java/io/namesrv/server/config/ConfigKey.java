@@ -37,7 +37,6 @@ public final class ConfigKey<T> {
 
     /** Creates a key. The default is given as in a file; paths can contain {@code ${user.home}}. */
     ConfigKey(String name, ValueType<T> type, Object defaultValue) {
-
         this.name = name;
         this.type = type;
         this.defaultText = defaultValue.toString();

@@ -108,7 +108,6 @@ public final class MemoryBudget {
      * @throws ConfigException if the limits that the operator has set need too much memory
      */
     public static FittedConfig fit(LoadedConfig loaded, long heapMax, long directMax) throws ConfigException {
-
         double heapBase = Math.min(40 * MIB, 0.4 * heapMax) + routeCacheMax(heapMax) + bodyPoolMax(heapMax);
         double directBase = Math.min(32 * MIB, 0.25 * directMax);
         MemoryBudget heap = new MemoryBudget("heap", (double) heapMax, heapBase, HEAP_COSTS);

@@ -106,7 +106,6 @@ public final class AtomicFile {
 
     /** Creates an accessor for a new file that is written only once and therefore needs no backup. */
     public static AtomicFile forNewFile(Path path) {
-
         return new AtomicFile(path, false, true, Clock.systemUTC());
     }
 

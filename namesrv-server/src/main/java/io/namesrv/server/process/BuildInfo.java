@@ -21,7 +21,6 @@ public final class BuildInfo {
 
     /** Returns the version, the commit and the Java version in one line. */
     public static String describe() {
-
         return "namesrv " + PROPERTIES.get("version") + " (commit " + PROPERTIES.get("commit") + ", java "
                 + PROPERTIES.get("java") + ")";
     }

@@ -101,7 +101,6 @@ public final class OutageFinder {
         rhythms.observe(brokers);
         brokers.forEach(broker -> observe(broker, now).ifPresent(all::add));
         for (LostBroker lost : sources.removals().brokers().list()) {
-
             BrokerIdentity broker = new BrokerIdentity(lost.cluster(), lost.name(), lost.id(), lost.address());
             all.add(new Observation(
                     broker, kindOf(lost.reason()), lost.at(), HeartbeatRhythms.PATIENCE_MAX_MILLIS, ""));

@@ -339,7 +339,6 @@ final class TopicDiagnosis {
 
     /** Returns the groups that create a topic when a producer sends to it. */
     List<String> autoCreators() {
-
         Map<String, Set<String>> stale = sources.anomalies().staleTopics();
         return queuesOf(AUTO_CREATE).stream()
                 .filter(entry ->

@@ -61,7 +61,6 @@ public final class ImpactAnalysis {
      * @param orderConfsApply whether routes contain order configurations ({@code orderMessageEnable})
      */
     public ImpactAnalysis(ClusterLayout layout, BiPredicate<String, Long> stops, boolean orderConfsApply) {
-
         this.layout = layout;
         this.orderConfsApply = orderConfsApply;
         layout.states().groups().forEach((name, group) -> {

@@ -75,7 +75,6 @@ public final class PeerComparisonJob implements AutoCloseable {
 
     /** Creates a job without starting it. */
     public PeerComparisonJob(NamesrvConfig config, PeerDirectory directory, Supplier<Optional<SslContext>> tls) {
-
         this.config = config;
         this.directory = directory;
         this.tls = tls;

@@ -18,7 +18,6 @@ public final class Table {
      * @param columns the column names; a name that starts with {@code >} makes the column right-aligned
      */
     public Table(String... columns) {
-
         for (String column : columns) {
             boolean right = column.startsWith(">");
             rightAligned.add(right);
