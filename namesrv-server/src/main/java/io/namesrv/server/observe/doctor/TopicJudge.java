@@ -155,9 +155,7 @@ final class TopicJudge {
         List<String> writers = writers(visible);
         boolean readable = visible.stream().anyMatch(diagnosis::isReadable);
         boolean ordered = inspection.config().get(ConfigKeys.ORDER_MESSAGE_ENABLE);
-        boolean responds =
-                writers.stream().map(inspection.states()::of).anyMatch(state -> state != GroupState.UNRESPONSIVE);
-        boolean ok = (writers.isEmpty() ? readable : responds)
+        boolean ok = (writers.isEmpty() ? readable : writers.stream().anyMatch(this::isReachable))
                 && !(ordered && related.containsKey(CheckName.ORDER_CONF_BROKEN));
         Phrase summary = (ok || writers.isEmpty()) && Collections.disjoint(related.keySet(), FAILURES)
                 ? summary(!writers.isEmpty(), readable)
@@ -184,6 +182,12 @@ final class TopicJudge {
         }
         List<String> commands = worst.map(Finding::commands).orElse(List.of());
         return new Verdict(ok, severities.stream().findFirst().map(Severity::label), sentences, List.of(), commands);
+    }
+
+    private boolean isReachable(String group) {
+        return inspection.states().of(group) != GroupState.UNRESPONSIVE
+                && related.getOrDefault(CheckName.BROKER_ADDRESS_UNUSABLE, List.of()).stream()
+                        .noneMatch(finding -> finding.object().equals(group + "/0"));
     }
 
     private Phrase summary(boolean writable, boolean readable) {

@@ -315,6 +315,14 @@ class ProblemsDaemonTest {
     }
 
     @Test
+    void verdict_fails_if_no_master_has_a_usable_address() throws Exception {
+        daemon.register(broker(1, "orders", "shared").addr("0.0.0.0:10911"), broker(2, "shared"));
+
+        assertThat(run("explain", "--strict", "orders").exitCode()).isOne();
+        assertThat(run("explain", "--strict", "shared").exitCode()).isZero();
+    }
+
+    @Test
     void late_broker_is_part_of_the_verdict() throws Exception {
         daemon.with("checksSilenced", "server_degraded:scanner").restart(); // the clock jumps
         daemon.register(broker(1, "orders"));
