@@ -141,7 +141,9 @@ final class InboundScheduler {
 
     /** Grants the missing bytes if they fit, or if no other large frame is going to release bytes. */
     private boolean tryGrant(Ticket ticket) {
-        boolean fits = quota.receivedBytes() + grantedBytes + ticket.missingBytes <= grantableBytes;
+        // Another thread may just have ended the congestion. Frames without a grant then fill the first half again.
+        long usedBytes = Math.max(quota.receivedBytes(), congestedBytes);
+        boolean fits = usedBytes + grantedBytes + ticket.missingBytes <= grantableBytes;
         if (!fits && (grants > 0 || largeRequests.get() > 0)) {
             return false;
         }

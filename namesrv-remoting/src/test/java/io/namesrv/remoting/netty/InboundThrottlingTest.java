@@ -84,13 +84,15 @@ class InboundThrottlingTest {
     @ValueSource(booleans = {true, false})
     void burst_of_eight_times_the_quota_is_answered_completely(boolean nativeTransport) throws IOException {
         options.nativeTransport = nativeTransport;
+        // An eighth of the quota must hold the last read of each connection before its pause: 3 * 64 + 40 * 4 KiB.
+        options.inboundMax = 2 * QUOTA;
         start();
         for (int i = 0; i < 40; i++) {
-            sending(frame(MANUAL, 400_000));
+            sending(frame(MANUAL, 800_000));
         }
 
         await().pollInterval(Duration.ofMillis(10)).until(() -> {
-            assertThat(server.quota.total()).isLessThanOrEqualTo(QUOTA);
+            assertThat(server.quota.total()).isLessThanOrEqualTo(options.inboundMax);
             respond();
             return server.pendingResponses.size() == 40;
         });
