@@ -225,7 +225,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
     /**
      * Returns whether the received bytes contain the header of a registration. A broker whose first request is too
-     * large then gets a response, and is reported by its name.
+     * large then gets a response, and is reported by its name. The decoder does not wait for the header, because other
+     * peers must be rejected immediately.
      */
     private boolean isRegistration(ByteBuf in) {
         int offset = LENGTH_BYTES + HEADER_WORD_BYTES;

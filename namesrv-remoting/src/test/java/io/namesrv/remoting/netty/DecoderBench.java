@@ -25,6 +25,8 @@ final class DecoderBench implements AutoCloseable, FrameListener {
     private final BufferQuota.Account account;
     final List<Frame> frames = new ArrayList<>();
     final List<CloseConnectionEvent> closeEvents = new ArrayList<>();
+    int skippedFrames;
+    boolean fromBroker;
 
     DecoderBench() {
         this(new TestOptions(), new GlobalInboundQuota(0, "registrationInFlightMax"));
@@ -57,6 +59,16 @@ final class DecoderBench implements AutoCloseable, FrameListener {
     @Override
     public void onFrame(RequestHeader header, int frameBytes) {
         frames.add(new Frame(header.toCommand(), frameBytes));
+    }
+
+    @Override
+    public boolean skipsOversizedFrames() {
+        return fromBroker;
+    }
+
+    @Override
+    public void onFrameSkipped(RemotingCommand header, long frameBytes, String limitSetting) {
+        skippedFrames++;
     }
 
     @Override

@@ -26,16 +26,28 @@ class FrameFuzzTest {
     /** The free space after the data in a buffer, as buffers of real reads usually have. */
     private static final int SPARE_BYTES = 8;
 
-    /** The decoded frames and the reasons for closing the connection. */
-    private record Outcome(List<String> frames, List<CloseReason> closeReasons) {}
+    /** The decoded and skipped frames, and the reasons for closing the connection. */
+    private record Outcome(List<String> frames, int skippedFrames, List<CloseReason> closeReasons) {}
 
     @FuzzTest
     void frames(byte[] bytes) {
+        assertIndependentOfSplits(bytes, true);
+        assertIndependentOfSplits(bytes, false);
+    }
+
+    private static void assertIndependentOfSplits(byte[] bytes, boolean fromBroker) {
         List<Outcome> expected = new ArrayList<>();
         ResourceAssertions.assertCheap(
-                bytes.length + PADDING.length, () -> expected.add(outcome(List.of(bytes, PADDING))));
+                bytes.length + PADDING.length, () -> expected.add(outcome(List.of(bytes, PADDING), fromBroker)));
 
-        assertThat(outcome(chunks(bytes))).isEqualTo(expected.get(0));
+        Outcome whole = expected.get(0);
+        Outcome split = outcome(chunks(bytes), fromBroker);
+        if (!fromBroker && split.skippedFrames() < whole.skippedFrames()) {
+            // The length of an oversized registration has arrived without its header.
+            assertThat(split.closeReasons()).containsExactly(CloseReason.BAD_FRAME);
+        } else {
+            assertThat(split).isEqualTo(whole);
+        }
     }
 
     /** Splits the input at positions that depend only on its content, so that runs are reproducible. */
@@ -54,9 +66,10 @@ class FrameFuzzTest {
         return chunks;
     }
 
-    private static Outcome outcome(List<byte[]> chunks) {
+    private static Outcome outcome(List<byte[]> chunks, boolean fromBroker) {
         List<ByteBuf> buffers = new ArrayList<>();
         try (DecoderBench bench = new DecoderBench()) {
+            bench.fromBroker = fromBroker;
             for (byte[] chunk : chunks) {
                 ByteBuf buffer = Unpooled.buffer(chunk.length + SPARE_BYTES).writeBytes(chunk);
                 buffers.add(buffer);
@@ -71,7 +84,9 @@ class FrameFuzzTest {
             assertThat(bench.closeEvents.size()).isLessThanOrEqualTo(1);
             assertThat(buffers).allMatch(buffer -> buffer.refCnt() == 0);
             return new Outcome(
-                    bench.frames.stream().map(FrameFuzzTest::describe).toList(), bench.closeReasons());
+                    bench.frames.stream().map(FrameFuzzTest::describe).toList(),
+                    bench.skippedFrames,
+                    bench.closeReasons());
         }
     }
 
