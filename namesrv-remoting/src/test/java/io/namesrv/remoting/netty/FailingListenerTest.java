@@ -20,10 +20,13 @@ class FailingListenerTest {
     void connection_listener_that_throws_does_not_stop_the_next_one() throws IOException {
         try (TestServer server =
                 new TestServer(TestOptions.with(options -> options.connectionsPerIpMax = 1), failing, failing)) {
-            try (SocketClient first = server.connect();
-                    SocketClient second = server.connect()) {
-                assertThat(second.isClosedByServer()).isTrue();
-                assertThat(first.sendAndReceive(TestServer.ECHO, 1).code()).isZero();
+            try (SocketClient first = server.connect()) {
+                first.sendAndReceive(TestServer.ECHO, 1); // makes sure that this is connection 1
+                try (SocketClient second = server.connect()) {
+                    second.send(SocketClient.request(TestServer.ECHO, 2));
+                    assertThat(second.isClosedByServer()).isTrue();
+                }
+                assertThat(first.sendAndReceive(TestServer.ECHO, 3).code()).isZero();
             }
 
             await().untilAsserted(() -> assertThat(server.events)
