@@ -93,8 +93,10 @@ public final class EventsCommand extends AdminCommand {
                     }
                 }));
         latest.stream().limit(maximum).forEach(this::print);
-        if (!follow) {
+        if (!follow || since.isPresent()) {
             end.note().ifPresent(terminal()::error);
+        }
+        if (!follow) {
             return ExitCode.SUCCESS;
         }
         long lastSeq = latest.isEmpty()
