@@ -21,6 +21,7 @@ import io.namesrv.server.event.EventType;
 import io.namesrv.server.file.FileOperations;
 import io.namesrv.server.logging.LogDirectory;
 import io.namesrv.server.logging.LogLevelUpdater;
+import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.status.ReadinessState;
 import io.namesrv.server.peer.directory.PeerAddresses;
 import io.namesrv.server.peer.directory.PeerDirectory;
@@ -124,7 +125,7 @@ public final class NamesrvController implements AutoCloseable {
             var addresses = new PeerAddresses(config, context.readinessState()::port, InetAddress::getAllByName);
             peers = lifecycle.add("peers", new PeerDirectory(config, addresses, tls::client, context.clock()));
             routeModule = RouteModule.create(state, context, sender, peers);
-            remoting = RemotingModule.create(state, routeModule, context, tls);
+            remoting = RemotingModule.create(state, routeModule, context, tls, this::groupStates);
             remoting.server().onFatalError(onFatalError);
             pauseMonitor = new PauseMonitor(context.clock(), context.eventLog());
             admin = new AdminModule(state, routeModule, remoting, context, tls);
@@ -132,6 +133,11 @@ public final class NamesrvController implements AutoCloseable {
             lifecycle.close();
             throw e;
         }
+    }
+
+    /** Called only for requests, which arrive after all components are created. */
+    private GroupStates groupStates() {
+        return admin.outages().states();
     }
 
     /**

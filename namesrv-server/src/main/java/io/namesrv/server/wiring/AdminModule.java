@@ -246,6 +246,10 @@ public final class AdminModule {
         return sources.servers().comparisons();
     }
 
+    public OutageFinder outages() {
+        return outages;
+    }
+
     public Inspector inspector() {
         return inspector;
     }

@@ -15,6 +15,8 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.MemoryBudget;
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.observe.layout.GroupStates;
+import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
 import io.namesrv.server.observe.metrics.RequestMetrics;
 import io.namesrv.server.observe.usage.UsageProcessor;
 import io.namesrv.server.peer.repair.TableProcessor;
@@ -39,6 +41,7 @@ import io.namesrv.server.request.registration.RegistrationRejection;
 import io.namesrv.server.request.registration.RegistrationResponder;
 import io.namesrv.server.request.usage.MissingTopicsField;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Creates the request processors and assigns them to the request codes. */
 final class NamesrvProcessors {
@@ -61,7 +64,8 @@ final class NamesrvProcessors {
             RouteModule routeModule,
             NamesrvAccessControl access,
             GlobalInboundQuota inboundQuota,
-            StartupGate startupGate) {
+            StartupGate startupGate,
+            Supplier<GroupStates> groupStates) {
         NamesrvConfig config = context.config();
         this.table = new ProcessorTable(context.executors().liveness());
         this.context = context;
@@ -77,7 +81,7 @@ final class NamesrvProcessors {
         this.responder = new RegistrationResponder(
                 state.kvConfig(), context.dynamicConfig(), context.eventLog(), rejectionCounter, anomalies);
         addBrokerRequests(inboundQuota);
-        addRouteQueries(startupGate);
+        addRouteQueries(startupGate, groupStates);
         addTopicRequests();
         this.operations =
                 new AdminOperations(addWritePermRequests(addKeyValueRequests()), addSettingsRequests(), changes);
@@ -150,7 +154,7 @@ final class NamesrvProcessors {
                 .register(RequestCode.GET_BROKER_MEMBER_GROUP, broker::getBrokerMemberGroup, executors.routes());
     }
 
-    private void addRouteQueries(StartupGate startupGate) {
+    private void addRouteQueries(StartupGate startupGate, Supplier<GroupStates> groupStates) {
         RequestExecutors executors = context.executors();
         var route = new RouteProcessor(
                 routeModule.queryService(),
@@ -159,6 +163,7 @@ final class NamesrvProcessors {
                 startupGate,
                 routeModule.usage());
         var cluster = new ClusterProcessor(state.routes(), routeModule.queryService(), routeModule.responseCache());
+        var clusterQueries = UnreliableBrokersQuery.processor(groupStates, cluster::getBrokerClusterInfo);
         var tables = new TableProcessor(
                 state.routes(),
                 routeModule.drains(),
@@ -171,7 +176,7 @@ final class NamesrvProcessors {
                 .register(
                         RequestCode.GET_BROKER_CLUSTER_INFO,
                         new MissingTopicsField(routeModule.usage(), context.clock())
-                                .addTo(tables.orElse(cluster::getBrokerClusterInfo)),
+                                .addTo(tables.orElse(clusterQueries)),
                         executors.bulk())
                 .register(RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS, cluster::getSystemTopicList, executors.bulk());
     }

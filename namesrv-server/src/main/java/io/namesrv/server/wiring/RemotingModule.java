@@ -11,6 +11,7 @@ import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.ConnectionLimitEventListener;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.metrics.ConnectionMetrics;
 import io.namesrv.server.request.access.AddressAllowlists;
 import io.namesrv.server.request.access.NamesrvAccessControl;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The server for brokers and clients, with access control, limits and request dispatching.
@@ -52,7 +54,11 @@ public record RemotingModule(
      * @throws IOException if the accounts file or the views file cannot be read
      */
     public static RemotingModule create(
-            PersistentState state, RouteModule routeModule, ServerContext context, ReloadingSslContexts tls)
+            PersistentState state,
+            RouteModule routeModule,
+            ServerContext context,
+            ReloadingSslContexts tls,
+            Supplier<GroupStates> groupStates)
             throws IOException {
         NamesrvConfig config = context.config();
         GlobalInboundQuota inboundQuota =
@@ -68,7 +74,7 @@ public record RemotingModule(
         StartupGate startupGate = new StartupGate(context.dynamicConfig(), context.clock());
 
         NamesrvProcessors processors =
-                new NamesrvProcessors(context, state, routeModule, access, inboundQuota, startupGate);
+                new NamesrvProcessors(context, state, routeModule, access, inboundQuota, startupGate, groupStates);
         RequestDispatcher dispatcher = new RequestDispatcher(
                 processors.table(), access, processors.observer(), config.get(ConfigKeys.PROTOCOL_VERSION));
         var brokerConnections = new BrokerConnectionListener(state.routes(), routeModule.changePublisher());

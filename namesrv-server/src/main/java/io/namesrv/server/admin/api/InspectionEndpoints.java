@@ -103,7 +103,8 @@ public record InspectionEndpoints(Inspector inspector, Sources sources, DynamicC
                 .collect(Collectors.toSet());
         BiPredicate<String, Long> stops = (group, id) -> members.contains(group + "/" + id);
         return inspector.withLayout(layout -> {
-            ImpactAnalysis analysis = new ImpactAnalysis(layout, stops, config.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
+            ImpactAnalysis analysis = new ImpactAnalysis(
+                    layout, stops, layout.states().unreliableBrokers(), config.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
             return AdminResponse.json(new ImpactReport(analysis.run(limit), noticeTimes(selected, brokers.size())));
         });
     }

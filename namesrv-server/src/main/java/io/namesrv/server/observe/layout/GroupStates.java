@@ -8,6 +8,7 @@ import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.server.observe.layout.Outage.Kind;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,6 +110,14 @@ public final class GroupStates {
         return outagesByGroup.getOrDefault(group, List.of()).stream()
                 .filter(outage -> outage.address().equals(address))
                 .findFirst();
+    }
+
+    /** Returns the members that clients see but that have an outage, with names such as {@code broker-a/0}. */
+    public Set<String> unreliableBrokers() {
+        Set<String> names = new HashSet<>();
+        groups.forEach((name, group) -> group.brokerAddrs()
+                .forEach((id, address) -> outageOf(name, address).ifPresent(outage -> names.add(name + "/" + id))));
+        return names;
     }
 
     /** Returns whether a group is in service and its master is confirmed, so that it can replace another group. */

@@ -55,12 +55,14 @@ public final class ImpactAnalysis {
     private final List<String> minorityGroups = new ArrayList<>();
 
     /**
-     * Prepares an analysis. A broker with an {@link Outage} does not count as a replacement.
+     * Prepares an analysis.
      *
      * @param stops selects the brokers that stop, by group name and broker ID
+     * @param unreliable the {@linkplain GroupStates#unreliableBrokers brokers} that do not count as a replacement
      * @param orderConfsApply whether routes contain order configurations ({@code orderMessageEnable})
      */
-    public ImpactAnalysis(ClusterLayout layout, BiPredicate<String, Long> stops, boolean orderConfsApply) {
+    public ImpactAnalysis(
+            ClusterLayout layout, BiPredicate<String, Long> stops, Set<String> unreliable, boolean orderConfsApply) {
         this.layout = layout;
         this.orderConfsApply = orderConfsApply;
         layout.states().groups().forEach((name, group) -> {
@@ -70,9 +72,7 @@ public final class ImpactAnalysis {
                 if (stops.test(name, id)) {
                     stoppedBrokers.add(name + "/" + id);
                     affected = true;
-                } else if (layout.states()
-                        .outageOf(name, group.brokerAddrs().getOrDefault(id, ""))
-                        .isEmpty()) {
+                } else if (!unreliable.contains(name + "/" + id)) {
                     remaining.add(id);
                 }
             }

@@ -1,6 +1,7 @@
 package io.namesrv.server.peer.compare;
 
 import io.namesrv.remoting.PeerType;
+import io.namesrv.remoting.netty.ClientOptions;
 import io.namesrv.remoting.protocol.Credentials;
 import io.namesrv.server.route.view.AddressView;
 import java.time.Duration;
@@ -75,5 +76,9 @@ public record CompareOptions(
     public CompareOptions asPeer() {
         return new CompareOptions(
                 namespaces, topics, concurrency, requestTimeout, secondPassDelay, credentials, view, PeerType.PEER);
+    }
+
+    public ClientOptions clientOptions() {
+        return ClientOptions.DEFAULT.withPeerType(peerType).withCredentials(credentials);
     }
 }

@@ -1,7 +1,6 @@
 package io.namesrv.server.peer.compare;
 
 import io.namesrv.core.data.ClusterInfo;
-import io.namesrv.remoting.netty.ClientOptions;
 import io.namesrv.server.client.Answer;
 import io.namesrv.server.client.Answers;
 import io.namesrv.server.client.NamesrvClient;
@@ -57,9 +56,7 @@ public final class ServerProbe implements AutoCloseable {
                         address,
                         NamesrvClientOptions.DEFAULT
                                 .withRequestTimeout(options.requestTimeout())
-                                .withRemoting(ClientOptions.DEFAULT
-                                        .withPeerType(options.peerType())
-                                        .withCredentials(options.credentials())),
+                                .withRemoting(options.clientOptions()),
                         tls)
                 .inAddressView(options.view());
     }

@@ -70,7 +70,12 @@ class ClusterLayoutTest {
                 new GroupStates(new TreeMap<>(Map.of("b1", GROUP, "b2", other)), Set.of(), List.of(outage), Map.of());
         ClusterLayout layout = new ClusterLayout(groups, topics, Set.of(), Map.of());
 
-        Impact impact = new ImpactAnalysis(layout, (group, id) -> group.equals("b1"), false).run(10);
+        Impact impact = new ImpactAnalysis(
+                        layout,
+                        (group, id) -> group.equals("b1"),
+                        layout.states().unreliableBrokers(),
+                        false)
+                .run(10);
 
         assertThat(impact.unwritable().items()).containsExactly("both");
     }

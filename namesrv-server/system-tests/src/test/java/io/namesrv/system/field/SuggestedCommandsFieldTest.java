@@ -114,6 +114,10 @@ final class SuggestedCommandsFieldTest {
 
     private void frozenBroker() throws Exception {
         brokerB.pause();
+        awaitChecks(0, checks -> checks.contains("broker_late"));
+        String drainOther = "mqnamesrv drain field-a -n '" + all + (setup == Setup.SECURED ? "' --tls" : "'");
+        assertThat(inTerminal("echo n | script -qc \"" + drainOther + "\" /dev/null"))
+                .contains("rejected): field-b/0", "cancelled, nothing was changed");
         if (setup == Setup.WITHOUT_PEERS) {
             awaitChecks(0, Set.of("broker_late")::equals);
             assertThat(ask(0, "doctor")).doesNotContain("mqnamesrv drain");

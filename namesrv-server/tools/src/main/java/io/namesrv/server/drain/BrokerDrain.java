@@ -4,9 +4,11 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.remoting.UserText;
+import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.json.Names;
 import io.namesrv.server.observe.layout.Impact;
+import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
 import io.namesrv.server.peer.compare.CompareOptions;
 import io.namesrv.server.peer.compare.Difference;
 import io.namesrv.server.peer.compare.ProbeFailure;
@@ -30,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +40,11 @@ import java.util.stream.Stream;
  * check whether the broker is still writable.
  */
 public final class BrokerDrain implements AutoCloseable {
+    /** The impact of a drain, and the brokers of other groups that do not count as a replacement. */
+    public record Preview(Impact impact, Names unreliable) {}
+
     private final CompareOptions options;
+    private final Supplier<Optional<SslContext>> tls;
     private final Clock clock;
     private final List<ServerProbe> servers;
 
@@ -51,6 +58,7 @@ public final class BrokerDrain implements AutoCloseable {
     public BrokerDrain(
             Collection<String> addresses, CompareOptions options, Supplier<Optional<SslContext>> tls, Clock clock) {
         this.options = options;
+        this.tls = tls;
         this.clock = clock;
         this.servers = ServerProbe.of(addresses, 1, options, tls);
     }
@@ -78,9 +86,10 @@ public final class BrokerDrain implements AutoCloseable {
      * Calculates what clients lose without a broker group, from the routes of the first server that knows the group.
      * Returns an empty value if no server knows the group.
      *
-     * @throws IOException if the topics or some routes cannot be read
+     * @throws IOException if the topics, some routes or the outages cannot be read
      */
-    public Optional<Impact> impact(String broker, ProgressListener progress) throws IOException, InterruptedException {
+    public Optional<Preview> preview(String broker, ProgressListener progress)
+            throws IOException, InterruptedException {
         ServerInventories inventories = ServerInventories.query(servers);
         for (ServerProbe server : inventories.responding()) {
             ClusterInfo clusters = inventories.clusters().get(server.address());
@@ -98,10 +107,29 @@ public final class BrokerDrain implements AutoCloseable {
                 }
                 SortedMap<String, String> orderConfs =
                         inventories.orderConfs().getOrDefault(server.address(), Collections.emptySortedMap());
-                return Optional.of(routes.impact(broker, clusters, orderConfs));
+                Set<String> unreliable = unreliableBrokers(inventories.responding());
+                Names others = sample(unreliable.stream().filter(name -> !name.startsWith(broker + "/")));
+                return Optional.of(new Preview(routes.impact(broker, clusters, orderConfs, unreliable), others));
             }
         }
         return Optional.empty();
+    }
+
+    /** Queries all servers, because Apache's servers report no outages, and each server has its own clients. */
+    private Set<String> unreliableBrokers(List<ServerProbe> responding) throws IOException {
+        try (RemotingClient client = new RemotingClient(options.clientOptions(), tls)) {
+            Map<String, ProbeFailure> failures = new LinkedHashMap<>();
+            Map<String, List<String>> responses = ServerInventories.queryAll(
+                    responding,
+                    server -> client.connection(server.address())
+                            .send(UnreliableBrokersQuery.request(), options.requestTimeout())
+                            .thenApply(response -> UnreliableBrokersQuery.read(response.command())),
+                    failures);
+            if (!failures.isEmpty()) {
+                throw new IOException(failures.values().iterator().next().toString());
+            }
+            return responses.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+        }
     }
 
     /**

@@ -37,10 +37,12 @@ final class FetchedRoutes {
     }
 
     /** Calculates what clients lose if all brokers of a group stop. */
-    synchronized Impact impact(String group, ClusterInfo clusters, Map<String, String> orderConfs) {
+    synchronized Impact impact(
+            String group, ClusterInfo clusters, Map<String, String> orderConfs, Set<String> unreliable) {
         // The permissions in routes already include the changes of operators.
         GroupStates groups = new GroupStates(clusters.brokerAddrTable(), Set.of(), List.of(), Map.of());
         ClusterLayout layout = new ClusterLayout(groups, topics, Set.of(), orderConfs);
-        return new ImpactAnalysis(layout, (name, id) -> name.equals(group), orderConfsApply).run(Impact.DEFAULT_LIMIT);
+        return new ImpactAnalysis(layout, (name, id) -> name.equals(group), unreliable, orderConfsApply)
+                .run(Impact.DEFAULT_LIMIT);
     }
 }

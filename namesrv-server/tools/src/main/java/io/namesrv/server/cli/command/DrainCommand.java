@@ -5,12 +5,12 @@ import io.namesrv.server.cli.output.DrainResultPrinter;
 import io.namesrv.server.cli.output.ImpactPrinter;
 import io.namesrv.server.drain.BrokerDrain;
 import io.namesrv.server.drain.DrainResult;
+import io.namesrv.server.json.Names;
 import io.namesrv.server.observe.layout.Impact;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -82,18 +82,24 @@ public final class DrainCommand extends ClusterCommand {
      */
     private void reviewImpact(BrokerDrain drain) throws CliException, InterruptedException {
         try {
-            Optional<Impact> impact = drain.impact(broker, progress());
-            if (impact.isEmpty()) {
+            BrokerDrain.Preview preview = drain.preview(broker, progress()).orElse(null);
+            if (preview == null) {
                 return; // the result of the drain reports the unknown broker
             }
-
-            ImpactPrinter.lines("If you stop " + broker + " after the drain:", impact.get())
+            Impact impact = preview.impact();
+            ImpactPrinter.lines("If you stop " + broker + " after the drain:", impact)
                     .forEach(line -> terminal().error(line.text()));
-            if (impact.get().affectsOrderTopics()) {
+            Names unreliable = preview.unreliable();
+            if (impact.loss() && unreliable.total() > 0) {
+                terminal()
+                        .error("not counted as a replacement (provisional, late, silent or rejected): "
+                                + unreliable.examples());
+            }
+            if (impact.affectsOrderTopics()) {
                 terminal()
                         .error("warning: producers of order topics ignore the drain and continue to send to " + broker);
             }
-            long unwritable = impact.get().unwritable().total();
+            long unwritable = impact.unwritable().total();
             if (unwritable > 0) {
                 warnAndConfirm("producers cannot send to " + Plurals.count(unwritable, "topic") + " without " + broker);
             }

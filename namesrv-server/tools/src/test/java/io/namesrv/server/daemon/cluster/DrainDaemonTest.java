@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CommandResult;
@@ -164,6 +165,46 @@ class DrainDaemonTest {
         assertThat(perms(first)).containsExactly(6, 4);
         drainTyping("", "b1", "--yes");
         assertThat(perms(first)).containsExactly(4, 4);
+    }
+
+    @Test
+    void group_that_is_late_at_one_server_is_no_replacement() throws Exception {
+        FakeMonotonicClock clock = new FakeMonotonicClock();
+        second.with(clock).restart();
+        TestBroker other = numbered(2).topics(new Topic("t1"), new Topic("t2"));
+        first.register(master(), other);
+        second.register(master(), other);
+        clock.advance(71_000);
+        second.register(master());
+
+        assertThat(drainTyping("n\n", "b1", "--on", address(second))).isEqualTo(new CliInvocation.Result(1, "", """
+                If you stop b1 after the drain:
+                  2 topics would have no writable queue
+                    t1
+                    t2
+                  2 topics would have no readable queue
+                    t1
+                    t2
+                not counted as a replacement (provisional, late, silent or rejected): b2/0
+                warning: producers cannot send to 2 topics without b1
+                Drain b1 anyway? [y/N] cancelled, nothing was changed
+                """));
+        assertThat(drainTyping("", "b2", "--on", address(second)).err())
+                .isEqualTo("If you stop b2 after the drain:\n  every topic would keep at least half of its queues\n");
+        assertThat(perms(second)).containsExactly(6, 4);
+    }
+
+    @Test
+    void restored_group_is_a_replacement_only_after_it_has_registered() throws Exception {
+        first.with("routeSnapshotEnable", true).restart();
+        TestBroker other = numbered(2).topics(new Topic("t1"), new Topic("t2"));
+        first.register(master(), other);
+        first.restart();
+
+        assertThat(drainTyping("n\n", "b1").err())
+                .contains("rejected): b2/0\nwarning: producers cannot send to 2 topics");
+        first.register(other);
+        assertThat(drainTyping("", "b1").exitCode()).isZero();
     }
 
     @Test
