@@ -112,11 +112,13 @@ public final class GroupStates {
                 .findFirst();
     }
 
-    /** Returns the members that clients see but that have an outage, with names such as {@code broker-a/0}. */
+    /** Returns the listed members that have an outage, with names such as {@code broker-a/0}. */
     public Set<String> unreliableBrokers() {
         Set<String> names = new HashSet<>();
         groups.forEach((name, group) -> group.brokerAddrs()
                 .forEach((id, address) -> outageOf(name, address).ifPresent(outage -> names.add(name + "/" + id))));
+        // Routes omit a broker shortly before its eviction, but the list of clusters does not.
+        outages.stream().filter(Outage::isUnresponsive).forEach(outage -> names.add(outage.name()));
         return names;
     }
 

@@ -8,6 +8,7 @@ import io.namesrv.server.json.RecordJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -37,18 +38,19 @@ public final class UnreliableBrokersQuery {
     }
 
     /**
-     * Returns the brokers in a response; none if the server does not support the query.
+     * Returns the brokers in a response; empty if the server does not support the query.
      *
      * @throws IllegalArgumentException if the response is a rejection
      */
-    public static List<String> read(RemotingCommand response) {
+    public static Optional<List<String>> read(RemotingCommand response) {
         if (response.code() != ResponseCode.SUCCESS) {
             throw new IllegalArgumentException("rejected with code " + response.code() + ": "
                     + response.remark().orElse(""));
         } else if (!response.fields().has(FIELD)) {
-            return List.of();
+            return Optional.empty();
         }
         String json = new String(response.bodyBytes(), StandardCharsets.UTF_8);
-        return RecordJson.read(RecordJson.parse(json).orElse(json), Body.class).brokers();
+        return Optional.of(
+                RecordJson.read(RecordJson.parse(json).orElse(json), Body.class).brokers());
     }
 }

@@ -79,4 +79,13 @@ class ClusterLayoutTest {
 
         assertThat(impact.unwritable().items()).containsExactly("both");
     }
+
+    @Test
+    void late_broker_that_routes_omit_is_unreliable() {
+        Outage late = new Outage(
+                "b1", 0, "10.0.0.1:10911", Outage.Kind.LATE, Instant.EPOCH, Outage.Evidence.NO_PEERS, List.of(), "");
+
+        assertThat(new GroupStates(new TreeMap<>(), Set.of(), List.of(late), Map.of()).unreliableBrokers())
+                .containsExactly("b1/0");
+    }
 }

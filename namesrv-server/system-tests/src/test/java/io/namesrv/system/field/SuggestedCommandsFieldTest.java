@@ -114,7 +114,9 @@ final class SuggestedCommandsFieldTest {
 
     private void frozenBroker() throws Exception {
         brokerB.pause();
-        awaitChecks(0, checks -> checks.contains("broker_late"));
+        for (int server = 0; server < 3; server++) {
+            awaitChecks(server, checks -> checks.contains("broker_late"));
+        }
         String drainOther = "mqnamesrv drain field-a -n '" + all + (setup == Setup.SECURED ? "' --tls" : "'");
         assertThat(inTerminal("echo n | script -qc \"" + drainOther + "\" /dev/null"))
                 .contains("rejected): field-b/0", "cancelled, nothing was changed");

@@ -8,7 +8,6 @@ import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.json.Names;
 import io.namesrv.server.observe.layout.Impact;
-import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
 import io.namesrv.server.peer.compare.CompareOptions;
 import io.namesrv.server.peer.compare.Difference;
 import io.namesrv.server.peer.compare.ProbeFailure;
@@ -32,7 +31,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,8 +38,13 @@ import java.util.stream.Stream;
  * check whether the broker is still writable.
  */
 public final class BrokerDrain implements AutoCloseable {
-    /** The impact of a drain, and the brokers of other groups that do not count as a replacement. */
-    public record Preview(Impact impact, Names unreliable) {}
+    /**
+     * The impact of a drain.
+     *
+     * @param unreliable the brokers of other groups that do not count as a replacement
+     * @param failures the failed queries for these brokers, by server address
+     */
+    public record Preview(Impact impact, Names unreliable, Map<String, ProbeFailure> failures) {}
 
     private final CompareOptions options;
     private final Supplier<Optional<SslContext>> tls;
@@ -86,7 +89,7 @@ public final class BrokerDrain implements AutoCloseable {
      * Calculates what clients lose without a broker group, from the routes of the first server that knows the group.
      * Returns an empty value if no server knows the group.
      *
-     * @throws IOException if the topics, some routes or the outages cannot be read
+     * @throws IOException if the topics or some routes cannot be read
      */
     public Optional<Preview> preview(String broker, ProgressListener progress)
             throws IOException, InterruptedException {
@@ -107,28 +110,18 @@ public final class BrokerDrain implements AutoCloseable {
                 }
                 SortedMap<String, String> orderConfs =
                         inventories.orderConfs().getOrDefault(server.address(), Collections.emptySortedMap());
-                Set<String> unreliable = unreliableBrokers(inventories.responding());
-                Names others = sample(unreliable.stream().filter(name -> !name.startsWith(broker + "/")));
-                return Optional.of(new Preview(routes.impact(broker, clusters, orderConfs, unreliable), others));
+                UnreliableBrokers unreliable = unreliableBrokers(inventories);
+                Names others = sample(unreliable.names().stream().filter(name -> !name.startsWith(broker + "/")));
+                Impact impact = routes.impact(broker, clusters, orderConfs, unreliable.names());
+                return Optional.of(new Preview(impact, others, unreliable.failures()));
             }
         }
         return Optional.empty();
     }
 
-    /** Queries all servers, because Apache's servers report no outages, and each server has its own clients. */
-    private Set<String> unreliableBrokers(List<ServerProbe> responding) throws IOException {
+    private UnreliableBrokers unreliableBrokers(ServerInventories inventories) {
         try (RemotingClient client = new RemotingClient(options.clientOptions(), tls)) {
-            Map<String, ProbeFailure> failures = new LinkedHashMap<>();
-            Map<String, List<String>> responses = ServerInventories.queryAll(
-                    responding,
-                    server -> client.connection(server.address())
-                            .send(UnreliableBrokersQuery.request(), options.requestTimeout())
-                            .thenApply(response -> UnreliableBrokersQuery.read(response.command())),
-                    failures);
-            if (!failures.isEmpty()) {
-                throw new IOException(failures.values().iterator().next().toString());
-            }
-            return responses.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+            return UnreliableBrokers.query(inventories, client, options.requestTimeout());
         }
     }
 

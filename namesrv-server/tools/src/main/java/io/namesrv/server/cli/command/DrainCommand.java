@@ -89,6 +89,10 @@ public final class DrainCommand extends ClusterCommand {
             Impact impact = preview.impact();
             ImpactPrinter.lines("If you stop " + broker + " after the drain:", impact)
                     .forEach(line -> terminal().error(line.text()));
+            preview.failures()
+                    .forEach((server, failure) -> terminal()
+                            .error("warning: cannot read the states of the brokers at " + server + ": "
+                                    + failure.summary()));
             Names unreliable = preview.unreliable();
             if (impact.loss() && unreliable.total() > 0) {
                 terminal()

@@ -402,7 +402,8 @@ final class StubbedCommandsTest {
 
     @Test
     void following_from_a_forgotten_time_reports_the_missing_events() {
-        String note = "events before 2026-05-01T10:00:00.000Z are not in memory, see namesrv_events.log";
+        String note =
+                "nothing matches since=1h; events before 2026-05-01T10:00:00.000Z are not in memory, see namesrv_events.log";
         admin.on("/api/v1/events", 200, "{\"items\":[],\"total\":0,\"next\":null,\"note\":\"" + note + "\"}");
 
         assertThat(run("events", "-f", "--since", "1h").err()).startsWith(note + "\n");

@@ -168,11 +168,10 @@ class DrainDaemonTest {
     }
 
     @Test
-    void group_that_is_late_at_one_server_is_no_replacement() throws Exception {
+    void group_that_is_late_wherever_it_is_listed_is_no_replacement() throws Exception {
         FakeMonotonicClock clock = new FakeMonotonicClock();
         second.with(clock).restart();
         TestBroker other = numbered(2).topics(new Topic("t1"), new Topic("t2"));
-        first.register(master(), other);
         second.register(master(), other);
         clock.advance(71_000);
         second.register(master());
@@ -189,9 +188,11 @@ class DrainDaemonTest {
                 warning: producers cannot send to 2 topics without b1
                 Drain b1 anyway? [y/N] cancelled, nothing was changed
                 """));
-        assertThat(drainTyping("", "b2", "--on", address(second)).err())
-                .isEqualTo("If you stop b2 after the drain:\n  every topic would keep at least half of its queues\n");
-        assertThat(perms(second)).containsExactly(6, 4);
+
+        first.register(master(), other);
+        assertThat(drainTyping("", "b1", "--on", address(second)).err())
+                .isEqualTo("If you stop b1 after the drain:\n  every topic would keep at least half of its queues\n");
+        assertThat(perms(second)).containsExactly(4, 6);
     }
 
     @Test
@@ -205,6 +206,17 @@ class DrainDaemonTest {
                 .contains("rejected): b2/0\nwarning: producers cannot send to 2 topics");
         first.register(other);
         assertThat(drainTyping("", "b1").exitCode()).isZero();
+    }
+
+    @Test
+    void impact_is_shown_if_the_states_of_the_brokers_cannot_be_read() throws Exception {
+        first.with("connectionsPerIpMax", 2).restart(); // for the broker and the route queries
+        first.register(master());
+
+        assertThat(drainTyping("n\n", "b1").err())
+                .contains(
+                        "warning: cannot read the states of the brokers at " + address(first) + ": no response: ",
+                        "warning: producers cannot send to 2 topics without b1");
     }
 
     @Test

@@ -1,0 +1,54 @@
+package io.namesrv.server.drain;
+
+import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.remoting.netty.RemotingClient;
+import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
+import io.namesrv.server.peer.compare.ProbeFailure;
+import io.namesrv.server.peer.compare.ServerInventories;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The brokers that cannot replace a drained group. A broker that one server lists without an outage is working, even if
+ * another server has just started or cannot hear it.
+ *
+ * @param names names such as {@code broker-a/0}
+ * @param failures the failed queries, by server address
+ */
+record UnreliableBrokers(Set<String> names, Map<String, ProbeFailure> failures) {
+
+    /** Queries all responding servers. Servers that report no outages, such as Apache's, do not count. */
+    static UnreliableBrokers query(ServerInventories inventories, RemotingClient client, Duration timeout) {
+        Map<String, ProbeFailure> failures = new LinkedHashMap<>();
+        Map<String, Optional<List<String>>> responses = ServerInventories.queryAll(
+                inventories.responding(),
+                server -> client.connection(server.address())
+                        .send(UnreliableBrokersQuery.request(), timeout)
+                        .thenApply(response -> UnreliableBrokersQuery.read(response.command())),
+                failures);
+        Set<String> unreliable = new HashSet<>();
+        Set<String> working = new HashSet<>();
+        responses.forEach((server, response) -> response.ifPresent(reported -> {
+            Set<String> members =
+                    membersOf(Objects.requireNonNull(inventories.clusters().get(server)));
+            reported.forEach(members::remove);
+            working.addAll(members);
+            unreliable.addAll(reported);
+        }));
+        unreliable.removeAll(working);
+        return new UnreliableBrokers(unreliable, failures);
+    }
+
+    private static Set<String> membersOf(ClusterInfo clusters) {
+        Set<String> members = new HashSet<>();
+        clusters.brokerAddrTable()
+                .forEach((name, group) -> group.brokerAddrs().keySet().forEach(id -> members.add(name + "/" + id)));
+        return members;
+    }
+}
