@@ -1,5 +1,6 @@
 package io.namesrv.remoting.netty;
 
+import java.util.concurrent.Callable;
 import static io.namesrv.remoting.netty.ConnectionLimiter.Admission.ACCEPTED;
 import static io.namesrv.remoting.netty.ConnectionLimiter.Admission.BROKERS_ONLY;
 import static io.namesrv.remoting.netty.ConnectionLimiter.Admission.REJECTED;
@@ -55,10 +56,7 @@ class SharedLimitsTest {
                 assertThat(first.sendAndReceive(ECHO, 5).opaque()).isEqualTo(5);
                 assertThat(server.server.rejectedConnections()).isOne();
             }
-            await().until(() -> server.server.connections().size() == 1);
-            try (SocketClient next = server.connect()) {
-                assertThat(next.sendAndReceive(ECHO, 6).opaque()).isEqualTo(6);
-            }
+            awaitServed(server::connect);
         }
     }
 
@@ -90,10 +88,7 @@ class SharedLimitsTest {
                         .isTrue();
             }
             first.socket.close();
-            await().until(() -> server.server.connections().size() == 1);
-            try (SocketClient again = proxied(server, "10.0.0.1")) {
-                assertThat(again.sendAndReceive(ECHO, 3).opaque()).isEqualTo(3);
-            }
+            awaitServed(() -> proxied(server, "10.0.0.1"));
         }
     }
 
@@ -114,6 +109,15 @@ class SharedLimitsTest {
                         .isTrue();
             }
         }
+    }
+
+    /** Retries, because a client can see the close of a connection before the server stops counting it. */
+    private static void awaitServed(Callable<SocketClient> connector) {
+        await().ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> {
+            try (SocketClient client = connector.call()) {
+                assertThat(client.sendAndReceive(ECHO, 6).opaque()).isEqualTo(6);
+            }
+        });
     }
 
     private static SocketClient proxied(TestServer server, String client) throws IOException {
