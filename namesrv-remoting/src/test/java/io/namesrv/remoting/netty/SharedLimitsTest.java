@@ -1,6 +1,5 @@
 package io.namesrv.remoting.netty;
 
-import java.util.concurrent.Callable;
 import static io.namesrv.remoting.netty.ConnectionLimiter.Admission.ACCEPTED;
 import static io.namesrv.remoting.netty.ConnectionLimiter.Admission.BROKERS_ONLY;
 import static io.namesrv.remoting.netty.ConnectionLimiter.Admission.REJECTED;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
