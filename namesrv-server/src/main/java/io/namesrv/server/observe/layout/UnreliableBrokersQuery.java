@@ -2,51 +2,40 @@ package io.namesrv.server.observe.layout;
 
 import io.namesrv.remoting.RequestProcessor;
 import io.namesrv.remoting.protocol.RemotingCommand;
-import io.namesrv.remoting.protocol.RequestCode;
-import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.peer.directory.PeerClient;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/**
- * The query for {@link GroupStates#unreliableBrokers}, which routes do not show. It is a cluster query (106) with an
- * additional field. Other name servers ignore the field and respond with their clusters.
- */
+/** The {@linkplain PeerClient#table query} for {@link GroupStates#unreliableBrokers}, which routes do not show. */
 public final class UnreliableBrokersQuery {
-    private static final String FIELD = "unreliableBrokers";
+    private static final String TABLE = "unreliableBrokers";
 
     record Body(List<String> brokers) {}
 
     private UnreliableBrokersQuery() {}
 
-    public static RemotingCommand request() {
-        return RemotingCommand.request(RequestCode.GET_BROKER_CLUSTER_INFO, Map.of(FIELD, "true"));
-    }
-
     /** Returns a processor that passes all other cluster queries to {@code clusterQueries}. */
     public static RequestProcessor processor(Supplier<GroupStates> states, RequestProcessor clusterQueries) {
         return (connection, request) -> {
-            if (!request.fields().has(FIELD)) {
+            if (!request.fields().optional(PeerClient.TABLE_FIELD).orElse("").equals(TABLE)) {
                 return clusterQueries.process(connection, request);
             }
             Body body = new Body(List.copyOf(states.get().unreliableBrokers()));
-            return RemotingCommand.success(RecordJson.encode(body)).withExtField(FIELD, "true");
+            return RemotingCommand.success(RecordJson.encode(body)).withExtField(PeerClient.TABLE_FIELD, TABLE);
         };
     }
 
-    /**
-     * Returns the brokers in a response; empty if the server does not support the query.
-     *
-     * @throws IllegalArgumentException if the response is a rejection
-     */
-    public static Optional<List<String>> read(RemotingCommand response) {
-        if (response.code() != ResponseCode.SUCCESS) {
-            throw new IllegalArgumentException("rejected with code " + response.code() + ": "
-                    + response.remark().orElse(""));
-        } else if (!response.fields().has(FIELD)) {
+    /** Queries a server. The result is empty if the server does not support the query. */
+    public static CompletableFuture<Optional<List<String>>> send(PeerClient server) {
+        return server.table(TABLE).thenApply(UnreliableBrokersQuery::read);
+    }
+
+    private static Optional<List<String>> read(RemotingCommand response) {
+        if (!response.fields().has(PeerClient.TABLE_FIELD)) {
             return Optional.empty();
         }
         String json = new String(response.bodyBytes(), StandardCharsets.UTF_8);

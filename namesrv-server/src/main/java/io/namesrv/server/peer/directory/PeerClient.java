@@ -49,9 +49,15 @@ public final class PeerClient {
     public static final String GROUPS_FIELD = "brokerNames";
 
     private final ManagedConnection connection;
+    private final Duration timeout;
 
     PeerClient(ManagedConnection connection) {
+        this(connection, REQUEST_TIMEOUT);
+    }
+
+    public PeerClient(ManagedConnection connection, Duration timeout) {
         this.connection = connection;
+        this.timeout = timeout;
     }
 
     /** Queries a table. The result fails if the peer rejects the query. */
@@ -78,7 +84,7 @@ public final class PeerClient {
     /** Sends a request for the addresses that the brokers registered, without a view. */
     public CompletableFuture<RemotingCommand> send(RemotingCommand request) {
         return connection
-                .send(request.withExtField(QueryFields.ADDRESS_VIEW, AddressView.NONE.name()), REQUEST_TIMEOUT)
+                .send(request.withExtField(QueryFields.ADDRESS_VIEW, AddressView.NONE.name()), timeout)
                 .thenApply(TimedResponse::command);
     }
 

@@ -5,6 +5,7 @@ import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
 import io.namesrv.server.peer.compare.ProbeFailure;
 import io.namesrv.server.peer.compare.ServerInventories;
+import io.namesrv.server.peer.directory.PeerClient;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,9 +29,7 @@ record UnreliableBrokers(Set<String> names, Map<String, ProbeFailure> failures) 
         Map<String, ProbeFailure> failures = new LinkedHashMap<>();
         Map<String, Optional<List<String>>> responses = ServerInventories.queryAll(
                 inventories.responding(),
-                server -> client.connection(server.address())
-                        .send(UnreliableBrokersQuery.request(), timeout)
-                        .thenApply(response -> UnreliableBrokersQuery.read(response.command())),
+                server -> UnreliableBrokersQuery.send(new PeerClient(client.connection(server.address()), timeout)),
                 failures);
         Set<String> unreliable = new HashSet<>();
         Set<String> working = new HashSet<>();
