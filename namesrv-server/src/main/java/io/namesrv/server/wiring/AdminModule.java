@@ -27,11 +27,11 @@ import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.observe.doctor.Inspector;
-import io.namesrv.server.observe.doctor.KnownServers;
-import io.namesrv.server.observe.doctor.OutageFinder;
 import io.namesrv.server.observe.doctor.ServerChecks;
-import io.namesrv.server.observe.doctor.Sources;
 import io.namesrv.server.observe.doctor.StandingChecks;
+import io.namesrv.server.observe.doctor.source.ClusterSources;
+import io.namesrv.server.observe.doctor.source.KnownServers;
+import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.metrics.ConnectionMetrics;
 import io.namesrv.server.observe.metrics.NamesrvMetrics;
 import io.namesrv.server.observe.metrics.RequestMetrics;
@@ -67,7 +67,7 @@ public final class AdminModule {
     private final StatusReport status;
     private final HealthChecks health;
     private final NameServerList nameServers;
-    private final Sources sources;
+    private final ClusterSources sources;
     private final OutageFinder outages;
     private final Inspector inspector;
     private final AdminService adminService;
@@ -116,9 +116,9 @@ public final class AdminModule {
         adminService.adminRouter().ifPresent(this::addAllEndpoints);
     }
 
-    private Sources sources(PeerDirectory peers, ReloadingSslContexts tls) {
+    private ClusterSources sources(PeerDirectory peers, ReloadingSslContexts tls) {
         PeerComparisonJob comparison = new PeerComparisonJob(context.config(), peers, tls::client);
-        return new Sources(
+        return new ClusterSources(
                 state.routes(),
                 state.kvConfig(),
                 routeModule.removals(),

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.event.EventType;
-import io.namesrv.server.observe.doctor.Advice;
-import io.namesrv.server.observe.doctor.CheckDescription;
+import io.namesrv.server.observe.doctor.finding.Advice;
+import io.namesrv.server.observe.doctor.finding.CheckDescription;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

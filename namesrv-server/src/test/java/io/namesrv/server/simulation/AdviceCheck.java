@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.server.observe.doctor.Inspector;
-import io.namesrv.server.observe.doctor.ProblemList;
+import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.simulation.ClusterSettings.Peers;
 import io.namesrv.server.simulation.SimulatedGroup.Kind;
 import java.io.IOException;

@@ -11,11 +11,11 @@ import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventLog;
-import io.namesrv.server.json.Names;
 import io.namesrv.server.json.RecordJson.Inline;
+import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.Inspector;
-import io.namesrv.server.observe.doctor.OutageFinder;
-import io.namesrv.server.observe.doctor.Sources;
+import io.namesrv.server.observe.doctor.source.ClusterSources;
+import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.GroupStates;
 import java.time.Instant;
 import java.util.Comparator;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /** The endpoints for clusters, broker groups and brokers. */
 public record BrokerEndpoints(
-        Sources sources, RouteTableCache tables, OutageFinder outages, Inspector inspector, EventLog eventLog) {
+        ClusterSources sources, RouteTableCache tables, OutageFinder outages, Inspector inspector, EventLog eventLog) {
     private static final int EVENTS_MAX = 20;
 
     private static final Map<String, Comparator<BrokerLiveInfo>> ORDERS = Map.of(
@@ -154,7 +154,7 @@ public record BrokerEndpoints(
         }
         Optional<String> cluster = members.stream().findFirst().map(Broker::cluster);
         return inspector.submit(() -> {
-            List<String> topics = Names.of(sources.routes().topicsOfBroker(name).stream(), limit)
+            List<String> topics = TruncatedNames.of(sources.routes().topicsOfBroker(name).stream(), limit)
                     .items();
             return AdminResponse.json(new Group(name, cluster, members, topics, events));
         });

@@ -16,8 +16,8 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.observe.doctor.Inspector;
-import io.namesrv.server.observe.doctor.Sources;
-import io.namesrv.server.observe.doctor.Verdict;
+import io.namesrv.server.observe.doctor.finding.Verdict;
+import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.request.query.RouteQueryService;
 import io.namesrv.server.request.query.StartupGate;
 import io.namesrv.server.request.query.ZoneFilter;
@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The endpoint that explains the route of a topic: a verdict, the steps that lead to the response, and the response itself. */
 public record ExplainEndpoint(
-        Sources sources,
+        ClusterSources sources,
         TopicEndpoints topics,
         DynamicConfig config,
         RouteQueryService routeQueryService,

@@ -13,8 +13,8 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.observe.doctor.Inspector;
-import io.namesrv.server.observe.doctor.ProblemList;
-import io.namesrv.server.observe.doctor.Sources;
+import io.namesrv.server.observe.doctor.finding.ProblemList;
+import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.layout.Impact;
 import io.namesrv.server.observe.layout.ImpactAnalysis;
 import io.namesrv.server.peer.compare.ComparisonResult;
@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The endpoints for the standing checks, the impact of losing brokers, and the comparison with other name servers. */
-public record InspectionEndpoints(Inspector inspector, Sources sources, DynamicConfig config) {
+public record InspectionEndpoints(Inspector inspector, ClusterSources sources, DynamicConfig config) {
     private static final int NAMES_MAX = 10_000;
 
     /** The default interval at which RocketMQ's clients refresh their routes. */

@@ -15,7 +15,7 @@ import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.observe.doctor.Inspector;
 import io.namesrv.server.observe.doctor.SimilarTopics;
-import io.namesrv.server.observe.doctor.Sources;
+import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.usage.ClusterUsage;
 import io.namesrv.server.observe.usage.ClusterUsage.Coverage;
 import io.namesrv.server.request.query.RouteChangeMonitor;
@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
 
 /** The endpoints for topics and their routes. */
 public record TopicEndpoints(
-        Sources sources,
+        ClusterSources sources,
         RouteTableCache tables,
         RouteQueryService routeQueryService,
         VersionTimestamps versionTimestamps,

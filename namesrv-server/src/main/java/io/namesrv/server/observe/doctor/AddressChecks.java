@@ -5,6 +5,12 @@ import io.namesrv.remoting.ConnectionStats;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Finding;
+import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Phrase;
+import io.namesrv.server.observe.doctor.finding.Suggestion;
+import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.status.ConnectionStatsCache;
 import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.route.view.AddressViews;
@@ -32,7 +38,7 @@ record AddressChecks(ConnectionStatsCache connections, AddressViews views) {
         find(inspection.sources().routes().brokers(), inspection.suggester()).forEach(findings::add);
     }
 
-    List<Finding> find(List<BrokerLiveInfo> brokers, Suggester suggester) {
+    List<Finding> find(List<BrokerLiveInfo> brokers, CommandSuggester suggester) {
         List<BrokerLiveInfo> candidates = brokers.stream()
                 .filter(broker -> hostOf(broker)
                         .map(host -> isLoopback(host) || isWildcard(host))
@@ -132,7 +138,7 @@ record AddressChecks(ConnectionStatsCache connections, AddressViews views) {
 
     /** Finds rules of address views that apply to no registered broker. */
     void unusedViewRules(Inspection inspection, Findings findings) {
-        Sources sources = inspection.sources();
+        ClusterSources sources = inspection.sources();
         Optional<Path> file = inspection.config().get(ConfigKeys.ADDRESS_VIEWS_FILE);
         if (file.isEmpty() || views.all().isEmpty()) {
             return;

@@ -1,8 +1,12 @@
 package io.namesrv.server.observe.doctor;
 
 import io.namesrv.core.data.TopicQueueEntry;
-import io.namesrv.server.json.Sample;
-import io.namesrv.server.observe.doctor.Cluster.Share;
+import io.namesrv.server.json.NameSampler;
+import io.namesrv.server.observe.doctor.ClusterBalance.Share;
+import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Finding;
+import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Phrase;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -28,7 +32,7 @@ final class BrokerWithoutTopicsCheck {
                 .flatMap(List::stream)
                 .map(RemovedQueues::cluster)
                 .collect(Collectors.toSet());
-        for (Cluster cluster : inspection.clusters()) {
+        for (ClusterBalance cluster : inspection.clusters()) {
             if (incomplete.contains(cluster.name())) {
                 findings.skip("a cluster has a lost group, so the placement of its topics is unknown");
                 continue;
@@ -103,8 +107,8 @@ final class BrokerWithoutTopicsCheck {
     }
 
     private static Finding describe(
-            String group, Cluster cluster, List<Share> expected, Suggester suggester, Findings findings) {
-        Sample<Share> missing = new Sample<>(Findings.LIMIT);
+            String group, ClusterBalance cluster, List<Share> expected, CommandSuggester suggester, Findings findings) {
+        NameSampler<Share> missing = new NameSampler<>(Findings.LIMIT);
         for (Share share : expected) {
             if (hasGroup(share.queues(), group)) {
                 continue;

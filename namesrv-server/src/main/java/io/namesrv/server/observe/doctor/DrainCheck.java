@@ -2,6 +2,13 @@ package io.namesrv.server.observe.doctor;
 
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.server.config.CheckName;
+import io.namesrv.server.observe.doctor.finding.Advice;
+import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Finding;
+import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.FirstSeen;
+import io.namesrv.server.observe.doctor.finding.Phrase;
+import io.namesrv.server.observe.doctor.finding.Suggestion;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import java.time.Duration;
@@ -60,7 +67,7 @@ final class DrainCheck {
 
     /** Adds the action for groups that are {@code DRAINED} or {@code READ_ONLY}. */
     static Finding advise(Finding finding, GroupState permission, List<String> groups, Inspection inspection) {
-        Suggester suggester = inspection.suggester();
+        CommandSuggester suggester = inspection.suggester();
         if (permission == GroupState.DRAINED) {
             return finding.advising(
                     Advice.END_DRAIN,

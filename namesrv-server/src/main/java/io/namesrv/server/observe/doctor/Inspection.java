@@ -1,6 +1,9 @@
 package io.namesrv.server.observe.doctor;
 
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
@@ -14,12 +17,12 @@ import java.util.Map;
  * @param lostQueues the queues that the inspected topics had on lost groups, by topic
  */
 record Inspection(
-        Sources sources,
+        ClusterSources sources,
         ClusterLayout layout,
-        List<Cluster> clusters,
+        List<ClusterBalance> clusters,
         Map<String, List<RemovedQueues>> lostQueues,
         NamesrvConfig config,
-        Suggester suggester,
+        CommandSuggester suggester,
         Instant now) {
 
     GroupStates states() {

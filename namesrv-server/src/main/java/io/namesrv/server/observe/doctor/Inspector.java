@@ -3,6 +3,11 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.observe.doctor.finding.CheckReport;
+import io.namesrv.server.observe.doctor.finding.CheckResult;
+import io.namesrv.server.observe.doctor.finding.ProblemList;
+import io.namesrv.server.observe.doctor.finding.Severity;
+import io.namesrv.server.observe.doctor.finding.Verdict;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.status.ServerPhase;
 import io.namesrv.server.process.JobScheduler;
@@ -66,8 +71,8 @@ public final class Inspector implements AutoCloseable {
 
     /** Returns the verdict on a topic for a client that gets {@code route}. Also works during the start. */
     public CompletableFuture<Verdict> verdict(String topic, Optional<TopicRouteData> route) {
-        return submit(
-                () -> checks.judgeOf(topic, config.current(), clock.instant()).judge(route));
+        return submit(() ->
+                checks.verdictsOf(topic, config.current(), clock.instant()).judge(route));
     }
 
     /** Returns the number of findings of each check in the latest run; 0 before the first run. Does not block. */

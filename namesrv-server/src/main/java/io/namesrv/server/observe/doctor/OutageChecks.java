@@ -3,6 +3,12 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.observe.doctor.finding.Advice;
+import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Finding;
+import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Phrase;
+import io.namesrv.server.observe.doctor.finding.Suggestion;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
@@ -160,7 +166,7 @@ final class OutageChecks {
 
     /** Adds the action for brokers that only the peers hear. It changes only this server. */
     static Finding adviseBorrowing(Finding finding, Inspection inspection) {
-        Suggester suggester = inspection.suggester();
+        CommandSuggester suggester = inspection.suggester();
         String setting = ConfigKeys.REPAIR_FROM_PEERS.name();
         return inspection.config().get(ConfigKeys.REPAIR_FROM_PEERS)
                         || inspection.config().get(ConfigKeys.CONFIG_BLACK_LIST).contains(setting)

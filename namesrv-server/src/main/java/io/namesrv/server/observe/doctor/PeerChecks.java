@@ -3,6 +3,11 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Finding;
+import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Phrase;
+import io.namesrv.server.observe.doctor.finding.Suggestion;
 import io.namesrv.server.peer.compare.ComparisonResult;
 import io.namesrv.server.peer.compare.Difference;
 import io.namesrv.server.peer.compare.DifferenceKind;
@@ -113,7 +118,7 @@ final class PeerChecks {
     }
 
     /** Returns no commands without a served list, because the address at which brokers reach this server is unknown. */
-    private static List<String> addAllServers(List<String> brokers, Suggester suggester) {
+    private static List<String> addAllServers(List<String> brokers, CommandSuggester suggester) {
         return brokers.stream()
                 .filter(broker -> suggester.served())
                 .flatMap(

@@ -4,6 +4,10 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Finding;
+import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Phrase;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.Placement;
 import java.util.ArrayList;
@@ -19,7 +23,7 @@ final class QueueChecks {
     /** Finds topics that only one broker group has, although their cluster has more groups. */
     static void onOneGroup(Inspection inspection, Findings findings) {
         inspection.skipWithoutBrokers(findings);
-        for (Cluster cluster : inspection.clusters()) {
+        for (ClusterBalance cluster : inspection.clusters()) {
             cluster.shares().forEach(share -> {
                 if (share.placement().queues().size() == 1
                         && hasOtherGroup(cluster, share.model().brokerName())) {
@@ -34,12 +38,13 @@ final class QueueChecks {
         }
     }
 
-    private static boolean hasOtherGroup(Cluster cluster, String group) {
+    private static boolean hasOtherGroup(ClusterBalance cluster, String group) {
         return cluster.groups().size() > (cluster.groups().containsKey(group) ? 1 : 0);
     }
 
-    private static Finding describeSingle(String topic, QueueData queues, Cluster cluster, Suggester suggester) {
-        Suggester.Command update = suggester.updateTopic(topic, queues);
+    private static Finding describeSingle(
+            String topic, QueueData queues, ClusterBalance cluster, CommandSuggester suggester) {
+        CommandSuggester.Command update = suggester.updateTopic(topic, queues);
         List<String> commands = cluster.allInService()
                 ? update.with("-c", cluster.name()).ifSafe()
                 : cluster.groups().keySet().stream()
@@ -58,7 +63,7 @@ final class QueueChecks {
     static void uneven(Inspection inspection, Findings findings) {
         inspection.skipWithoutBrokers(findings);
         Set<String> reported = new HashSet<>(); // a topic can be uneven in several clusters
-        for (Cluster cluster : inspection.clusters()) {
+        for (ClusterBalance cluster : inspection.clusters()) {
             cluster.shares().forEach(share -> {
                 List<String> topics = share.placement().topics();
                 if (isUneven(cluster, share.queues()) && reported.add(topics.get(0))) {
@@ -71,7 +76,7 @@ final class QueueChecks {
         }
     }
 
-    private static boolean isUneven(Cluster cluster, List<TopicQueueEntry> entries) {
+    private static boolean isUneven(ClusterBalance cluster, List<TopicQueueEntry> entries) {
         QueueData first = null;
         for (int i = 0; i < entries.size(); i++) {
             QueueData queues = entries.get(i).declared();
@@ -84,11 +89,11 @@ final class QueueChecks {
         return false;
     }
 
-    private static boolean isInUse(Cluster cluster, QueueData queues) {
-        return Cluster.isActive(queues) && cluster.groups().containsKey(queues.brokerName());
+    private static boolean isInUse(ClusterBalance cluster, QueueData queues) {
+        return ClusterBalance.isActive(queues) && cluster.groups().containsKey(queues.brokerName());
     }
 
-    private static List<QueueData> activeQueues(Cluster cluster, Cluster.Share share) {
+    private static List<QueueData> activeQueues(ClusterBalance cluster, ClusterBalance.Share share) {
         return share.queues().stream()
                 .map(TopicQueueEntry::declared)
                 .filter(queues -> isInUse(cluster, queues))
@@ -99,7 +104,8 @@ final class QueueChecks {
         return one.readQueueNums() == other.readQueueNums() && one.writeQueueNums() == other.writeQueueNums();
     }
 
-    private static Finding describeUneven(String topic, List<QueueData> active, Cluster cluster, Suggester suggester) {
+    private static Finding describeUneven(
+            String topic, List<QueueData> active, ClusterBalance cluster, CommandSuggester suggester) {
         int write = active.stream().mapToInt(QueueData::writeQueueNums).max().orElseThrow();
         // Consumers would never read a write queue that is not also a read queue.
         int read = active.stream().mapToInt(QueueData::readQueueNums).reduce(write, Math::max);
@@ -138,7 +144,7 @@ final class QueueChecks {
     }
 
     private static boolean hasUnreadQueues(QueueData queues) {
-        return Cluster.isActive(queues)
+        return ClusterBalance.isActive(queues)
                 && (queues.perm() & PermName.READ) != 0
                 && queues.writeQueueNums() > queues.readQueueNums();
     }

@@ -9,6 +9,11 @@ import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.LimitKeys;
+import io.namesrv.server.observe.doctor.finding.Advice;
+import io.namesrv.server.observe.doctor.finding.Finding;
+import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Phrase;
+import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.status.HealthChecks;
 import io.namesrv.server.observe.status.HealthChecks.HealthCheck;
@@ -119,7 +124,7 @@ public record ServerChecks(
         }
     }
 
-    private List<Usage> measure(Sources sources, GroupStates states) {
+    private List<Usage> measure(ClusterSources sources, GroupStates states) {
         RouteInfoManager routes = sources.routes();
         RouteTableSizes sizes = routes.sizes();
         List<BrokerLiveInfo> brokers = routes.brokers();

@@ -5,6 +5,11 @@ import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.observe.doctor.finding.CheckResult;
+import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.source.ClusterSources;
+import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupQueues;
 import io.namesrv.server.observe.layout.GroupStates;
@@ -50,7 +55,7 @@ public final class StandingChecks {
             Map<CheckName, CheckResult> results,
             Map<String, GroupQueues> queues) {}
 
-    private final Sources sources;
+    private final ClusterSources sources;
     private final OutageFinder outageFinder;
 
     /** The checks that read all topics. */
@@ -61,7 +66,7 @@ public final class StandingChecks {
 
     private @Nullable TopicResults topicResults;
 
-    public StandingChecks(Sources sources, OutageFinder outageFinder, ServerChecks serverChecks) {
+    public StandingChecks(ClusterSources sources, OutageFinder outageFinder, ServerChecks serverChecks) {
         this.sources = sources;
         this.outageFinder = outageFinder;
         OF_ONE_TOPIC.forEach((name, body) -> topicChecks.add(new StandingCheck(name, body)));
@@ -94,7 +99,7 @@ public final class StandingChecks {
 
     /** Returns the results in the order of {@link CheckName}. */
     Map<CheckName, CheckResult> run(NamesrvConfig config, Instant now) {
-        Suggester suggester = sources.servers().suggester();
+        CommandSuggester suggester = sources.servers().suggester();
         List<Object> input = List.of(
                 sources.routes().publishedVersion(),
                 sources.removals().version(),
@@ -113,7 +118,7 @@ public final class StandingChecks {
                 || (!current.input().equals(input) && !isTooEarly(current.at(), now, states))) {
             ClusterLayout layout = layoutOf(states);
             Inspection inspection =
-                    new Inspection(sources, layout, Cluster.allOf(layout), lostQueues(), config, suggester, now);
+                    new Inspection(sources, layout, ClusterBalance.allOf(layout), lostQueues(), config, suggester, now);
             current = new TopicResults(
                     input,
                     outages,
@@ -148,7 +153,7 @@ public final class StandingChecks {
     }
 
     /** Runs the checks, and repeats some for one topic, because a result has only the first findings of a check. */
-    TopicJudge judgeOf(String topic, NamesrvConfig config, Instant now) {
+    TopicVerdicts verdictsOf(String topic, NamesrvConfig config, Instant now) {
         Map<CheckName, CheckResult> results = run(config, now);
         GroupStates states = outageFinder
                 .states()
@@ -166,12 +171,12 @@ public final class StandingChecks {
                 isStatic ? Set.of(topic) : Set.of(),
                 orderConf == null ? Map.of() : Map.of(topic, orderConf));
         List<RemovedQueues> lost = sources.removals().lostQueues(topic);
-        Suggester suggester = sources.servers().suggester();
+        CommandSuggester suggester = sources.servers().suggester();
         Map<String, List<RemovedQueues>> lostQueues = lost.isEmpty() ? Map.of() : Map.of(topic, lost);
         Inspection inspection =
-                new Inspection(sources, layout, Cluster.allOf(layout), lostQueues, config, suggester, now);
+                new Inspection(sources, layout, ClusterBalance.allOf(layout), lostQueues, config, suggester, now);
         OF_ONE_TOPIC.forEach((name, body) -> results.put(name, new StandingCheck(name, body).run(inspection)));
-        return new TopicJudge(topic, inspection, results);
+        return new TopicVerdicts(topic, inspection, results);
     }
 
     /** Reads the current layout. */

@@ -4,7 +4,14 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.remoting.protocol.UntrustedText;
-import io.namesrv.server.json.Sample;
+import io.namesrv.server.json.NameSampler;
+import io.namesrv.server.observe.doctor.finding.Advice;
+import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Finding;
+import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Phrase;
+import io.namesrv.server.observe.doctor.finding.Suggestion;
+import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.OrderConf;
@@ -39,7 +46,7 @@ final class TopicChecks {
 
     /** Finds topics that clients keep querying, here or at a peer, and that do not exist. */
     void missing(Inspection inspection, Findings findings) {
-        Sources sources = inspection.sources();
+        ClusterSources sources = inspection.sources();
         List<MissingTopic> missing = missingTopics(sources, inspection.now());
         similar.keySet().retainAll(missing.stream().map(MissingTopic::topic).collect(Collectors.toSet()));
         if (missing.isEmpty()) {
@@ -76,7 +83,7 @@ final class TopicChecks {
         }
     }
 
-    private static List<MissingTopic> missingTopics(Sources sources, Instant now) {
+    private static List<MissingTopic> missingTopics(ClusterSources sources, Instant now) {
         Map<String, MissingTopic> all = new LinkedHashMap<>();
         sources.usage().missingTopics().forEach(local -> all.put(local.topic(), local));
         for (PeerView peer : sources.servers().peers()) {
@@ -96,7 +103,7 @@ final class TopicChecks {
      */
     static void unavailable(Inspection inspection, Findings findings) {
         TopicDiagnosis diagnosis = new TopicDiagnosis(inspection, false);
-        Map<Cause, Sample<Rows>> causes = new HashMap<>();
+        Map<Cause, NameSampler<Rows>> causes = new HashMap<>();
         inspection
                 .lostQueues()
                 .forEach((topic, lost) ->
@@ -111,7 +118,7 @@ final class TopicChecks {
                 add(topics, new Rows(placement.queues(), List.of()), diagnosis, findings, causes);
             }
         }
-        for (Sample<Rows> topics : causes.values()) {
+        for (NameSampler<Rows> topics : causes.values()) {
             Rows first = topics.first().values().iterator().next();
             findings.add(diagnosis.unavailable(topics.names(), first.queues(), first.lost()));
         }
@@ -132,7 +139,7 @@ final class TopicChecks {
             Rows rows,
             TopicDiagnosis diagnosis,
             Findings findings,
-            Map<Cause, Sample<Rows>> causes) {
+            Map<Cause, NameSampler<Rows>> causes) {
         if (topics.isEmpty() || !diagnosis.isUnavailable(topics.get(0), rows.queues(), rows.lost())) {
             return;
         }
@@ -146,7 +153,7 @@ final class TopicChecks {
                 diagnosis.lacksReads(rows.queues(), rows.lost()));
         for (String topic : topics) {
             if (!findings.countIfSilenced(topic)) {
-                causes.computeIfAbsent(cause, first -> new Sample<>(Findings.LIMIT))
+                causes.computeIfAbsent(cause, first -> new NameSampler<>(Findings.LIMIT))
                         .add(topic, rows);
             }
         }
@@ -195,7 +202,11 @@ final class TopicChecks {
     }
 
     private static Finding describeOrderConf(
-            String topic, OrderConf conf, Map<String, QueueData> route, List<String> missing, Suggester suggester) {
+            String topic,
+            OrderConf conf,
+            Map<String, QueueData> route,
+            List<String> missing,
+            CommandSuggester suggester) {
         Phrase cause = conf.valid()
                 ? Phrase.of("The order configuration of {} names a broker or queues that are not in the route.", topic)
                 : Phrase.of("The order configuration of {} does not have the form name:number;name:number.", topic);
@@ -207,7 +218,7 @@ final class TopicChecks {
                     missing,
                     List.of());
         }
-        Suggester.Command update = suggester
+        CommandSuggester.Command update = suggester
                 .command(Suggestion.UPDATE_ORDER_CONF)
                 .with("-t", topic)
                 .with("-m", "put");

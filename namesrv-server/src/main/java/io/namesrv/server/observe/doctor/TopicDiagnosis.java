@@ -12,8 +12,14 @@ import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.data.TopicState;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.server.config.ConfigKeys;
-import io.namesrv.server.json.Names;
-import io.namesrv.server.json.Sample;
+import io.namesrv.server.json.NameSampler;
+import io.namesrv.server.json.TruncatedNames;
+import io.namesrv.server.observe.doctor.finding.Advice;
+import io.namesrv.server.observe.doctor.finding.Finding;
+import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Phrase;
+import io.namesrv.server.observe.doctor.source.ClusterSources;
+import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
@@ -56,7 +62,7 @@ final class TopicDiagnosis {
         }
     }
 
-    private final Sources sources;
+    private final ClusterSources sources;
     private final Inspection inspection;
     private final GroupStates states;
     private final boolean withAges;
@@ -107,7 +113,7 @@ final class TopicDiagnosis {
 
     /** Returns whether the topic is meant to be writable on a group. {@code brokerPermission} hides its own permission. */
     boolean expectsWrites(QueueData queues) {
-        return Cluster.isActive(queues) || states.denies(queues.brokerName(), PermName.WRITE);
+        return ClusterBalance.isActive(queues) || states.denies(queues.brokerName(), PermName.WRITE);
     }
 
     /**
@@ -168,7 +174,8 @@ final class TopicDiagnosis {
             Phrase clause = Phrase.of("{} is write-only (brokerPermission)", group);
             return new Obstacle(cluster, entry.declared(), GroupState.READ_ONLY, clause, Instant.MAX);
         } else if (states.isDrained(entry)
-                && (Cluster.isActive(entry.declared()) || entry.permOverride() == PermOverride.ADDED_THEN_WIPED)) {
+                && (ClusterBalance.isActive(entry.declared())
+                        || entry.permOverride() == PermOverride.ADDED_THEN_WIPED)) {
             state = states.of(group) == GroupState.UNRESPONSIVE ? GroupState.UNRESPONSIVE : GroupState.DRAINED;
         }
         return new Obstacle(cluster, entry.declared(), state, describe(group, state), Instant.MAX);
@@ -200,7 +207,7 @@ final class TopicDiagnosis {
      *
      * @param topics all these topics; {@code queues} and {@code lost} belong to one of them
      */
-    Finding unavailable(Names topics, List<TopicQueueEntry> queues, List<RemovedQueues> lost) {
+    Finding unavailable(TruncatedNames topics, List<TopicQueueEntry> queues, List<RemovedQueues> lost) {
         String topic = topics.items().get(0);
         boolean single = topics.total() == 1;
         List<Obstacle> obstacles = obstacles(topic, queues, lost);
@@ -263,7 +270,7 @@ final class TopicDiagnosis {
                         : row.at().plus(DELETION_TIME).isAfter(last.at()))
                 .toList();
         if (last.reason().isLossOfGroup() && isUnavailable(topic, List.of(), similar)) {
-            return unavailable(new Names(1, List.of(topic)), List.of(), similar);
+            return unavailable(new TruncatedNames(1, List.of(topic)), List.of(), similar);
         }
         List<String> commands = similar.stream()
                 .flatMap(row -> create(topic, row.queues(), row.queues().brokerName()).stream())
@@ -278,14 +285,14 @@ final class TopicDiagnosis {
 
     /** Describes the topics that a master has not registered since its return, although they are still in its routes. */
     Optional<Finding> stale(String group, Stream<String> topics) {
-        Sample<QueueData> stale = new Sample<>(Findings.LIMIT);
+        NameSampler<QueueData> stale = new NameSampler<>(Findings.LIMIT);
         for (String topic :
                 topics.filter(name -> TopicKind.of(name) == TopicKind.NORMAL).toList()) {
             queuesOf(topic).stream()
                     .filter(entry -> entry.brokerName().equals(group))
                     .forEach(entry -> stale.add(topic, entry.declared()));
         }
-        Names names = stale.names();
+        TruncatedNames names = stale.names();
         if (names.total() == 0 || !withMaster.contains(group) || autoCreators().contains(group)) {
             return Optional.empty();
         }

@@ -1,7 +1,7 @@
 package io.namesrv.server.observe.layout;
 
-import io.namesrv.server.json.Names;
 import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.json.TruncatedNames;
 import java.util.List;
 
 /**
@@ -22,14 +22,14 @@ import java.util.List;
 public record Impact(
         List<String> brokers,
         boolean loss,
-        Names unwritable,
-        Names unreadable,
-        Names reduced,
-        Names orderConfs,
-        Names masterless,
-        Names slaveless,
-        Names minority,
-        Names slaveOnly,
+        TruncatedNames unwritable,
+        TruncatedNames unreadable,
+        TruncatedNames reduced,
+        TruncatedNames orderConfs,
+        TruncatedNames masterless,
+        TruncatedNames slaveless,
+        TruncatedNames minority,
+        TruncatedNames slaveOnly,
         @RecordJson.Omit boolean affectsOrderTopics) {
     /** The default for the maximum number of names in each list. */
     public static final int DEFAULT_LIMIT = 100;

@@ -3,7 +3,7 @@ package io.namesrv.server.observe.layout;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.TopicQueueEntry;
-import io.namesrv.server.json.Names;
+import io.namesrv.server.json.TruncatedNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -99,14 +99,15 @@ public final class ImpactAnalysis {
     public Impact run(int limit) {
         Losses losses = new Losses(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         layout.placements().forEach(placement -> addLosses(placement, losses));
-        Names unwritable = topicsOf(losses.unwritable(), limit);
-        Names unreadable = topicsOf(losses.unreadable(), limit);
-        Names reduced = topicsOf(losses.reduced(), limit);
-        Names orderConfs = Names.of(layout.pinned().keySet().stream().filter(this::hasAffectedOrderConf), limit);
-        Names masterless = Names.of(groups.keySet().stream().filter(this::losesOnlyMaster), limit);
-        Names slaveless = Names.of(slavelessGroups.stream(), limit);
-        Names minority = Names.of(minorityGroups.stream(), limit);
-        Names slaveOnly = topicsOf(losses.slaveOnly(), limit);
+        TruncatedNames unwritable = topicsOf(losses.unwritable(), limit);
+        TruncatedNames unreadable = topicsOf(losses.unreadable(), limit);
+        TruncatedNames reduced = topicsOf(losses.reduced(), limit);
+        TruncatedNames orderConfs =
+                TruncatedNames.of(layout.pinned().keySet().stream().filter(this::hasAffectedOrderConf), limit);
+        TruncatedNames masterless = TruncatedNames.of(groups.keySet().stream().filter(this::losesOnlyMaster), limit);
+        TruncatedNames slaveless = TruncatedNames.of(slavelessGroups.stream(), limit);
+        TruncatedNames minority = TruncatedNames.of(minorityGroups.stream(), limit);
+        TruncatedNames slaveOnly = topicsOf(losses.slaveOnly(), limit);
         boolean affectsOrderTopics = orderConfsApply && orderConfs.total() > 0;
         boolean loss = affectsOrderTopics
                 || Stream.of(unwritable, unreadable, reduced, masterless, slaveless, minority, slaveOnly)
@@ -125,8 +126,8 @@ public final class ImpactAnalysis {
                 affectsOrderTopics);
     }
 
-    private static Names topicsOf(List<Placement> placements, int limit) {
-        return Names.of(
+    private static TruncatedNames topicsOf(List<Placement> placements, int limit) {
+        return TruncatedNames.of(
                 placements.stream()
                         .mapMulti((placement, names) -> placement.topics().forEach(names)),
                 limit);

@@ -2,7 +2,7 @@ package io.namesrv.server.peer.compare;
 
 import io.namesrv.core.Plurals;
 import io.namesrv.remoting.protocol.UntrustedText;
-import io.namesrv.server.json.Names;
+import io.namesrv.server.json.TruncatedNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ public record Difference(
         String subject,
         Map<String, String> valuesByServer,
         Optional<ProbeFailure> failure,
-        Names topics) {
+        TruncatedNames topics) {
     public static final int MAX_EXAMPLES = 3;
     static final String MISSING = "missing";
     private static final String PRESENT = "there";
@@ -44,7 +44,7 @@ public record Difference(
         valuesByServer.forEach(
                 (server, value) -> sanitized.put(server, UntrustedText.sanitizeForLog(value.toString())));
         String safeSubject = UntrustedText.sanitize(subject, MAX_SUBJECT_LENGTH);
-        return new Difference(kind, safeSubject, sanitized, Optional.empty(), Names.NONE);
+        return new Difference(kind, safeSubject, sanitized, Optional.empty(), TruncatedNames.NONE);
     }
 
     /** Returns a difference if the servers have different values, or else an empty value. */
@@ -63,13 +63,14 @@ public record Difference(
     /** Creates a difference for data that a server did not return. */
     static Difference failed(DifferenceKind kind, String subject, String server, ProbeFailure failure) {
         String safeSubject = UntrustedText.sanitize(subject, MAX_SUBJECT_LENGTH);
-        return new Difference(kind, safeSubject, Map.of(server, failure.toString()), Optional.of(failure), Names.NONE);
+        return new Difference(
+                kind, safeSubject, Map.of(server, failure.toString()), Optional.of(failure), TruncatedNames.NONE);
     }
 
-    Difference withTopics(Names names) {
+    Difference withTopics(TruncatedNames names) {
         List<String> examples =
                 names.items().stream().map(UntrustedText::sanitizeForLog).toList();
-        return new Difference(kind, subject, valuesByServer, failure, new Names(names.total(), examples));
+        return new Difference(kind, subject, valuesByServer, failure, new TruncatedNames(names.total(), examples));
     }
 
     Json toJson() {

@@ -1,6 +1,6 @@
 package io.namesrv.server.peer.compare;
 
-import io.namesrv.server.json.Sample;
+import io.namesrv.server.json.NameSampler;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class DifferenceCollector {
     private final int maximum;
-    private final Map<Difference, Sample<String>> samples = new LinkedHashMap<>();
+    private final Map<Difference, NameSampler<String>> samples = new LinkedHashMap<>();
     private long omitted;
 
     /** @param maximum the maximum number of distinct differences to keep */
@@ -25,7 +25,7 @@ final class DifferenceCollector {
     /** Adds a difference that does not concern topics. */
     synchronized void add(Difference difference) {
         if (samples.size() < maximum) {
-            samples.computeIfAbsent(difference, first -> new Sample<>(Difference.MAX_EXAMPLES));
+            samples.computeIfAbsent(difference, first -> new NameSampler<>(Difference.MAX_EXAMPLES));
         } else if (!samples.containsKey(difference)) {
             omitted++;
         }

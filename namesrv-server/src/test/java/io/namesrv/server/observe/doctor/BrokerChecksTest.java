@@ -13,6 +13,8 @@ import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.remoting.ConnectionStats;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.server.config.CheckName;
+import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.status.ConnectionStatsCache;
 import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.route.view.AddressViews;
@@ -33,41 +35,14 @@ import org.mockito.Mockito;
 
 /** Tests the checks that depend on time or on the addresses of other machines. */
 class BrokerChecksTest {
-    private static final Suggester MQADMIN = new Suggester("ns:9876", "ns:9876", false, true, false);
+    private static final CommandSuggester MQADMIN = new CommandSuggester("ns:9876", "ns:9876", false, true, false);
 
     private final FakeMonotonicClock clock = new FakeMonotonicClock();
-
-    private final HeartbeatRhythms rhythms = new HeartbeatRhythms();
 
     private BrokerLiveInfo broker(String address, long timeoutMillis) {
         Broker broker = new Broker("c1", "b1", 0, address, "", ActingMasterSupport.DISABLED, "", timeoutMillis);
         return new BrokerLiveInfo(
                 broker, DataVersion.NONE, clock.millis(), new ConnectionId(1), 1, 1, BrokerState.ALIVE, 0);
-    }
-
-    /** Returns the seconds after a heartbeat at which the broker is late; 0 if it is not late within {@code seconds}. */
-    private int lateAfter(int seconds, int timeout) {
-        BrokerLiveInfo broker = broker("10.0.0.1:10911", timeout * 1000L);
-        for (int second = 1; second <= seconds; second++) {
-            clock.advance(1_000);
-            rhythms.observe(List.of(broker));
-            if (second * 1000L > rhythms.patienceMillis(broker)) {
-                return second;
-            }
-        }
-        return 0;
-    }
-
-    @ParameterizedTest
-    @CsvSource({"10, 120, 41", "30, 120, 41", "45, 120, 56", "60, 120, 71", "30, 40, 36", "60, 65, 63", "1, 10, 7"})
-    void broker_is_late_after_its_own_interval_and_before_its_timeout(int interval, int timeout, int expected) {
-        assertThat(lateAfter(Math.min(10, interval), timeout))
-                .isZero(); // a starting broker registers twice within ten seconds
-        for (int i = 0; i < 6; i++) {
-            assertThat(lateAfter(interval, timeout)).isZero();
-        }
-
-        assertThat(lateAfter(timeout, timeout)).isEqualTo(expected);
     }
 
     @ParameterizedTest

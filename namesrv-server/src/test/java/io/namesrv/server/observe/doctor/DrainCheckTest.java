@@ -8,6 +8,7 @@ import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.server.config.CheckName;
+import io.namesrv.server.observe.doctor.finding.Finding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

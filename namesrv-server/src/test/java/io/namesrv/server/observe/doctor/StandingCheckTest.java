@@ -3,6 +3,8 @@ package io.namesrv.server.observe.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.server.config.CheckName;
+import io.namesrv.server.observe.doctor.finding.CheckResult;
+import io.namesrv.server.observe.doctor.finding.Finding;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -9,6 +9,10 @@ import io.namesrv.server.admin.api.BrokerEndpoints;
 import io.namesrv.server.admin.api.RouteTableCache;
 import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.event.EventLog;
+import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.source.ClusterSources;
+import io.namesrv.server.observe.doctor.source.KnownServers;
+import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.status.ConnectionStatsCache;
@@ -33,10 +37,10 @@ public final class TestSources {
     private TestSources() {}
 
     /** Returns components without connections, views, peers and silent brokers. */
-    public static Sources of(RouteInfoManager routes, EventLog eventLog, MonotonicClock clock) {
+    public static ClusterSources of(RouteInfoManager routes, EventLog eventLog, MonotonicClock clock) {
         SilenceMonitor silence = Mockito.mock(SilenceMonitor.class);
         Mockito.when(silence.observations()).thenReturn(new SilenceMonitor.Observations(Map.of(), Map.of(), Map.of()));
-        return new Sources(
+        return new ClusterSources(
                 routes,
                 new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE),
                 new RemovalHistory(routes, eventLog, Clock.systemUTC(), 1),
@@ -51,7 +55,7 @@ public final class TestSources {
 
     /** Returns endpoints whose analyses run on the calling thread. */
     public static BrokerEndpoints brokerEndpoints(RouteInfoManager routes, RouteTableCache cache, EventLog eventLog) {
-        Sources sources = of(routes, eventLog, () -> 0);
+        ClusterSources sources = of(routes, eventLog, () -> 0);
         Inspector inspector =
                 Mockito.mock(Inspector.class, Mockito.withSettings().stubOnly());
         Mockito.when(inspector.submit(Mockito.any()))
@@ -65,8 +69,8 @@ public final class TestSources {
     static Inspection inspection(Map<String, BrokerData> groups, List<RouteSnapshot.Topic> topics, Instant now) {
         GroupStates states = new GroupStates(new TreeMap<>(groups), Set.of(), List.of(), Map.of());
         ClusterLayout layout = new ClusterLayout(states, topics, Set.of(), Map.of());
-        Suggester suggester = new Suggester("ns:9876", "ns:9876", false, true, false);
-        Sources sources = of(new RouteInfoManager(() -> 0), new EventLog(1, Clock.systemUTC()), () -> 0);
-        return new Inspection(sources, layout, Cluster.allOf(layout), Map.of(), TestConfig.of(), suggester, now);
+        CommandSuggester suggester = new CommandSuggester("ns:9876", "ns:9876", false, true, false);
+        ClusterSources sources = of(new RouteInfoManager(() -> 0), new EventLog(1, Clock.systemUTC()), () -> 0);
+        return new Inspection(sources, layout, ClusterBalance.allOf(layout), Map.of(), TestConfig.of(), suggester, now);
     }
 }

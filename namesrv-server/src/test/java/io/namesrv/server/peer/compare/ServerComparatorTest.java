@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.protocol.RemotingCommand;
-import io.namesrv.server.json.Names;
+import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.support.FakeNamesrv;
 import java.io.IOException;
@@ -418,7 +418,7 @@ class ServerComparatorTest {
         }
 
         assertThat(differences.differences())
-                .containsExactly(cause.withTopics(new Names(5, List.of("T1", "T2", "T3"))));
+                .containsExactly(cause.withTopics(new TruncatedNames(5, List.of("T1", "T2", "T3"))));
     }
 
     @Test

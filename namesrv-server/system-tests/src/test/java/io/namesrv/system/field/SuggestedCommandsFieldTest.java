@@ -8,7 +8,7 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
-import io.namesrv.server.observe.doctor.Suggestion;
+import io.namesrv.server.observe.doctor.finding.Suggestion;
 import io.namesrv.system.peers.ApachePeers;
 import io.namesrv.system.peers.BrokerSetup;
 import io.namesrv.system.peers.BuildPaths;

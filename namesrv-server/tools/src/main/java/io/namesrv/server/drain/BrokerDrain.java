@@ -6,7 +6,7 @@ import io.namesrv.core.data.MasterAddress;
 import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.UntrustedText;
-import io.namesrv.server.json.Names;
+import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.layout.Impact;
 import io.namesrv.server.peer.compare.CompareOptions;
 import io.namesrv.server.peer.compare.Difference;
@@ -44,7 +44,7 @@ public final class BrokerDrain implements AutoCloseable {
      * @param unreliable the brokers of other groups that do not count as a replacement
      * @param failures the failed queries for these brokers, by server address
      */
-    public record Preview(Impact impact, Names unreliable, Map<String, ProbeFailure> failures) {}
+    public record Preview(Impact impact, TruncatedNames unreliable, Map<String, ProbeFailure> failures) {}
 
     private final CompareOptions options;
     private final Supplier<Optional<SslContext>> tls;
@@ -111,7 +111,8 @@ public final class BrokerDrain implements AutoCloseable {
                 SortedMap<String, String> orderConfs =
                         inventories.orderConfs().getOrDefault(server.address(), Collections.emptySortedMap());
                 UnreliableBrokers unreliable = unreliableBrokers(inventories);
-                Names others = sample(unreliable.names().stream().filter(name -> !name.startsWith(broker + "/")));
+                TruncatedNames others =
+                        sample(unreliable.names().stream().filter(name -> !name.startsWith(broker + "/")));
                 Impact impact = routes.impact(broker, clusters, orderConfs, unreliable.names());
                 return Optional.of(new Preview(impact, others, unreliable.failures()));
             }
@@ -178,8 +179,8 @@ public final class BrokerDrain implements AutoCloseable {
         return new DrainResult(broker, undo, List.copyOf(outcomes.values()), aliases, lastSuccess);
     }
 
-    private static Names sample(Stream<String> topics) {
-        return Names.of(topics.map(UntrustedText::sanitizeForLog), Difference.MAX_EXAMPLES);
+    private static TruncatedNames sample(Stream<String> topics) {
+        return TruncatedNames.of(topics.map(UntrustedText::sanitizeForLog), Difference.MAX_EXAMPLES);
     }
 
     @Override

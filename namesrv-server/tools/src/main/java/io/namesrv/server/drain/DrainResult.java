@@ -1,7 +1,7 @@
 package io.namesrv.server.drain;
 
-import io.namesrv.server.json.Names;
 import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.peer.compare.ProbeFailure;
 import java.time.Instant;
 import java.util.List;
@@ -62,7 +62,7 @@ public record DrainResult(
             long writable,
             List<String> examples,
             Change change,
-            Names opened,
+            TruncatedNames opened,
             @RecordJson.Name("unseen") Optional<ProbeFailure> unverified,
             @RecordJson.Omit boolean reached) {}
 

@@ -2,7 +2,7 @@ package io.namesrv.server.drain;
 
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.kv.KVConfigManager;
-import io.namesrv.server.json.Names;
+import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.peer.compare.BrokerComparator;
 import io.namesrv.server.peer.compare.CompareOptions;
 import io.namesrv.server.peer.compare.Difference;
@@ -101,7 +101,8 @@ record DrainState(
      */
     static Optional<ProbeFailure> whyUnverified(
             ServerProbe server, ServerInventories inventories, CompareOptions options, Set<String> withoutRoute) {
-        Names unknown = Names.of(options.topics().stream().filter(withoutRoute::contains), Difference.MAX_EXAMPLES);
+        TruncatedNames unknown =
+                TruncatedNames.of(options.topics().stream().filter(withoutRoute::contains), Difference.MAX_EXAMPLES);
         Optional<String> reason = Optional.empty();
         if (!hasTopics(inventories, options)) {
             reason = Optional.of("no server returned its topic list");

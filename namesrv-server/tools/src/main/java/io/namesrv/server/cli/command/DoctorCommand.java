@@ -5,9 +5,9 @@ import io.namesrv.server.cli.output.AnsiStyle;
 import io.namesrv.server.cli.output.ProblemPrinter;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
-import io.namesrv.server.observe.doctor.CheckReport;
-import io.namesrv.server.observe.doctor.CheckResult;
-import io.namesrv.server.observe.doctor.ProblemList;
+import io.namesrv.server.observe.doctor.finding.CheckReport;
+import io.namesrv.server.observe.doctor.finding.CheckResult;
+import io.namesrv.server.observe.doctor.finding.ProblemList;
 import picocli.CommandLine.Command;
 
 /** The command {@code doctor}: shows the findings of the standing checks, and the commands that fix them. */

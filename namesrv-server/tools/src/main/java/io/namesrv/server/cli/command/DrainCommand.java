@@ -5,7 +5,7 @@ import io.namesrv.server.cli.output.DrainResultPrinter;
 import io.namesrv.server.cli.output.ImpactPrinter;
 import io.namesrv.server.drain.BrokerDrain;
 import io.namesrv.server.drain.DrainResult;
-import io.namesrv.server.json.Names;
+import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.layout.Impact;
 import java.io.IOException;
 import java.time.Duration;
@@ -93,7 +93,7 @@ public final class DrainCommand extends ClusterCommand {
                     .forEach((server, failure) -> terminal()
                             .error("warning: cannot read the states of the brokers at " + server + ": "
                                     + failure.summary()));
-            Names unreliable = preview.unreliable();
+            TruncatedNames unreliable = preview.unreliable();
             if (impact.loss() && unreliable.total() > 0) {
                 terminal()
                         .error("not counted as a replacement (provisional, late, silent or rejected): "

@@ -6,7 +6,7 @@ import io.namesrv.server.cli.output.AnsiStyle;
 import io.namesrv.server.cli.output.ProblemPrinter;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
-import io.namesrv.server.observe.doctor.Verdict;
+import io.namesrv.server.observe.doctor.finding.Verdict;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

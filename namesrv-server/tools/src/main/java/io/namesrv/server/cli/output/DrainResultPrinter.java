@@ -5,8 +5,8 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.drain.DrainResult;
 import io.namesrv.server.drain.DrainResult.Change;
 import io.namesrv.server.drain.DrainResult.Outcome;
-import io.namesrv.server.json.Names;
 import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.peer.compare.ProbeFailure;
 import io.namesrv.server.process.ShellQuoting;
 import java.time.Duration;
@@ -147,10 +147,10 @@ public final class DrainResultPrinter {
                     + " name server with writable topics");
         }
         return Optional.of(server.server() + ": broker is writable in the routes of "
-                + describeTopics(new Names(server.writable(), server.examples())));
+                + describeTopics(new TruncatedNames(server.writable(), server.examples())));
     }
 
-    private static String describeTopics(Names topics) {
+    private static String describeTopics(TruncatedNames topics) {
         return Plurals.count(topics.total(), "topic") + (topics.total() == 0 ? "" : ": " + topics.examples());
     }
 

@@ -1,7 +1,7 @@
 package io.namesrv.server.cli.output;
 
 import io.namesrv.core.Plurals;
-import io.namesrv.server.json.Names;
+import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.layout.Impact;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class ImpactPrinter {
         return lines;
     }
 
-    private static void add(List<StyledText> lines, Names names, String noun, String loss) {
+    private static void add(List<StyledText> lines, TruncatedNames names, String noun, String loss) {
         if (names.total() > 0) {
             lines.add(new StyledText("  " + Plurals.count(names.total(), noun) + " " + loss, AnsiStyle.BAD));
         }

@@ -1,9 +1,9 @@
 package io.namesrv.server.cli.output;
 
-import io.namesrv.server.json.Names;
-import io.namesrv.server.observe.doctor.ProblemList;
-import io.namesrv.server.observe.doctor.ProblemList.Problem;
-import io.namesrv.server.observe.doctor.Severity;
+import io.namesrv.server.json.TruncatedNames;
+import io.namesrv.server.observe.doctor.finding.ProblemList;
+import io.namesrv.server.observe.doctor.finding.ProblemList.Problem;
+import io.namesrv.server.observe.doctor.finding.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -71,7 +71,8 @@ public record ProblemPrinter(Terminal terminal, int limit, String host) {
                 "  ", new StyledText(problem.cause().text(), AnsiStyle.HEADING), new StyledText(age, AnsiStyle.FAINT));
         if (!problem.affected().isEmpty()) {
             List<String> shown = problem.affected().stream().limit(NAMES_MAX).toList();
-            terminal.line("    affected: " + new Names(problem.affected().size(), shown).examples());
+            terminal.line(
+                    "    affected: " + new TruncatedNames(problem.affected().size(), shown).examples());
         }
     }
 

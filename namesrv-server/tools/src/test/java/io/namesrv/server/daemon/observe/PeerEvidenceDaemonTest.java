@@ -9,7 +9,7 @@ import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.cli.CliInvocation;
-import io.namesrv.server.observe.doctor.Advice;
+import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param allInService whether all groups of the cluster are in service
  * @param shares the placements with queues in this cluster; omits pinned and read-only topics
  */
-record Cluster(String name, Map<String, BrokerData> groups, boolean allInService, List<Share> shares) {
+record ClusterBalance(String name, Map<String, BrokerData> groups, boolean allInService, List<Share> shares) {
     /**
      * A placement, and its queues in one cluster.
      *
@@ -39,7 +39,7 @@ record Cluster(String name, Map<String, BrokerData> groups, boolean allInService
     }
 
     /** Returns all clusters, sorted by name. */
-    static List<Cluster> allOf(ClusterLayout layout) {
+    static List<ClusterBalance> allOf(ClusterLayout layout) {
         Map<String, List<Share>> shares = new HashMap<>();
         Map<String, String> clusterByGroup = new HashMap<>();
         layout.states().groups().forEach((name, group) -> clusterByGroup.put(name, group.cluster()));
@@ -48,7 +48,7 @@ record Cluster(String name, Map<String, BrokerData> groups, boolean allInService
                 split(placement, clusterByGroup, shares);
             }
         });
-        List<Cluster> clusters = new ArrayList<>();
+        List<ClusterBalance> clusters = new ArrayList<>();
         layout.states().groups().values().stream()
                 .collect(Collectors.groupingBy(BrokerData::cluster, TreeMap::new, Collectors.toList()))
                 .forEach((name, all) -> {
@@ -56,7 +56,7 @@ record Cluster(String name, Map<String, BrokerData> groups, boolean allInService
                     all.stream()
                             .filter(group -> layout.states().of(group.brokerName()) == GroupState.IN_SERVICE)
                             .forEach(group -> groups.put(group.brokerName(), group));
-                    clusters.add(new Cluster(
+                    clusters.add(new ClusterBalance(
                             name, groups, groups.size() == all.size(), shares.getOrDefault(name, List.of())));
                 });
         return clusters;

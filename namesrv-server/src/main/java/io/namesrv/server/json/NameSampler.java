@@ -9,13 +9,13 @@ import java.util.TreeMap;
  * Counts named values and stores the first ones in alphabetical order. The sample therefore does not depend on the
  * order in which values are added. Thread-safe.
  */
-public final class Sample<T> {
+public final class NameSampler<T> {
     private final int limit;
     private final NavigableMap<String, T> first = new TreeMap<>();
     private long total;
 
     /** @param limit the maximum number of values to store, at least 1 */
-    public Sample(int limit) {
+    public NameSampler(int limit) {
         this.limit = limit;
     }
 
@@ -30,8 +30,8 @@ public final class Sample<T> {
         }
     }
 
-    public synchronized Names names() {
-        return new Names(total, List.copyOf(first.keySet()));
+    public synchronized TruncatedNames names() {
+        return new TruncatedNames(total, List.copyOf(first.keySet()));
     }
 
     /** Returns a copy of the stored values, by name. */

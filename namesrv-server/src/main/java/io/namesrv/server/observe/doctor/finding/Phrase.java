@@ -1,4 +1,4 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.finding;
 
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ public record Phrase(String text, Optional<String> pattern, List<Phrase> values)
      * @param pattern a string literal, so that a test can find it and compare it with the console's dictionary
      * @param values one value for each placeholder: a phrase, or anything else as a literal
      */
-    static Phrase of(String pattern, Object... values) {
+    public static Phrase of(String pattern, Object... values) {
         List<Phrase> phrases = Stream.of(values).map(Phrase::literal).toList();
         StringBuilder text = new StringBuilder();
         int position = 0;
@@ -33,21 +33,21 @@ public record Phrase(String text, Optional<String> pattern, List<Phrase> values)
     }
 
     /** Returns the phrase for a text of {@link Advice} or {@link CheckDescription}. */
-    static Phrase ofAdvice(String text) {
+    public static Phrase ofAdvice(String text) {
         return new Phrase(text, Optional.of(text), List.of());
     }
 
-    static Phrase literal(Object value) {
+    public static Phrase literal(Object value) {
         return value instanceof Phrase phrase ? phrase : new Phrase(value.toString(), Optional.empty(), List.of());
     }
 
     /** Joins the first clauses of a list that is not empty, and counts the others. */
-    static Phrase join(List<?> clauses) {
+    public static Phrase join(List<?> clauses) {
         return join(clauses, clauses.size());
     }
 
     /** Like {@link #join(List)}, for a list with {@code total} clauses of which only the first are known. */
-    static Phrase join(List<?> clauses, long total) {
+    public static Phrase join(List<?> clauses, long total) {
         Phrase first = literal(clauses.get(0));
         return switch ((int) Math.min(total, 4)) {
             case 1 -> first;
@@ -58,7 +58,7 @@ public record Phrase(String text, Optional<String> pattern, List<Phrase> values)
     }
 
     /** Describes how long ago something happened. */
-    static Phrase ago(Duration age) {
+    public static Phrase ago(Duration age) {
         if (age.toMinutes() < 2) {
             return age.toSeconds() < 2 ? Phrase.of("just now") : Phrase.of("{} seconds ago", age.toSeconds());
         }

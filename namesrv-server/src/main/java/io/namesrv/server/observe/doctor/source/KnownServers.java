@@ -1,8 +1,9 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.source;
 
 import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsMode;
+import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.peer.compare.PeerComparisonJob;
 import io.namesrv.server.peer.directory.NameServerList;
 import io.namesrv.server.peer.directory.PeerDirectory;
@@ -36,7 +37,7 @@ public record KnownServers(
             Optional<Integer> brokers,
             Optional<String> failure) {}
 
-    Suggester suggester() {
+    public CommandSuggester suggester() {
         String ownAddress = directory.ownName().orElse(directory.localAddress());
         List<String> served = servedList.current();
         List<String> all = served.isEmpty()
@@ -44,12 +45,12 @@ public record KnownServers(
                         .toList()
                 : served;
         boolean complete = !served.isEmpty() || !directory.names().isEmpty();
-        return new Suggester(
+        return new CommandSuggester(
                 ownAddress, String.join(";", all), !served.isEmpty(), complete, tls.mode() == TlsMode.ENFORCING);
     }
 
     /** Returns the peers, without the further addresses of a server that responds. */
-    List<PeerView> peers() {
+    public List<PeerView> peers() {
         return directory.current().stream()
                 .filter(peer ->
                         peer.failure().isPresent() || !comparisons.aliases().contains(peer.address()))
@@ -58,7 +59,7 @@ public record KnownServers(
 
     /** Describes all servers. {@code brokers} is the number of brokers of this server. */
     public Report report(int brokers) {
-        Suggester suggester = suggester();
+        CommandSuggester suggester = suggester();
         List<Server> servers = new ArrayList<>();
         servers.add(new Server(suggester.ownAddress(), true, true, start, Optional.of(brokers), Optional.empty()));
         peers().stream()

@@ -1,4 +1,4 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.finding;
 
 /** The kinds of commands that checks suggest. A test runs each kind as it is printed. */
 public enum Suggestion {

@@ -1,4 +1,4 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.source;
 
 import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerLiveInfo;
@@ -12,49 +12,49 @@ import java.util.stream.LongStream;
  * at most, but do not report their interval. The longest interval is therefore assumed until a broker has been observed
  * for that long. Thread-safe.
  */
-final class HeartbeatRhythms {
+final class HeartbeatIntervals {
 
     private static final long USUAL_INTERVAL_MILLIS = 30_000;
     private static final long LONGEST_INTERVAL_MILLIS = 60_000;
     private static final long TOLERANCE_MILLIS = 10_000;
 
     /** The time after which the heartbeat of any broker is overdue. */
-    static final long PATIENCE_MAX_MILLIS = LONGEST_INTERVAL_MILLIS + TOLERANCE_MILLIS;
+    static final long LATE_AFTER_MAX_MILLIS = LONGEST_INTERVAL_MILLIS + TOLERANCE_MILLIS;
 
     /** @param longestGap the longest observed time between two heartbeats that a broker can be configured for */
-    private record Rhythm(long observedSince, long lastSeen, long longestGap) {
+    private record History(long observedSince, long lastSeen, long longestGap) {
 
-        Rhythm with(long heartbeat) {
+        History with(long heartbeat) {
             long gap = heartbeat - lastSeen;
-            return new Rhythm(
-                    observedSince, heartbeat, gap < PATIENCE_MAX_MILLIS ? Math.max(longestGap, gap) : longestGap);
+            return new History(
+                    observedSince, heartbeat, gap < LATE_AFTER_MAX_MILLIS ? Math.max(longestGap, gap) : longestGap);
         }
     }
 
-    private volatile Map<BrokerAddrInfo, Rhythm> rhythms = Map.of();
+    private volatile Map<BrokerAddrInfo, History> histories = Map.of();
 
     /** Records the latest heartbeats of all brokers. */
     synchronized void observe(List<BrokerLiveInfo> brokers) {
-        Map<BrokerAddrInfo, Rhythm> current = new HashMap<>();
+        Map<BrokerAddrInfo, History> current = new HashMap<>();
         for (BrokerLiveInfo broker : brokers) {
             if (!broker.isProvisional()) {
-                current.put(broker.key(), rhythmOf(broker).with(broker.lastSeen()));
+                current.put(broker.key(), historyOf(broker).with(broker.lastSeen()));
             }
         }
-        rhythms = current;
+        histories = current;
     }
 
-    private Rhythm rhythmOf(BrokerLiveInfo broker) {
-        return rhythms.getOrDefault(broker.key(), new Rhythm(broker.lastSeen(), broker.lastSeen(), 0));
+    private History historyOf(BrokerLiveInfo broker) {
+        return histories.getOrDefault(broker.key(), new History(broker.lastSeen(), broker.lastSeen(), 0));
     }
 
     /** Returns the time after its last heartbeat at which a broker is late: after its interval, and before its timeout. */
-    long patienceMillis(BrokerLiveInfo broker) {
-        Rhythm rhythm = rhythmOf(broker);
+    long lateAfterMillis(BrokerLiveInfo broker) {
+        History history = historyOf(broker);
         long timeout = broker.timeoutMillis();
-        boolean isNew = rhythm.lastSeen() - rhythm.observedSince() < LONGEST_INTERVAL_MILLIS;
+        boolean isNew = history.lastSeen() - history.observedSince() < LONGEST_INTERVAL_MILLIS;
         long usual = timeout > USUAL_INTERVAL_MILLIS ? USUAL_INTERVAL_MILLIS : timeout / 3;
-        long interval = LongStream.of(rhythm.longestGap(), isNew ? LONGEST_INTERVAL_MILLIS : 0)
+        long interval = LongStream.of(history.longestGap(), isNew ? LONGEST_INTERVAL_MILLIS : 0)
                 .filter(millis -> millis < timeout)
                 .reduce(usual, Math::max);
         return Math.min(interval + TOLERANCE_MILLIS, (interval + timeout) / 2);

@@ -1,7 +1,7 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.finding;
 
 import io.namesrv.server.config.CheckName;
-import io.namesrv.server.json.Sample;
+import io.namesrv.server.json.NameSampler;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -9,32 +9,32 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Collects the findings of one check. Counts all findings, but creates only the first ones in alphabetical order. */
-final class Findings {
+public final class Findings {
     /** The maximum number of findings in a result, and of names and commands in a finding. */
-    static final int LIMIT = 100;
+    public static final int LIMIT = 100;
 
     private final CheckName check;
-    private final Silences silences;
-    private final Sample<Function<String, Finding>> describers = new Sample<>(LIMIT);
+    private final SilencedFindings silences;
+    private final NameSampler<Function<String, Finding>> describers = new NameSampler<>(LIMIT);
     private Optional<String> skipped = Optional.empty();
     private long silenced;
 
     /** @param silences the entries of {@code checksSilenced} */
-    Findings(CheckName check, List<String> silences) {
+    public Findings(CheckName check, List<String> silences) {
         this.check = check;
-        this.silences = new Silences(check, silences);
+        this.silences = new SilencedFindings(check, silences);
     }
 
-    Silences silences() {
+    public SilencedFindings silences() {
         return silences;
     }
 
-    void add(Finding finding) {
+    public void add(Finding finding) {
         addAll(List.of(finding.object()), object -> finding);
     }
 
     /** Adds a finding for each object. A check must not add the same object twice. */
-    void addAll(List<String> objects, Function<String, Finding> describer) {
+    public void addAll(List<String> objects, Function<String, Finding> describer) {
         for (String object : objects) {
             if (!countIfSilenced(object)) {
                 describers.add(object, describer);
@@ -43,18 +43,18 @@ final class Findings {
     }
 
     /** Returns whether an object is silenced, and counts it as a silenced finding if it is. */
-    boolean countIfSilenced(String object) {
+    public boolean countIfSilenced(String object) {
         boolean matched = silences.apply(object);
         silenced += matched ? 1 : 0;
         return matched;
     }
 
     /** Records why the check cannot inspect everything. */
-    void skip(String reason) {
+    public void skip(String reason) {
         skipped = Optional.of(reason);
     }
 
-    CheckResult toResult(FirstSeen firstSeen, Instant now) {
+    public CheckResult toResult(FirstSeen firstSeen, Instant now) {
         Map<String, Function<String, Finding>> first = describers.first();
         Map<String, Instant> seen = firstSeen.update(first.keySet(), now);
         CheckDescription description = CheckDescription.of(check);

@@ -1,4 +1,4 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.finding;
 
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicSysFlag;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param complete whether the settings name the name servers; otherwise there can be more than this one
  * @param tls whether this server accepts only TLS
  */
-record Suggester(String ownAddress, String allAddresses, boolean served, boolean complete, boolean tls) {
+public record CommandSuggester(String ownAddress, String allAddresses, boolean served, boolean complete, boolean tls) {
 
     /** Makes the shell reject the command, instead of changing only one of several servers. */
     private static final String UNKNOWN_SERVERS = "\"${NAMESRV_ADDR:?set it to all name servers}\"";
@@ -25,7 +25,7 @@ record Suggester(String ownAddress, String allAddresses, boolean served, boolean
     private static final Pattern SAFE_IN_QUOTES = Pattern.compile("(?!-)[\\p{L}\\w.:%|;\\[\\]-]+");
 
     /** Starts an {@code mqadmin} command for all known name servers. */
-    Command command(Suggestion kind) {
+    public Command command(Suggestion kind) {
         return addServers(start(kind), kind);
     }
 
@@ -40,12 +40,12 @@ record Suggester(String ownAddress, String allAddresses, boolean served, boolean
     }
 
     /** Returns the command that changes a setting of some name servers. */
-    List<String> updateSetting(Suggestion kind, String servers, String key, String value) {
+    public List<String> updateSetting(Suggestion kind, String servers, String key, String value) {
         return start(kind).with("-n", servers).with("-k", key).with("-v", value).ifSafe();
     }
 
     /** Returns the command that changes a setting of a broker. */
-    List<String> updateBroker(Suggestion kind, String address, String key, Object value) {
+    public List<String> updateBroker(Suggestion kind, String address, String key, Object value) {
         return command(kind)
                 .with("-b", address)
                 .with("-k", key)
@@ -54,7 +54,7 @@ record Suggester(String ownAddress, String allAddresses, boolean served, boolean
     }
 
     /** Starts a command that creates or changes a topic. The caller adds the cluster or the broker. */
-    Command updateTopic(String topic, QueueData queues) {
+    public Command updateTopic(String topic, QueueData queues) {
         Command command = command(Suggestion.UPDATE_TOPIC)
                 .with("-t", topic)
                 .with("-r", queues.readQueueNums())
@@ -66,19 +66,19 @@ record Suggester(String ownAddress, String allAddresses, boolean served, boolean
     }
 
     /** Returns the command that creates or changes a topic on the broker at an address, if it is safe. */
-    List<String> updateTopic(String topic, QueueData queues, String address) {
+    public List<String> updateTopic(String topic, QueueData queues, String address) {
         return updateTopic(topic, queues).with("-b", address).ifSafe();
     }
 
     /** Returns the command for {@code DRAIN} or {@code UNDO_DRAIN}. */
-    List<String> drain(Suggestion kind, String group) {
+    public List<String> drain(Suggestion kind, String group) {
         Command command = addServers(new Command(kind.program, true).with(group), kind);
         command = tls ? command.append("--tls") : command;
         return (kind == Suggestion.UNDO_DRAIN ? command.append("--undo") : command).ifSafe();
     }
 
-    record Command(String line, boolean safe) {
-        Command with(String option, Object value) {
+    public record Command(String line, boolean safe) {
+        public Command with(String option, Object value) {
             return append(option).with(value.toString());
         }
 
@@ -93,7 +93,7 @@ record Suggester(String ownAddress, String allAddresses, boolean served, boolean
         }
 
         /** Returns a list with the command, or an empty list if a value is not safe. */
-        List<String> ifSafe() {
+        public List<String> ifSafe() {
             return safe ? List.of(line) : List.of();
         }
     }

@@ -1,4 +1,4 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.finding;
 
 /** The actions for cases in which the usual action of a check does not fit. They contain no names, as metrics show them. */
 public enum Advice {

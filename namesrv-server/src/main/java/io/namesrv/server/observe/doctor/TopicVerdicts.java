@@ -10,8 +10,14 @@ import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.remoting.UserText;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
-import io.namesrv.server.json.Names;
+import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.TopicDiagnosis.Obstacle;
+import io.namesrv.server.observe.doctor.finding.CheckDescription;
+import io.namesrv.server.observe.doctor.finding.CheckResult;
+import io.namesrv.server.observe.doctor.finding.Finding;
+import io.namesrv.server.observe.doctor.finding.Phrase;
+import io.namesrv.server.observe.doctor.finding.Severity;
+import io.namesrv.server.observe.doctor.finding.Verdict;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.util.ArrayList;
@@ -26,7 +32,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reaches the {@link Verdict} on one topic. An instance serves one request. */
-final class TopicJudge {
+final class TopicVerdicts {
 
     private static final int FINDINGS_MAX = 5;
 
@@ -52,7 +58,7 @@ final class TopicJudge {
     /** The findings about the topic and its brokers, most severe first. */
     private final Map<CheckName, List<Finding>> related = new EnumMap<>(CheckName.class);
 
-    TopicJudge(String topic, Inspection inspection, Map<CheckName, CheckResult> results) {
+    TopicVerdicts(String topic, Inspection inspection, Map<CheckName, CheckResult> results) {
         this.topic = topic;
         this.inspection = inspection;
         this.diagnosis = new TopicDiagnosis(inspection, true);
@@ -91,7 +97,9 @@ final class TopicJudge {
         } else if (diagnosis.isUnavailable(topic, queues, lost)) {
             related.keySet().removeAll(List.of(BROKER_SILENT, BROKER_LATE)); // the cause names them
             return failure(
-                    Severity.ERROR, diagnosis.unavailable(new Names(1, List.of(topic)), queues, lost), List.of());
+                    Severity.ERROR,
+                    diagnosis.unavailable(new TruncatedNames(1, List.of(topic)), queues, lost),
+                    List.of());
         }
         for (var stale : inspection.sources().anomalies().staleTopics().entrySet()) {
             Optional<Finding> finding =

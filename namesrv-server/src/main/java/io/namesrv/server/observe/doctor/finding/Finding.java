@@ -1,4 +1,4 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.finding;
 
 import java.time.Instant;
 import java.util.List;
@@ -28,31 +28,31 @@ public record Finding(
     }
 
     /** Creates a finding whose start is unknown. */
-    Finding(String object, Phrase cause, List<String> affected, List<String> commands) {
+    public Finding(String object, Phrase cause, List<String> affected, List<String> commands) {
         this(object, cause.text(), cause, Instant.MAX, affected, "", commands);
     }
 
-    Finding(String object, Phrase cause) {
+    public Finding(String object, Phrase cause) {
         this(object, cause, List.of(), List.of());
     }
 
     /** Returns a copy that has started at the given time at the latest. */
-    Finding startedBy(Instant time) {
+    public Finding startedBy(Instant time) {
         return time.isBefore(since) ? new Finding(object, cause, phrase, time, affected, advice, commands) : this;
     }
 
     /** Returns a copy with advice that fits its case. */
-    Finding advising(Advice action, List<String> actionCommands) {
+    public Finding advising(Advice action, List<String> actionCommands) {
         return new Finding(object, cause, phrase, since, affected, action.text(), actionCommands);
     }
 
     /** Returns a copy that has the usual advice of its check, unless it has its own. */
-    Finding orAdvising(String usual) {
+    public Finding orAdvising(String usual) {
         return advice.isEmpty() ? new Finding(object, cause, phrase, since, affected, usual, commands) : this;
     }
 
     /** Returns a copy for another object or other clients. */
-    Finding about(String name, Phrase text, List<String> involved) {
+    public Finding about(String name, Phrase text, List<String> involved) {
         return new Finding(name, text.text(), text, since, involved, advice, commands);
     }
 }

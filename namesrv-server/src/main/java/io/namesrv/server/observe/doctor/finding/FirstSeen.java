@@ -1,4 +1,4 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.finding;
 
 import java.time.Instant;
 import java.util.Collection;
@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Records since when a check has seen each object without interruption. Not thread-safe. */
-final class FirstSeen {
+public final class FirstSeen {
     private Map<String, Instant> times = Map.of();
 
     /** Forgets all other objects, and returns the time of each given object. */
-    Map<String, Instant> update(Collection<String> objects, Instant now) {
+    public Map<String, Instant> update(Collection<String> objects, Instant now) {
         Map<String, Instant> current = new HashMap<>();
         objects.forEach(object -> current.put(object, times.getOrDefault(object, now)));
         times = current;

@@ -1,4 +1,4 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.finding;
 
 import io.namesrv.server.config.CheckName;
 import java.util.HashMap;
@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The entries of {@code checksSilenced} for one run of one check. Records which of them match an object. */
-final class Silences {
+public final class SilencedFindings {
     /** The entries without an asterisk, by object. */
     private final Map<String, String> names = new HashMap<>();
 
@@ -17,7 +17,7 @@ final class Silences {
 
     private final Set<String> unused = new LinkedHashSet<>();
 
-    Silences(CheckName check, List<String> entries) {
+    SilencedFindings(CheckName check, List<String> entries) {
         for (String entry : entries) {
             String[] parts = entry.split(":", 2);
             if (!parts[0].equals(check.label())) {
@@ -33,12 +33,12 @@ final class Silences {
         }
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return names.isEmpty() && patterns.isEmpty();
     }
 
     /** Marks the entries that match an object as used, and returns whether there are any. */
-    boolean apply(String object) {
+    public boolean apply(String object) {
         String entry = names.get(object);
         boolean matched = entry != null;
         if (matched) {

@@ -1,4 +1,4 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.source;
 
 import io.namesrv.core.data.BorrowedBroker;
 import io.namesrv.core.data.BrokerData;
@@ -41,16 +41,16 @@ public final class OutageFinder {
      * What this server has observed.
      *
      * @param since the time of the last contact, of the first silence, or of the removal
-     * @param patienceMillis the time without a contact after which a peer misses the broker too
+     * @param lateAfterMillis the time without a contact after which a peer misses the broker too
      */
-    private record Observation(BrokerIdentity broker, Kind kind, Instant since, long patienceMillis, String detail) {}
+    private record Observation(BrokerIdentity broker, Kind kind, Instant since, long lateAfterMillis, String detail) {}
 
-    private final Sources sources;
-    private final HeartbeatRhythms rhythms = new HeartbeatRhythms();
+    private final ClusterSources sources;
+    private final HeartbeatIntervals intervals = new HeartbeatIntervals();
     private final Clock clock = Clock.systemUTC();
     private final long startMillis;
 
-    public OutageFinder(Sources sources) {
+    public OutageFinder(ClusterSources sources) {
         this.sources = sources;
         this.startMillis = sources.clock().millis();
     }
@@ -89,21 +89,21 @@ public final class OutageFinder {
                 .forEach((broker, cause) -> all.add(new Observation(broker, Kind.REJECTED, now, 0, cause)));
         for (BorrowedBroker loan : sources.routes().borrowedBrokers()) {
             // If the heartbeat behind a loan is late, no peer hears the broker either.
-            if (loan.broker().silentMillis(sources.clock().millis()) <= HeartbeatRhythms.PATIENCE_MAX_MILLIS) {
+            if (loan.broker().silentMillis(sources.clock().millis()) <= HeartbeatIntervals.LATE_AFTER_MAX_MILLIS) {
                 all.add(new Observation(
                         BrokerIdentity.of(loan.broker().broker()),
                         Kind.BORROWED,
                         now,
-                        HeartbeatRhythms.PATIENCE_MAX_MILLIS,
+                        HeartbeatIntervals.LATE_AFTER_MAX_MILLIS,
                         loan.peer()));
             }
         }
-        rhythms.observe(brokers);
+        intervals.observe(brokers);
         brokers.forEach(broker -> observe(broker, now).ifPresent(all::add));
         for (LostBroker lost : sources.removals().brokers().list()) {
             BrokerIdentity broker = new BrokerIdentity(lost.cluster(), lost.name(), lost.id(), lost.address());
             all.add(new Observation(
-                    broker, kindOf(lost.reason()), lost.at(), HeartbeatRhythms.PATIENCE_MAX_MILLIS, ""));
+                    broker, kindOf(lost.reason()), lost.at(), HeartbeatIntervals.LATE_AFTER_MAX_MILLIS, ""));
         }
         return all;
     }
@@ -112,7 +112,7 @@ public final class OutageFinder {
         long millis = sources.clock().millis();
         // A restored broker cannot have sent a heartbeat before the start.
         long lastSeen = Math.max(broker.lastSeen(), startMillis);
-        long patience = rhythms.patienceMillis(broker);
+        long lateAfterMillis = intervals.lateAfterMillis(broker);
         BrokerIdentity identity = BrokerIdentity.of(broker.broker());
         Long silentSince = sources.silence().observations().silent().get(identity);
         Kind kind;
@@ -120,7 +120,7 @@ public final class OutageFinder {
             boolean stopped = broker.broker().isMaster()
                     && sources.silence().stoppedGroups().contains(broker.brokerName());
             kind = stopped ? Kind.WRITE_STOPPED : Kind.SILENT;
-        } else if (millis - lastSeen > patience) {
+        } else if (millis - lastSeen > lateAfterMillis) {
             kind = Kind.LATE;
         } else if (broker.isProvisional()) {
             kind = Kind.UNCONFIRMED;
@@ -128,10 +128,10 @@ public final class OutageFinder {
             return Optional.empty();
         }
         Instant since = now.minusMillis(millis - (silentSince == null ? lastSeen : silentSince));
-        return Optional.of(new Observation(identity, kind, since, patience, ""));
+        return Optional.of(new Observation(identity, kind, since, lateAfterMillis, ""));
     }
 
-    static Kind kindOf(RemovalReason removal) {
+    public static Kind kindOf(RemovalReason removal) {
         return switch (removal) {
             case EVICTED -> Kind.EVICTED;
             case CONNECTION_CLOSED -> Kind.DISCONNECTED;
@@ -173,7 +173,7 @@ public final class OutageFinder {
             long lastOwnContact = lostAt - (listed != null && expired ? listed.timeoutMillis() : 0);
             if (listed == null
                     || view.of(broker.brokerName()).unresponsive().contains(broker.brokerAddr())
-                    || view.queriedAt() - contact.orElse(view.queriedAt()) > own.patienceMillis()) {
+                    || view.queriedAt() - contact.orElse(view.queriedAt()) > own.lateAfterMillis()) {
                 missing.add(peer.address());
             } else if (contact.orElse(Long.MIN_VALUE) > lastOwnContact + SAME_CONTACT_MILLIS) {
                 hearing.add(peer.address());

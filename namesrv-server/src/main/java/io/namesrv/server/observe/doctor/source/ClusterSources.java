@@ -1,4 +1,4 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.source;
 
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.kv.KVConfigManager;
@@ -12,7 +12,7 @@ import io.namesrv.server.route.view.AddressViews;
 import java.util.Map;
 
 /** The components from which the checks and the admin endpoints read the state of the cluster. All are thread-safe. */
-public record Sources(
+public record ClusterSources(
         RouteInfoManager routes,
         KVConfigManager kvConfig,
         RemovalHistory removals,
@@ -24,7 +24,7 @@ public record Sources(
         KnownServers servers,
         MonotonicClock clock) {
 
-    Map<String, String> namespace(String name) {
+    public Map<String, String> namespace(String name) {
         return kvConfig.getKVListByNamespace(name).orElse(Map.of());
     }
 }

@@ -1,4 +1,4 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.finding;
 
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ public record Verdict(
                         remaining.toSeconds() + 1));
     }
 
-    static Verdict failure(Severity severity, Phrase sentence) {
+    public static Verdict failure(Severity severity, Phrase sentence) {
         return new Verdict(false, Optional.of(severity.label()), List.of(sentence), List.of(), List.of());
     }
 

@@ -1,4 +1,4 @@
-package io.namesrv.server.observe.doctor;
+package io.namesrv.server.observe.doctor.finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +8,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that commands with names from peers are safe to paste into a shell. */
-class SuggesterTest {
-    private final Suggester suggester = new Suggester("127.0.0.1:9876", "127.0.0.1:9876;ns2:9876", false, true, false);
+class CommandSuggesterTest {
+    private final CommandSuggester suggester =
+            new CommandSuggester("127.0.0.1:9876", "127.0.0.1:9876;ns2:9876", false, true, false);
 
     @Test
     void values_with_shell_operators_are_quoted() {
@@ -51,7 +52,7 @@ class SuggesterTest {
 
     @Test
     void drain_needs_the_variable_without_peers_and_tls_where_it_is_enforced() {
-        Suggester alone = new Suggester("127.0.0.1:9876", "127.0.0.1:9876", false, false, true);
+        CommandSuggester alone = new CommandSuggester("127.0.0.1:9876", "127.0.0.1:9876", false, false, true);
 
         assertThat(alone.drain(Suggestion.UNDO_DRAIN, "b1"))
                 .containsExactly("mqnamesrv drain b1 -n \"${NAMESRV_ADDR:?set it to all name servers}\" --tls --undo");

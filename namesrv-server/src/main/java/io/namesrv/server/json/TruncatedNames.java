@@ -9,12 +9,12 @@ import java.util.stream.Stream;
  * @param total the number of all names
  * @param items the first names in alphabetical order
  */
-public record Names(long total, List<String> items) {
-    public static final Names NONE = new Names(0, List.of());
+public record TruncatedNames(long total, List<String> items) {
+    public static final TruncatedNames NONE = new TruncatedNames(0, List.of());
 
     /** Counts distinct names, and stores at most {@code limit} of them. */
-    public static Names of(Stream<String> names, int limit) {
-        Sample<String> sample = new Sample<>(limit);
+    public static TruncatedNames of(Stream<String> names, int limit) {
+        NameSampler<String> sample = new NameSampler<>(limit);
         names.forEach(name -> sample.add(name, name));
         return sample.names();
     }
