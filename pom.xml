@@ -50,6 +50,12 @@
     <!-- The tests are short and often wait. Without the optimizing compiler, they need half of the CPU time. -->
     <test.forks>3</test.forks>
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <!-- Without these options, newer JDKs warn about Mockito's agent, Netty's native code and fastjson2's use of Unsafe. -->
+    <test.access>-XX:+IgnoreUnrecognizedVMOptions -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.access>
+    <!-- The output of each test class goes to a file next to its report. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- Seconds after which a test JVM is ended. JUnit's timeout for each test does not cover constructors and extensions. -->
+    <surefire.timeout>1800</surefire.timeout>
     <javac.lint>all,-processing,-serial</javac.lint>
     <nullaway.scope>OnlyNullMarked=true</nullaway.scope>
     <!-- If false, the fuzz tests only replay the inputs in src/test/resources, which takes seconds. The profile fuzz
@@ -277,13 +283,15 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <!-- Mockito loads its agent at runtime. Without this option, JDK 21 and later print a warning. -->
-            <argLine>-XX:+EnableDynamicAgentLoading ${test.jvm} @{argLine}</argLine>
+            <argLine>${test.access} ${test.jvm} @{argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
             <!-- Starts with the package simulation, whose long tests would otherwise run alone at the end. -->
             <runOrder>reversealphabetical</runOrder>
             <skipTests>${skipFastTests}</skipTests>
             <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <test.reports>${project.build.directory}/surefire-reports</test.reports>
+            </systemPropertyVariables>
             <environmentVariables>
               <JAZZER_FUZZ>${fuzz}</JAZZER_FUZZ>
               <JAZZER_HOOKS>${fuzz}</JAZZER_HOOKS>
@@ -296,7 +304,10 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>@{argLine} -XX:+EnableDynamicAgentLoading</argLine>
+            <argLine>${test.access} @{argLine}</argLine>
+            <systemPropertyVariables>
+              <test.reports>${project.build.directory}/failsafe-reports</test.reports>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -615,6 +626,8 @@
         <fuzz>true</fuzz>
         <test.forks>1</test.forks>
         <test.jvm></test.jvm>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <surefire.timeout>0</surefire.timeout>
 
         <!-- Jazzer applies JUnit's timeout to each input. JUnit must ignore it, or it would limit the whole run. -->
         <argLine>-Xmx1g -Djunit.jupiter.execution.timeout.default=60s -Djunit.jupiter.execution.timeout.mode=disabled</argLine>

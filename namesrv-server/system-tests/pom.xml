@@ -26,6 +26,8 @@
     <excludedTags>interop | field | browser | chaos</excludedTags>
     <interopGroups>interop</interopGroups>
     <interopParallelism>4</interopParallelism>
+    <!-- The timeout of each test. The first test with real brokers downloads them. -->
+    <test.timeout>15m</test.timeout>
     <!-- If true, the field tests also run each scenario with Apache's name server, for comparison. -->
     <besideApaches>false</besideApaches>
   </properties>
@@ -133,6 +135,7 @@
           </includes>
           <systemPropertyVariables>
             <field.besideApaches>${besideApaches}</field.besideApaches>
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
             <namesrv.home>${maven.multiModuleProjectDirectory}</namesrv.home>
             <namesrv.version>${project.version}</namesrv.version>
             <maven.home>${maven.home}</maven.home>
@@ -196,12 +199,14 @@
         <interopGroups>interop | field</interopGroups>
         <!-- A scenario starts up to twelve processes. -->
         <interopParallelism>3</interopParallelism>
+        <test.timeout>2h</test.timeout>
       </properties>
     </profile>
     <profile>
       <id>chaos</id>
       <properties>
         <excludedTags>interop | field | browser</excludedTags>
+        <test.timeout>2h</test.timeout>
       </properties>
     </profile>
   </profiles>
