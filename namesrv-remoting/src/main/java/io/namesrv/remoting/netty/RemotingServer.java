@@ -8,6 +8,7 @@ import io.namesrv.remoting.ConnectionStats;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.LinkState;
 import io.namesrv.remoting.RequestDispatcher;
+import io.namesrv.remoting.internal.SocketErrors;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -136,7 +137,7 @@ public final class RemotingServer {
         }
         ChannelFuture bindFuture = bootstrap.bind(bindAddress, port).awaitUninterruptibly();
         if (!bindFuture.isSuccess()) {
-            throw new IOException(failure + describe(bindFuture.cause()), bindFuture.cause());
+            throw new IOException(failure + describe(bindFuture.cause(), bindAddress, port), bindFuture.cause());
         }
         Channel channel = bindFuture.channel();
         serverChannels.add(channel);
@@ -290,11 +291,11 @@ public final class RemotingServer {
     }
 
     /** Describes why an address cannot be bound. */
-    private static String describe(Throwable cause) {
+    private static String describe(Throwable cause, String bindAddress, int port) {
         if (cause instanceof UnresolvedAddressException) {
             return "no such address (bindAddress)";
         }
-        String message = Transport.errorMessage(cause);
+        String message = SocketErrors.describeBind(cause, bindAddress, port);
         return message.substring(0, 1).toLowerCase(Locale.ROOT) + message.substring(1);
     }
 

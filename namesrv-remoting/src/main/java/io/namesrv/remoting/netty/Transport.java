@@ -1,5 +1,6 @@
 package io.namesrv.remoting.netty;
 
+import io.namesrv.remoting.internal.SocketErrors;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
@@ -70,8 +71,8 @@ public enum Transport {
         return this == EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
     }
 
-    /** Returns the system's error message without a prefix such as {@code bind(..) failed with error(-98): }. */
+    /** Describes the error of a socket. Common errors have the same text with each transport and in each language. */
     public static String errorMessage(Throwable cause) {
-        return String.valueOf(cause.getMessage()).replaceFirst("^.*failed with error\\(-?\\d+\\): ", "");
+        return SocketErrors.describe(cause);
     }
 }

@@ -69,7 +69,8 @@ final class PemFile {
         return new PemFile(name, blocks.isEmpty() ? List.of(new Block("", text)) : blocks);
     }
 
-    private static byte[] readBytes(String name, Path path) throws IOException {
+    /** Reads at most the first MiB of a file. Error messages begin with {@code name}. */
+    static byte[] readBytes(String name, Path path) throws IOException {
         try (InputStream in = Files.newInputStream(path)) {
             return in.readNBytes(BYTES_MAX);
         } catch (NoSuchFileException e) {
@@ -77,7 +78,8 @@ final class PemFile {
         } catch (AccessDeniedException e) {
             throw new IOException(name + " cannot be read: permission denied", e);
         } catch (IOException e) {
-            throw new IOException(name + " cannot be read: " + e.getMessage(), e);
+            String reason = Files.isDirectory(path) ? "Is a directory" : e.getMessage();
+            throw new IOException(name + " cannot be read: " + reason, e);
         }
     }
 

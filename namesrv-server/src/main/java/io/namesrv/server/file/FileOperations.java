@@ -258,6 +258,14 @@ public final class FileOperations {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
+    /**
+     * Returns why a file cannot be read. For a directory, which Docker creates in place of a missing file, the
+     * exception has only a message in the language of the system.
+     */
+    static String reason(Path file, IOException e) {
+        return Files.isDirectory(file) ? "Is a directory" : reason(e);
+    }
+
     /** Returns a description of a failure for users. The exception's own message is often only a path. */
     public static String reason(Exception e) {
         if (e instanceof AccessDeniedException) {

@@ -44,7 +44,7 @@ public record TextFile(String text, Charset charset, boolean hasByteOrderMark) {
         try (InputStream in = Files.newInputStream(file)) {
             content = in.readNBytes(maxBytes + 1);
         } catch (IOException e) {
-            throw new IOException("cannot read " + file + ": " + FileOperations.reason(e), e);
+            throw new IOException("cannot read " + file + ": " + FileOperations.reason(file, e), e);
         }
         if (content.length > maxBytes) {
             throw new IOException("cannot read " + file + ": larger than " + maxBytes + " bytes");

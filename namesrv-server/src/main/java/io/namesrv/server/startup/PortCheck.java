@@ -1,6 +1,7 @@
 package io.namesrv.server.startup;
 
 import io.namesrv.remoting.internal.ListeningSockets;
+import io.namesrv.remoting.internal.SocketErrors;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.client.NamesrvClient;
 import io.namesrv.server.client.NamesrvClientOptions;
@@ -80,7 +81,7 @@ final class PortCheck implements AutoCloseable {
             socket.bind(port.address());
         } catch (IOException e) {
             Optional<String> oldServer =
-                    isLocalAddress(address) ? findOldServer(address, number, http) : Optional.empty();
+                    SocketErrors.isLocalAddress(address) ? findOldServer(address, number, http) : Optional.empty();
             if (oldServer.isPresent()) {
                 findings.accept(new Finding(
                         Level.WARNING,
@@ -88,14 +89,15 @@ final class PortCheck implements AutoCloseable {
                                 + " (expected if you are about to replace or restart that server)"));
             } else {
                 Optional<String> neighbour = http ? Optional.empty() : otherAdminServer(key, address, number);
-                findings.accept(new Finding(level, neighbour.orElse(problem + ": " + e.getMessage())));
+                findings.accept(new Finding(
+                        level, neighbour.orElse(problem + ": " + SocketErrors.describeBind(e, address, number))));
             }
         }
     }
 
     /** Returns an error message if the admin server of a name server uses the port. */
     static Optional<String> otherAdminServer(String key, String address, int port) {
-        return port != 0 && isLocalAddress(address) && isAdminServer(HostPort.ofLocalServer(address, port))
+        return port != 0 && SocketErrors.isLocalAddress(address) && isAdminServer(HostPort.ofLocalServer(address, port))
                 ? Optional.of(
                         key + ": port " + port
                                 + " is used by the admin server of another name server; set adminPort or metricsPort of that server to another port, and restart it")
@@ -133,19 +135,6 @@ final class PortCheck implements AutoCloseable {
                             .anyMatch(socket -> ListeningSockets.hasOpen(process, socket));
         } catch (IOException ignored) {
             return true;
-        }
-    }
-
-    /**
-     * Returns whether the address belongs to this machine. Binding to an address of another machine always fails,
-     * regardless of which ports are in use.
-     */
-    private static boolean isLocalAddress(String address) {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(address, 0));
-            return true;
-        } catch (IOException ignored) {
-            return false;
         }
     }
 

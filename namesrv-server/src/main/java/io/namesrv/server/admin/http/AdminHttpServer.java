@@ -1,5 +1,6 @@
 package io.namesrv.server.admin.http;
 
+import io.namesrv.remoting.internal.SocketErrors;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -66,7 +67,7 @@ public final class AdminHttpServer implements AutoCloseable {
             close();
             throw new IOException(
                     "cannot listen on " + address + ":" + port + ": "
-                            + bindFuture.cause().getMessage(),
+                            + SocketErrors.describeBind(bindFuture.cause(), address, port),
                     bindFuture.cause());
         }
         channels.add(bindFuture.channel());

@@ -1,5 +1,6 @@
 package io.namesrv.server.cli.command;
 
+import io.namesrv.remoting.internal.SocketErrors;
 import io.namesrv.server.admin.api.Pagination.Page;
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.BearerToken;
@@ -222,7 +223,7 @@ final class AdminClient {
     }
 
     private String unreachableMessage(Exception failure) {
-        return "cannot reach the admin server at " + baseUrl + ": " + failure.getMessage()
+        return "cannot reach the admin server at " + baseUrl + ": " + SocketErrors.describe(failure)
                 + " (is the name server running? use --admin HOST:PORT for another address)";
     }
 }
