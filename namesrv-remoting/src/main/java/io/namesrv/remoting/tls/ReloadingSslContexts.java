@@ -10,7 +10,6 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -189,7 +188,7 @@ public final class ReloadingSslContexts {
 
     private static byte[] readOrDefault(Path file, byte[] defaultContent) {
         try {
-            return Files.readAllBytes(file);
+            return PemFile.readBytes(file.toString(), file);
         } catch (IOException ignored) {
             return defaultContent;
         }

@@ -42,6 +42,10 @@ public final class AtomicFile {
     /** The suffix that earlier releases used for the content of an unfinished in-place write. */
     private static final String DRAFT = ".new";
 
+    /** While a file is parsed, its content exists as bytes, as characters, as a string, and as the result. */
+    private static final long MAX_READ_BYTES =
+            Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 5);
+
     /** Parses the content of a file. */
     @FunctionalInterface
     public interface Parser<T> {
@@ -332,11 +336,16 @@ public final class AtomicFile {
 
     private static Optional<byte[]> content(Path file) throws IOException {
         try {
-            return Optional.of(Files.readAllBytes(InPlaceWriter.current(file)));
+            Path current = InPlaceWriter.current(file);
+            long size = Files.size(current);
+            if (size > MAX_READ_BYTES) {
+                throw new IOException("the file is too large for this heap: " + size + " bytes");
+            }
+            return Optional.of(Files.readAllBytes(current));
         } catch (NoSuchFileException ignored) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new IOException("cannot read " + file + ": " + FileOperations.reason(e), e);
+            throw new IOException("cannot read " + file + ": " + FileOperations.reason(file, e), e);
         }
     }
 

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,9 @@ public final class KVConfigFile implements KVConfigManager.Store {
     private static final Logger log = LoggerFactory.getLogger(KVConfigFile.class);
 
     private static final String CHECKSUM_PREFIX = "crc32c:";
+
+    /** The bytes for the two strings of a key/value setting, and for its entries in the maps of a start. */
+    private static final int MEMORY_PER_KEY = 300;
 
     private record Parsed(Map<String, Map<String, String>> configTable, String checksum) {}
 
@@ -60,6 +64,7 @@ public final class KVConfigFile implements KVConfigManager.Store {
      * @throws IOException if a file exists but cannot be read
      */
     public Map<String, Map<String, String>> load() throws IOException {
+        requireMemory(content());
         Optional<AtomicFile.Loaded<Parsed>> loaded =
                 lock.whyReadOnly().isEmpty() ? file.read(KVConfigFile::parse) : file.inspect(KVConfigFile::parse);
         if (loaded.isEmpty()) {
@@ -79,10 +84,23 @@ public final class KVConfigFile implements KVConfigManager.Store {
      * @throws AtomicFile.BadContentException if the file is damaged; {@link #load} would rename such a file
      */
     public Map<String, Map<String, String>> check() throws IOException, AtomicFile.BadContentException {
-        Optional<byte[]> content = file.isDevice() ? Optional.empty() : file.readRaw();
-        return content.isEmpty() || content.get().length == 0
-                ? Map.of()
-                : parse(content.get()).configTable();
+        byte[] content = content();
+        requireMemory(content);
+        return content.length == 0 ? Map.of() : parse(content).configTable();
+    }
+
+    private byte[] content() throws IOException {
+        return file.isDevice() ? new byte[0] : file.readRaw().orElse(new byte[0]);
+    }
+
+    /** Rejects a file whose parsing would end the process. Short keys need many times their size in the file. */
+    private void requireMemory(byte[] content) throws IOException {
+        long keys = IntStream.range(2, content.length)
+                .filter(i -> content[i] == ':' && content[i - 1] == '"' && content[i - 2] != '\\')
+                .count();
+        if (keys * MEMORY_PER_KEY > Runtime.getRuntime().maxMemory()) {
+            throw new IOException("cannot read " + path + ": the file is too large for this heap: " + keys + " keys");
+        }
     }
 
     private static Parsed parse(byte[] content) throws AtomicFile.BadContentException {
