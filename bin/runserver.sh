@@ -114,17 +114,13 @@ warn_of_apache_logback_files() {
     done
 }
 
-# Sets cgroup, the directory of this process. A systemd service has its limits there, a container sees them at the root of
-# the cgroup tree.
-find_cgroup() {
+# Prints the memory of the machine or its container limit in MiB, whichever is smaller. A systemd service has its limit in
+# the cgroup of this process, and a container sees it at the root of the cgroup tree.
+memory_mib() {
     cgroup=
     while IFS=: read -r _ controllers path; do
         [ -n "$controllers" ] || cgroup=/sys/fs/cgroup$path
     done 2>/dev/null </proc/self/cgroup
-}
-
-# Prints the memory of the machine or its container limit in MiB, whichever is smaller.
-memory_mib() {
     available=$((1 << 40))
     while read -r key kib _; do
         [ "$key" = MemTotal: ] || continue
@@ -136,15 +132,6 @@ memory_mib() {
         [ $((bytes / 1048576)) -ge "$available" ] || available=$((bytes / 1048576))
     done
     echo "$available"
-}
-
-# Prints the number of processors, 1 if the container limit is one processor or less.
-processors() {
-    for limit in "$cgroup/cpu.max" /sys/fs/cgroup/cpu.max; do
-        { [ -r "$limit" ] && read -r quota period <"$limit" && [ "$quota" != max ]; } || continue
-        [ "$quota" -gt "$period" ] || { echo 1 && return; }
-    done
-    nproc 2>/dev/null || getconf _NPROCESSORS_ONLN
 }
 
 # Exits if the options in the variable $1 contain a word that is not an option. The JVM would run it as the main class, and its
@@ -194,7 +181,7 @@ sets_heap_size() {
 # heap larger than the maximum, and then the JVM does not start. JAVA_OPT often has the heap size of a server, so commands
 # ignore it.
 heap_options() {
-    if sets_heap_size "${JAVA_OPT_EXT-}"; then
+    if sets_heap_size "${JAVA_OPT_EXT-} ${_JAVA_OPTIONS-}"; then
         :
     elif [ "${NAMESRV_ONE_SHOT-}" = yes ]; then
         echo -Xms16m -Xmx256m
@@ -202,7 +189,7 @@ heap_options() {
         echo "$HEAP_OPTS"
     elif [ -n "${JAVA_HEAP_SIZE-}" ]; then
         echo "-Xms$JAVA_HEAP_SIZE" "-Xmx$JAVA_HEAP_SIZE"
-    elif sets_heap_size "${JAVA_OPT-} ${JDK_JAVA_OPTIONS-} ${JAVA_TOOL_OPTIONS-}"; then
+    elif sets_heap_size "$user_options"; then
         :
     elif [ "$(memory_mib)" -lt 2048 ]; then
         echo -XX:InitialRAMPercentage=25 -XX:MaxRAMPercentage=50
@@ -211,24 +198,33 @@ heap_options() {
     fi
 }
 
-# Sets collector, the option that selects the garbage collector: the last one in the environment, or a default. The JVM does
-# not start with two of them. It also reads JDK_JAVA_OPTIONS and JAVA_TOOL_OPTIONS itself, so these have precedence.
+# Checks whether an option selects a garbage collector. The JVM ignores those that were removed after Java 8, such as CMS.
+is_collector() {
+    case ${1#-XX:+Use} in G1GC | SerialGC | ParallelGC | ZGC | ShenandoahGC | EpsilonGC) ;; *) return 1 ;; esac
+}
+
+# Sets collector, the option that selects the garbage collector: the last one in the environment, because the JVM does not start
+# with two of them. The default is G1, as in Apache's script. On a small machine the JVM would choose the serial collector,
+# which has no old generation if -Xmn is as large as the heap.
 find_collector() {
-    collector=
-    for option in ${JAVA_OPT-} ${HEAP_OPTS-} ${JAVA_OPT_EXT-} ${JDK_JAVA_OPTIONS-} ${JAVA_TOOL_OPTIONS-}; do
-        case $option in -XX:+Use*GC) collector=$option ;; esac
+    collector=-XX:+UseG1GC
+    for option in $user_options; do
+        ! is_collector "$option" || collector=$option
     done
-    [ -z "$collector" ] || return 0
-    if [ "${NAMESRV_ONE_SHOT-}" = yes ] || [ "$(processors)" -lt 2 ]; then
-        collector=-XX:+UseSerialGC
-    else
-        collector=-XX:+UseG1GC
-    fi
+}
+
+# Checks whether the JVM should use the class data archive. It cannot create an archive while it uses one. Collectors other
+# than G1 load the archive into the old generation, and do not start if the young generation leaves no space for it.
+uses_archive() {
+    [ -z "${NAMESRV_WITHOUT_ARCHIVE-}" ] && archive_is_complete || return
+    case $user_options in
+        *-Xmn* | *NewSize=*) [ "$collector" = -XX:+UseG1GC ] ;;
+    esac
 }
 
 # Prints the option $2, unless an option in the environment contains $1. The JVM does not start if options contradict each other.
 default_option() {
-    case "${JAVA_OPT-} ${HEAP_OPTS-} ${JAVA_OPT_EXT-} ${JDK_JAVA_OPTIONS-} ${JAVA_TOOL_OPTIONS-}" in
+    case $user_options in
         *"$1"*) ;;
         *) printf '%s ' "$2" ;;
     esac
@@ -238,9 +234,11 @@ default_option() {
 # after all other options because some collectors must be unlocked first.
 supported_options() {
     for option in $1; do
+        if is_collector "$option"; then
+            [ "$option" = "$collector" ] || warn "dropped $option: the collector is $collector"
+            continue
+        fi
         case $option in
-            "$collector") ;;
-            -XX:+Use*GC) warn "dropped $option: the collector is $collector" ;;
             -Djava.ext.dirs=* | -Djava.endorsed.dirs=* | -Xbootclasspath/p:*)
                 warn "dropped $option: Java 9 and later reject it"
                 ;;
@@ -262,13 +260,16 @@ if [ -z "$lib" ]; then
 fi
 # In the locale C, which services often have, the JVM cannot open files whose names contain characters outside of ASCII.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac
+# Keeps the C library from translating its error messages, because the manual quotes them.
+export LANGUAGE=C
 check_options JAVA_OPT "${JAVA_OPT-}"
 check_options HEAP_OPTS "${HEAP_OPTS-}"
 check_options JAVA_OPT_EXT "${JAVA_OPT_EXT-}"
 [ -z "${NAMESRV_ONE_SHOT-}" ] || omit_server_options
 find_java
 find_user_home
-find_cgroup
+# All JVM options of the environment. The JVM reads the last three variables itself, so this script cannot drop their options.
+user_options="${JAVA_OPT-} ${HEAP_OPTS-} ${JAVA_OPT_EXT-} ${JDK_JAVA_OPTIONS-} ${JAVA_TOOL_OPTIONS-} ${_JAVA_OPTIONS-}"
 find_collector
 
 # Images of RocketMQ read these variables. Their usual values were chosen for a demonstration, and too small a heap would
@@ -321,8 +322,7 @@ set -- -Dfile.encoding=UTF-8 -Dfastjson2.parser.safeMode=true "$@"
 # Without a valid class data archive only the startup takes longer, so its warnings are hidden.
 [ -n "${NAMESRV_DEBUG-}" ] || set -- -Xlog:cds*=off:stderr "$@"
 set -- -Xlog:disable -Xlog:all=warning:stderr:uptime,level,tags "$@"
-# The JVM cannot create an archive while it uses one.
-[ -n "${NAMESRV_WITHOUT_ARCHIVE-}" ] || ! archive_is_complete || set -- -Xshare:auto -XX:SharedArchiveFile="$lib/namesrv.jsa" "$@"
+! uses_archive || set -- -Xshare:auto -XX:SharedArchiveFile="$lib/namesrv.jsa" "$@"
 # With the default thresholds, the JIT compilers spend about a quarter of the startup CPU time on code that is not used later.
 set -- -XX:Tier3InvocationThreshold=600 -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=1000000 "$@"
 set -- -XX:+IgnoreUnrecognizedVMOptions -XX:MaxDirectMemorySize=512m "$@"

@@ -50,14 +50,16 @@ public final class MemoryMonitor implements Runnable, AutoCloseable {
 
     /**
      * Returns the memory pool of the old generation. Returns an empty result if the pool has no maximum size, or if the
-     * JVM does not report its usage after garbage collections.
+     * JVM does not report its usage after garbage collections. The result is also empty if {@code -Xmn} leaves the pool
+     * only a small part of the heap. Such a pool is always full, and old objects stay in the young generation.
      */
     static Optional<MemoryPoolMXBean> findOldGeneration(List<MemoryPoolMXBean> pools) {
+        long minimumSize = Runtime.getRuntime().maxMemory() / 10;
         return pools.stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isCollectionUsageThresholdSupported())
                 .filter(pool ->
                         !pool.getName().contains("Eden") && !pool.getName().contains("Survivor"))
-                .filter(pool -> pool.getUsage() != null && pool.getUsage().getMax() > 0)
+                .filter(pool -> pool.getUsage() != null && pool.getUsage().getMax() > minimumSize)
                 .max((first, second) -> Long.compare(
                         first.getUsage().getMax(), second.getUsage().getMax()));
     }
@@ -70,7 +72,8 @@ public final class MemoryMonitor implements Runnable, AutoCloseable {
         collectors = ManagementFactory.getGarbageCollectorMXBeans();
         oldGeneration = findOldGeneration(ManagementFactory.getMemoryPoolMXBeans());
         if (oldGeneration.isEmpty()) {
-            log.warn("low memory cannot be detected: the JVM does not report the usage of its old generation");
+            log.warn(
+                    "low memory cannot be detected: the old generation is too small (remove -Xmn), or the JVM does not report its usage");
             return;
         }
         for (GarbageCollectorMXBean collector : collectors) {

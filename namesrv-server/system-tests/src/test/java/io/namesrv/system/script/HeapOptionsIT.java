@@ -44,7 +44,7 @@ final class HeapOptionsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"})
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
     void heap_size_in_a_variable_of_the_jvm_is_not_overridden(String variable) throws Exception {
         scripts.with(variable, "-XX:MaxRAMPercentage=70");
 
@@ -121,12 +121,12 @@ final class HeapOptionsIT {
     }
 
     @Test
-    void collector_fits_the_processor_limit_of_a_service() throws Exception {
+    void heap_fits_the_memory_limit_of_a_service() throws Exception {
         scripts.assumeCommandWorks("unshare", "--user", "--map-root-user", "--mount", "true");
         String script = """
                 mount -t tmpfs none /sys/fs/cgroup
                 mkdir /sys/fs/cgroup/service
-                echo 100000 100000 >/sys/fs/cgroup/service/cpu.max
+                echo 536870912 >/sys/fs/cgroup/service/memory.max
                 mount -t tmpfs none /proc
                 mkdir /proc/self
                 echo 0::/service >/proc/self/cgroup
@@ -135,7 +135,7 @@ final class HeapOptionsIT {
 
         ExitResult result = scripts.run("unshare", "--user", "--map-root-user", "--mount", "sh", "-ec", script);
 
-        assertThat(result.out().lines()).as(result.err()).contains("-XX:+UseSerialGC");
+        assertThat(result.out().lines()).as(result.err()).contains("-XX:MaxRAMPercentage=50");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.namesrv.system.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.DaemonProcess;
 import io.namesrv.server.support.DaemonProcess.ExitResult;
 import io.namesrv.system.support.Scripts;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the JVM options that the start script takes from environment variables, also options of old Java versions. */
@@ -97,6 +99,35 @@ final class ScriptJvmIT {
         scripts.with("JAVA_OPT_EXT", options);
 
         assertThat(readJvmFlags().maxHeap()).isPositive();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA_OPT,     -Xms512m -Xmx512m -Xmn256m",
+        "JAVA_OPT_EXT, -Xms128m -Xmx128m -Xmn128m -XX:+UseConcMarkSweepGC",
+        "JAVA_OPT_EXT, -Xms128m -Xmx128m -Xmn128m -XX:-UseG1GC -XX:+UseSerialGC"
+    })
+    void server_is_healthy_with_a_large_young_generation_on_one_processor(String variable, String options)
+            throws Exception {
+        scripts.without("CLASSPATH")
+                .withAppended(variable, options + " -XX:ActiveProcessorCount=1")
+                .with("NAMESRV_CONF_ADMIN_PORT", Integer.toString(FreePorts.forServer()));
+
+        try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv")) {
+            daemon.awaitStarted();
+            scripts.run("jcmd", Long.toString(daemon.pid()), "GC.run");
+            ExitResult health = scripts.run("sh", "mqnamesrv", "health", "--ready");
+
+            assertThat(health.exitCode()).as(health.toString()).isZero();
+            assertThat(home.resolve("logs/rocketmqlogs/namesrv.log")).content().doesNotContain("memory is low");
+        }
+    }
+
+    @Test
+    void collector_of_java_8_is_replaced_by_g1_on_one_processor() throws Exception {
+        scripts.with("JAVA_OPT_EXT", "-XX:+UseConcMarkSweepGC -XX:ActiveProcessorCount=1");
+
+        assertThat(readJvmFlags().collectors()).startsWith("G1 ");
     }
 
     @Test
