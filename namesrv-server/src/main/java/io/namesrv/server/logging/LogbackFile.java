@@ -31,6 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogbackFile {
     private static final String FILE_PROPERTY = "logback.configurationFile";
+    private static final String BUILT_IN_DIRECTORY = "io/namesrv/server/logging/";
     private static final long READ_LIMIT_MILLIS = 2_000;
 
     private final LoggerContext context;
@@ -49,7 +50,19 @@ public final class LogbackFile {
     LogbackFile(LoggerContext context, @Nullable URL file, LogFormat format) {
         this.context = context;
         this.file = file;
-        this.builtIn = format == LogFormat.FILE ? "logback.xml" : "logback-stdout.xml";
+        this.builtIn = fileName(format);
+    }
+
+    private static String fileName(LogFormat format) {
+        return format == LogFormat.FILE ? "logback.xml" : "logback-stdout.xml";
+    }
+
+    /** Selects the file that the start script would select, unless a JVM option names another one. */
+    public static void selectDefault(Map<String, String> environment) {
+        String name = fileName(LogFormat.of(environment));
+        Path file = Path.of(environment.getOrDefault("ROCKETMQ_HOME", ""), "conf", name);
+        System.getProperties()
+                .putIfAbsent(FILE_PROPERTY, Files.exists(file) ? file.toString() : BUILT_IN_DIRECTORY + name);
     }
 
     /**
@@ -59,7 +72,7 @@ public final class LogbackFile {
     public static void initializeSlf4j() {
         String name = System.getProperty(FILE_PROPERTY);
         if (name != null) {
-            System.setProperty(FILE_PROPERTY, "io/namesrv/server/logging/logback-none.xml");
+            System.setProperty(FILE_PROPERTY, BUILT_IN_DIRECTORY + "logback-none.xml");
         }
         var ignored = LoggerFactory.getILoggerFactory();
         if (name != null) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,7 +18,8 @@ import java.util.stream.Stream;
  * can start with one or two dashes.
  *
  * @param configFile the value of {@code -c}
- * @param warnings the warnings about {@code start} and {@code KEY=VALUE}, which Apache's {@code mqnamesrv} ignores too
+ * @param warnings the warnings about {@code start}, {@code KEY=VALUE} and shell operators, which Apache's
+ *     {@code mqnamesrv} ignores too
  */
 public record CommandLineArguments(Action action, Optional<Path> configFile, List<String> warnings) {
     /** The action that the process performs. */
@@ -57,6 +59,14 @@ public record CommandLineArguments(Action action, Optional<Path> configFile, Lis
 
     private static final Pattern SETTING = Pattern.compile("[\\w.]+=");
 
+    /** The operators that end a shell command. Compose and systemd use no shell, and pass them on as arguments. */
+    private static final Set<String> COMMAND_ENDS = Set.of("&", "&&", "|", "||", ";");
+
+    /** A redirection of a shell, such as {@code 2>&1}. If the target is empty, it is the next argument. */
+    private static final Pattern REDIRECTION = Pattern.compile("[0-9&]?(?:<|>[>&]?)(?<target>.*)");
+
+    private static final String NO_SHELL = " (the command was not started by a shell)";
+
     /** Returns the text of {@code --help}. */
     public static String usage() {
         StringBuilder commands = new StringBuilder();
@@ -79,6 +89,18 @@ public record CommandLineArguments(Action action, Optional<Path> configFile, Lis
             String arg = remaining.pop();
             if (arg.isBlank()) {
                 continue; // an unset variable of the calling script
+            }
+            if (COMMAND_ENDS.contains(arg)) {
+                warnings.add("argument " + arg + " is ignored, with anything that follows it" + NO_SHELL);
+                break;
+            }
+            Matcher redirection = REDIRECTION.matcher(arg);
+            if (redirection.matches()) {
+                if (redirection.group("target").isEmpty()) {
+                    remaining.poll();
+                }
+                warnings.add("redirection " + arg + " is ignored" + NO_SHELL);
+                continue;
             }
             int equals = arg.startsWith("-") ? arg.indexOf('=') : -1;
             String name = equals < 0 ? arg : arg.substring(0, equals);

@@ -106,4 +106,17 @@ class CommandLineArgumentsTest {
     void unknown_options_missing_values_and_misplaced_commands_are_rejected(String option) {
         assertThatExceptionOfType(UsageException.class).isThrownBy(() -> CommandLineArguments.parse(option));
     }
+
+    @Test
+    void shell_operators_are_ignored_with_a_warning() throws UsageException {
+        CommandLineArguments arguments =
+                CommandLineArguments.parse("> out.log -c a.conf 2>&1 & sh mqbroker -c b.conf".split(" "));
+
+        assertThat(arguments.configFile()).contains(Path.of("a.conf"));
+        assertThat(arguments.warnings())
+                .containsExactly(
+                        "redirection > is ignored (the command was not started by a shell)",
+                        "redirection 2>&1 is ignored (the command was not started by a shell)",
+                        "argument & is ignored, with anything that follows it (the command was not started by a shell)");
+    }
 }

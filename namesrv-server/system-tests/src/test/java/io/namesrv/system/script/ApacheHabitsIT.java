@@ -140,4 +140,30 @@ final class ApacheHabitsIT {
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.err()).startsWith("runserver.sh: " + script + " is not the script of namesrv;");
     }
+
+    @Test
+    void main_class_of_apache_starts_a_server_that_logs_and_that_mqshutdown_stops() throws Exception {
+        String command = "exec java $JAVA_OPT -cp \"$ROCKETMQ_HOME/lib/*\" org.apache.rocketmq.namesrv.NamesrvStartup";
+
+        try (DaemonProcess daemon =
+                scripts.with("ROCKETMQ_HOME", scripts.root().toString()).start("sh", "-c", command)) {
+            int port = daemon.awaitStarted();
+
+            assertThat(scripts.run("sh", "mqshutdown", "namesrv").exitCode()).isZero();
+            assertThat(daemon.awaitExit().out())
+                    .isEqualTo(scripts.configLoadedMessage() + scripts.startedMessages(port));
+            assertThat(home.resolve("logs/rocketmqlogs/namesrv.log"))
+                    .content()
+                    .contains(Scripts.bootSuccessMessage(port));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"&", ">/dev/null", "2>&1"})
+    void shell_operator_as_the_first_argument_is_not_a_command(String operator) throws Exception {
+        scripts.with("JAVA_HOME", FakeJdk.createIn(home));
+
+        assertThat(scripts.run("sh", "mqnamesrv", operator).out())
+                .endsWith("\nio.namesrv.server.NamesrvStartup\n" + operator + "\n");
+    }
 }
