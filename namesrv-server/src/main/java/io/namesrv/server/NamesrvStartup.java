@@ -212,7 +212,7 @@ public final class NamesrvStartup {
         SystemdNotifier systemdNotifier = new SystemdNotifier(System.getenv());
         Thread hook = new Thread(() -> ProcessExit.stop(controller::close, stopLimit, systemdNotifier), "namesrv-stop");
         Runtime.getRuntime().addShutdownHook(hook);
-        new ShutdownSignalHandler(System::exit, Runtime.getRuntime()::halt).listen();
+        new ShutdownSignalHandler(MonotonicClock.system(), System::exit, Runtime.getRuntime()::halt).listen();
         InetSocketAddress address;
         try {
             address = controller.start();

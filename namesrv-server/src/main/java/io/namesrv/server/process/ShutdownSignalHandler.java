@@ -1,9 +1,11 @@
 package io.namesrv.server.process;
 
+import io.namesrv.core.MonotonicClock;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +23,13 @@ public final class ShutdownSignalHandler {
     private static final int INT = 2;
     private static final int TERM = 15;
 
-    private final AtomicBoolean stopping = new AtomicBoolean();
+    /** Supervisors such as {@code timeout} signal the process and then its group, so one signal can arrive twice. */
+    private static final long DUPLICATE_MILLIS = 200;
+
+    private record Signal(int number, long millis) {}
+
+    private final AtomicReference<@Nullable Signal> firstSignal = new AtomicReference<>();
+    private final MonotonicClock clock;
     private final IntConsumer stop;
     private final IntConsumer halt;
 
@@ -31,7 +39,8 @@ public final class ShutdownSignalHandler {
      * @param stop starts the orderly stop; its argument is the usual exit code for the signal
      * @param halt ends the process immediately with the given exit code
      */
-    public ShutdownSignalHandler(IntConsumer stop, IntConsumer halt) {
+    public ShutdownSignalHandler(MonotonicClock clock, IntConsumer stop, IntConsumer halt) {
+        this.clock = clock;
         this.stop = stop;
         this.halt = halt;
     }
@@ -53,7 +62,13 @@ public final class ShutdownSignalHandler {
 
     /** Called by the JVM for each signal, on a separate thread. */
     void onSignal(int number) {
-        (stopping.compareAndSet(false, true) ? stop : halt).accept(EXIT_BASE + number);
+        long now = clock.millis();
+        Signal first = firstSignal.compareAndExchange(null, new Signal(number, now));
+        if (first == null) {
+            stop.accept(EXIT_BASE + number);
+        } else if (number != first.number() || now - first.millis() > DUPLICATE_MILLIS) {
+            halt.accept(EXIT_BASE + number);
+        }
     }
 
     private void handle(String name, int number) throws ReflectiveOperationException {

@@ -165,6 +165,7 @@ final class ProcessDaemonTest {
             client.send(query.with("routeVersion", version).with("routeWaitMillis", 30_000));
             daemon.terminate();
             client.nextReply(); // sent when the stop begins
+            Thread.sleep(250); // an earlier signal would count as a duplicate of the first
 
             daemon.signal(signal);
 
