@@ -1,11 +1,16 @@
 package io.namesrv.embedded;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
 /**
  * A JUnit extension that starts a name server before the tests and closes it after the tests.
@@ -19,9 +24,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * each test gets its own name server.
  */
 public final class NameServerExtension
-        implements BeforeAllCallback, AfterAllCallback, BeforeEachCallback, AfterEachCallback {
+        implements ExecutionCondition, BeforeAllCallback, AfterAllCallback, BeforeEachCallback, AfterEachCallback {
     private final NameServer.Builder builder;
     private int users;
+    private boolean startsOnDemand;
     private @Nullable NameServer server;
 
     /** Creates an extension for a name server on a free port. */
@@ -40,6 +46,9 @@ public final class NameServerExtension
      * @throws IllegalStateException if no test is running
      */
     public synchronized NameServer server() {
+        if (server == null && startsOnDemand) {
+            server = builder.start();
+        }
         if (server == null) {
             throw new IllegalStateException("the name server is available only while tests are running");
         }
@@ -49,6 +58,21 @@ public final class NameServerExtension
     /** Returns the address for clients and brokers, {@code 127.0.0.1:PORT}. */
     public String address() {
         return server().address();
+    }
+
+    /**
+     * Never disables a test. With {@code @TestInstance(PER_CLASS)}, JUnit creates the instance before it calls
+     * {@link #beforeAll}, and Spring then needs the address. This is the only earlier callback that all versions of JUnit
+     * 5 have. It does not start the server, because another condition can still disable the class.
+     */
+    @Override
+    public synchronized ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        if (users == 0 && context.getTestInstanceLifecycle().equals(Optional.of(Lifecycle.PER_CLASS))) {
+            startsOnDemand = true;
+            // JUnit does not call afterAll if the class is disabled or its instance cannot be created.
+            context.getStore(Namespace.GLOBAL).put(this, (AutoCloseable) this::closeIfUnused);
+        }
+        return ConditionEvaluationResult.enabled("a name server has no conditions");
     }
 
     @Override
@@ -76,13 +100,22 @@ public final class NameServerExtension
      * tests use the name server that is already running.
      */
     private synchronized void acquire() {
-        if (users++ == 0) {
+        if (users++ == 0 && server == null) {
             server = builder.start();
         }
     }
 
     private synchronized void release() {
-        if (--users == 0 && server != null) {
+        users--;
+        closeIfUnused();
+    }
+
+    private synchronized void closeIfUnused() {
+        if (users > 0) {
+            return;
+        }
+        startsOnDemand = false;
+        if (server != null) {
             server.close();
             server = null;
         }
