@@ -48,6 +48,8 @@ find_user_home() {
     [ -z "$user_home" ] || return 0
     if [ -d "${HOME-}" ] && [ "$HOME" != / ]; then
         user_home=$HOME
+        # macOS has no getent, and its users are not in /etc/passwd.
+        command -v getent >/dev/null || return 0
     else
         user_home=$ROCKETMQ_HOME/data
     fi

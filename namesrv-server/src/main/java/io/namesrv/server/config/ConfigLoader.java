@@ -222,7 +222,7 @@ public final class ConfigLoader {
         }
         String reason;
         if (store.toString().replace('\\', '/').endsWith("/namesrv/namesrv.properties") && isWritable(file)) {
-            reason = "it is the default";
+            reason = "any path that ends with /namesrv/namesrv.properties counts as the default of some user";
         } else if (Files.isDirectory(store)) {
             reason = "it is a directory";
         } else if (PropertiesFile.readSaved(store, false, new ConfigProblems())

@@ -128,7 +128,10 @@ final class TypedSettingsTest {
         LoadedConfig printed = loaded(home, "configStorePath=" + home.resolve("other-user/namesrv/namesrv.properties"));
 
         assertThat(printed.config().get(ConfigKeys.CONFIG_STORE_PATH)).isEqualTo(home.resolve("given.properties"));
-        assertThat(printed.warnings()).singleElement().asString().contains("is ignored, because it is the default");
+        assertThat(printed.warnings())
+                .singleElement()
+                .asString()
+                .contains("is ignored, because any path that ends with /namesrv/namesrv.properties counts as");
     }
 
     @Test

@@ -173,6 +173,23 @@ final class ScriptHomesIT {
         }
     }
 
+    @Test
+    void home_is_used_without_a_warning_on_a_system_without_getent() throws Exception {
+        scripts.assumeCommandWorks(asUnknownUser("true"));
+        String script = """
+                mkdir ~/tools
+                for tool in sh cat dirname readlink grep id sed tr wc; do ln -s "$(command -v $tool)" ~/tools; done
+                PATH=~/tools sh mqnamesrv status
+                """;
+
+        ExitResult result = scripts.without("JAVA_OPT")
+                .with("JAVA_HOME", FakeJdk.createIn(home))
+                .run(asUnknownUser("sh", "-ec", script));
+
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out().lines()).contains("-Duser.home=" + home);
+    }
+
     private static String[] asUnknownUser(String... command) {
         List<String> arguments = new ArrayList<>(AS_UNKNOWN_USER);
         arguments.addAll(Arrays.asList(command));
