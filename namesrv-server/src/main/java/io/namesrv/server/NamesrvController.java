@@ -28,6 +28,7 @@ import io.namesrv.server.peer.directory.PeerDirectory;
 import io.namesrv.server.process.BuildInfo;
 import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.process.PidFile;
+import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.request.query.RouteWatchers;
 import io.namesrv.server.route.change.MinBrokerIdNotifier;
 import io.namesrv.server.route.liveness.PauseMonitor;
@@ -43,7 +44,6 @@ import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -112,10 +112,21 @@ public final class NamesrvController implements AutoCloseable {
             SerializeType serializeType,
             Consumer<String> onFatalError)
             throws IOException {
+        this(loaded, tls, ServerClocks.withSystemTime(monotonicClock), serializeType, onFatalError);
+    }
+
+    /** Creates a server with any wall clock. */
+    public NamesrvController(
+            LoadedConfig loaded,
+            ReloadingSslContexts tls,
+            ServerClocks clocks,
+            SerializeType serializeType,
+            Consumer<String> onFatalError)
+            throws IOException {
         this.tls = tls;
         this.onFatalError = onFatalError;
         config = loaded.config();
-        context = ServerContext.of(loaded, monotonicClock);
+        context = ServerContext.of(loaded, clocks);
         LogLevelUpdater.subscribe(context.dynamicConfig());
         try {
             state = PersistentState.open(context, lifecycle);
@@ -123,7 +134,7 @@ public final class NamesrvController implements AutoCloseable {
                     new RemotingClient(MinBrokerIdNotifier.clientOptions(config, serializeType), tls::client);
             lifecycle.add("notifications", () -> sender.close(remainingStopTime()));
             var addresses = new PeerAddresses(config, context.readinessState()::port, InetAddress::getAllByName);
-            peers = lifecycle.add("peers", new PeerDirectory(config, addresses, tls::client, context.clock()));
+            peers = lifecycle.add("peers", new PeerDirectory(config, addresses, tls::client, clocks));
             routeModule = RouteModule.create(state, context, sender, peers);
             remoting = RemotingModule.create(state, routeModule, context, tls, this::groupStates);
             remoting.server().onFatalError(onFatalError);
@@ -146,7 +157,7 @@ public final class NamesrvController implements AutoCloseable {
      */
     void keepEvents() {
         int port = config.get(ConfigKeys.LISTEN_PORT);
-        EventFile file = new EventFile(config.get(ConfigKeys.BIND_ADDRESS) + ":" + port, Clock.systemUTC());
+        EventFile file = new EventFile(config.get(ConfigKeys.BIND_ADDRESS) + ":" + port, context.wallClock());
         if (port != 0) { // otherwise, the lines of this server and of others look the same
             List<Event> earlier = file.readTail(LogDirectory.filesOf(EventFile.LOGGER));
             context.eventLog().restore(earlier);

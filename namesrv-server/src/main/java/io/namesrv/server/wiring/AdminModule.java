@@ -93,7 +93,8 @@ public final class AdminModule {
         RequestStats requests = context.requestStats();
         CachedValue<RouteTableStats> tableStats = CachedValue.statsOf(state.routes());
         PeerReadiness peers = new PeerReadiness(routeModule.repair().peers(), state.routes());
-        ServerPhase phase = new ServerPhase(context.readinessState(), state.snapshots(), remoting.startupGate(), peers);
+        ServerPhase phase = new ServerPhase(
+                context.readinessState(), state.snapshots(), remoting.startupGate(), peers, context.wallClock());
         nameServers = new NameServerList(context.dynamicConfig(), InetAddress::getAllByName);
         sampler = ThroughputSampler.of(requests, server, remoting.inboundQuota(), context.eventLog());
         status = new StatusReport(config, server, requests, tableStats, sampler, context.memoryMonitor(), phase);
@@ -105,7 +106,7 @@ public final class AdminModule {
                 new Fallbacks(state, config)::evaluate,
                 reloadedSources(config, tls));
         sources = sources(peers.peers(), tls);
-        outages = new OutageFinder(sources);
+        outages = new OutageFinder(sources, context.wallClock());
         ServerChecks serverChecks = new ServerChecks(health, tls, routeModule.watchers(), server::connectionLimit);
         StandingChecks checks = new StandingChecks(sources, outages, serverChecks);
         inspector = new Inspector(
@@ -117,7 +118,7 @@ public final class AdminModule {
     }
 
     private ClusterSources sources(PeerDirectory peers, ReloadingSslContexts tls) {
-        PeerComparisonJob comparison = new PeerComparisonJob(context.config(), peers, tls::client);
+        PeerComparisonJob comparison = new PeerComparisonJob(context.config(), peers, tls::client, context.wallClock());
         return new ClusterSources(
                 state.routes(),
                 state.kvConfig(),
@@ -148,7 +149,7 @@ public final class AdminModule {
 
     private void registerMetrics(CachedValue<RouteTableStats> tableStats) {
         NamesrvMetrics metrics = context.metrics();
-        ServerMetrics.registerProcess(metrics, health);
+        ServerMetrics.registerProcess(metrics, health, context.wallClock().millis());
         ServerMetrics.registerSnapshots(metrics, state.snapshots());
         RequestMetrics.register(metrics, context.requestStats());
         ConnectionMetrics.register(metrics, remoting.server(), sources.connections(), remoting.inboundQuota());
@@ -212,7 +213,7 @@ public final class AdminModule {
                 routeModule.timestamps(),
                 routeModule.watchers().monitor(),
                 new ClusterUsage(
-                        routeModule.usage(), nameServers, routeModule.repair().peers()),
+                        routeModule.usage(), nameServers, routeModule.repair().peers(), context.wallClock()),
                 inspector);
 
         addCommonEndpoints(router);
@@ -228,7 +229,7 @@ public final class AdminModule {
 
         new ConfigEndpoints(config, kvConfig).addTo(router);
 
-        new InspectionEndpoints(inspector, sources, config).addTo(router);
+        new InspectionEndpoints(inspector, sources, config, context.wallClock()).addTo(router);
         new DiscoveryEndpoints(routes, kvConfig, health.phase()).addTo(router);
         new StatusEndpoints(status, state.snapshots(), context.schedulers().snapshots()).addTo(router);
         new ConsoleFiles().addTo(router);

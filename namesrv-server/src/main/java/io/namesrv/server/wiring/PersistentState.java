@@ -12,7 +12,6 @@ import io.namesrv.server.route.kv.KeyTimesFile;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -60,7 +59,7 @@ public record PersistentState(
         KVConfigFile file = new KVConfigFile(config.get(ConfigKeys.KV_CONFIG_PATH), dataFileLock);
         Map<String, Map<String, String>> configTable = file.load();
         KVConfigManager kvConfig = new KVConfigManager(configTable, file, fileWriter, config.kvLimits());
-        KeyTimesFile keyTimes = new KeyTimesFile(file, Clock.systemUTC());
+        KeyTimesFile keyTimes = new KeyTimesFile(file, context.wallClock());
         kvConfig.addListener(keyTimes);
         KVConfigManager.exceededLimits(configTable, config.kvLimits())
                 .forEach(limit -> log.warn(
@@ -86,6 +85,6 @@ public record PersistentState(
                         "route snapshots are neither read nor written")
                 : DataFileLock.none();
         return new RouteSnapshotManager(
-                settings, routes, lock, context.clock(), BuildInfo.describe(), context.eventLog());
+                settings, routes, lock, context.clocks(), BuildInfo.describe(), context.eventLog());
     }
 }

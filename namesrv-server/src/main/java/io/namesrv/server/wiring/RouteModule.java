@@ -23,7 +23,6 @@ import io.namesrv.server.route.change.RouteEventRecorder;
 import io.namesrv.server.route.change.VersionTimestamps;
 import io.namesrv.server.route.liveness.SilenceMonitor;
 import io.namesrv.server.route.view.AddressViews;
-import java.time.Clock;
 import java.util.List;
 
 /**
@@ -56,14 +55,14 @@ public record RouteModule(
         RouteInfoManager routes = state.routes();
         KVConfigManager kvConfig = state.kvConfig();
         long heapMax = Runtime.getRuntime().maxMemory();
-        RouteEpoch epoch = new RouteEpoch(Clock.systemUTC());
+        RouteEpoch epoch = new RouteEpoch(context.wallClock());
         RouteQueryService queryService =
                 new RouteQueryService(routes, kvConfig, context.dynamicConfig(), epoch, new AddressViews());
         RouteWatchers watchers =
                 new RouteWatchers(routes, queryService, context.executors().routes(), context.config());
-        VersionTimestamps timestamps = new VersionTimestamps(Clock.systemUTC());
+        VersionTimestamps timestamps = new VersionTimestamps(context.wallClock());
         RemovalHistory removals =
-                new RemovalHistory(routes, context.eventLog(), Clock.systemUTC(), heapMax / HEAP_PER_REMOVED_TOPIC);
+                new RemovalHistory(routes, context.eventLog(), context.wallClock(), heapMax / HEAP_PER_REMOVED_TOPIC);
         DrainHistory drains = new DrainHistory(context.clock());
         RouteChangePublisher changePublisher = new RouteChangePublisher(
                 new MinBrokerIdNotifier(routes, sender, context.dynamicConfig()),
@@ -84,7 +83,7 @@ public record RouteModule(
                 timestamps,
                 removals,
                 changePublisher,
-                new TopicUsage(routes, context.clock(), MemoryBudget.topicUsageMax(heapMax)),
+                new TopicUsage(routes, context.clock(), context.wallClock(), MemoryBudget.topicUsageMax(heapMax)),
                 drains,
                 new SilenceMonitor(
                         routes,

@@ -1,6 +1,5 @@
 package io.namesrv.server.wiring;
 
-import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
@@ -11,6 +10,7 @@ import io.namesrv.server.observe.metrics.NamesrvMetrics;
 import io.namesrv.server.observe.status.ReadinessState;
 import io.namesrv.server.observe.status.RequestStats;
 import io.namesrv.server.process.MemoryMonitor;
+import io.namesrv.server.process.ServerClocks;
 import java.time.Clock;
 
 /**
@@ -18,13 +18,12 @@ import java.time.Clock;
  *
  * @param config the settings at startup
  * @param dynamicConfig the current settings
- * @param clock the clock for broker timeouts; it does not advance while the process is paused
  * @param executors the executors for the groups of requests
  */
 public record ServerContext(
         NamesrvConfig config,
         DynamicConfig dynamicConfig,
-        PauseAwareClock clock,
+        ServerClocks clocks,
         ReadinessState readinessState,
         EventLog eventLog,
         RequestStats requestStats,
@@ -33,20 +32,29 @@ public record ServerContext(
         MemoryMonitor memoryMonitor,
         Schedulers schedulers) {
 
-    public static ServerContext of(LoadedConfig loaded, MonotonicClock monotonicClock) {
+    public static ServerContext of(LoadedConfig loaded, ServerClocks clocks) {
         NamesrvConfig config = loaded.config();
         DynamicConfig dynamicConfig = new DynamicConfig(loaded);
         RequestExecutors executors = RequestExecutors.create(config);
         return new ServerContext(
                 config,
                 dynamicConfig,
-                new PauseAwareClock(monotonicClock),
+                clocks,
                 new ReadinessState(config.get(ConfigKeys.LISTEN_PORT)),
-                new EventLog(config.get(ConfigKeys.EVENTS_CAPACITY), Clock.systemUTC()),
+                new EventLog(config.get(ConfigKeys.EVENTS_CAPACITY), clocks.wall()),
                 new RequestStats(dynamicConfig, executors.all()),
                 new NamesrvMetrics(),
                 executors,
                 new MemoryMonitor(executors.bulk()::setShedding),
                 new Schedulers());
+    }
+
+    /** Returns the clock for broker timeouts. */
+    public PauseAwareClock clock() {
+        return clocks.brokers();
+    }
+
+    public Clock wallClock() {
+        return clocks.wall();
     }
 }

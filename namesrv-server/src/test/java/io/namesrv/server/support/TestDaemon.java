@@ -18,12 +18,14 @@ import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.config.TestConfig;
+import io.namesrv.server.process.ServerClocks;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +53,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     private final Map<ConfigKey<?>, String> uncheckedSettings = new HashMap<>();
     private TlsOptions tls = TlsOptions.DEFAULT;
     private MonotonicClock monotonicClock = MonotonicClock.system();
+    private Clock wallClock = Clock.systemUTC();
     private final List<String> fatalErrors = new CopyOnWriteArrayList<>();
     private final BrokerHistory brokers = new BrokerHistory();
     private Path home = Path.of("");
@@ -71,6 +74,11 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
 
     public TestDaemon with(MonotonicClock other) {
         monotonicClock = other;
+        return this;
+    }
+
+    public TestDaemon with(Clock other) {
+        wallClock = other;
         return this;
     }
 
@@ -115,7 +123,11 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     /** Creates another server with the same home directory and the current settings, and does not start it. */
     public NamesrvController newController() throws Exception {
         return new NamesrvController(
-                loadConfig(), new ReloadingSslContexts(tls), monotonicClock, SerializeType.JSON, fatalErrors::add);
+                loadConfig(),
+                new ReloadingSslContexts(tls),
+                ServerClocks.of(wallClock, monotonicClock),
+                SerializeType.JSON,
+                fatalErrors::add);
     }
 
     private LoadedConfig loadConfig() throws ConfigException, IOException {

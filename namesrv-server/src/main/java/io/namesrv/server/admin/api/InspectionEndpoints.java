@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The endpoints for the standing checks, the impact of losing brokers, and the comparison with other name servers. */
-public record InspectionEndpoints(Inspector inspector, ClusterSources sources, DynamicConfig config) {
+public record InspectionEndpoints(Inspector inspector, ClusterSources sources, DynamicConfig config, Clock clock) {
     private static final int NAMES_MAX = 10_000;
 
     /** The default interval at which RocketMQ's clients refresh their routes. */
@@ -80,7 +80,7 @@ public record InspectionEndpoints(Inspector inspector, ClusterSources sources, D
                         "not_yet",
                         "the first comparison has not finished yet",
                         "retry after comparePeersIntervalSeconds"));
-        long age = Duration.between(latest.at(), Clock.systemUTC().instant()).toMillis();
+        long age = Duration.between(latest.at(), clock.instant()).toMillis();
         return AdminResponse.json(new LatestComparison(Math.max(0, age), latest.toJson()));
     }
 

@@ -37,11 +37,12 @@ public final class Inspector implements AutoCloseable {
     private final DynamicConfig config;
     private final ServerPhase phase;
     private final JobScheduler scheduler;
-    private final Clock clock = Clock.systemUTC();
+    private final Clock clock;
     private final Semaphore permits = new Semaphore(MAX_PENDING);
     private volatile Optional<CheckReport> latest = Optional.empty();
 
     public Inspector(StandingChecks checks, DynamicConfig config, ServerPhase phase, JobScheduler scheduler) {
+        this.clock = phase.clock();
         this.checks = checks;
         this.config = config;
         this.phase = phase;

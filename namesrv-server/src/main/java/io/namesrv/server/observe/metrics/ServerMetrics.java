@@ -16,7 +16,6 @@ import io.namesrv.server.route.liveness.ExpiredBrokerScanner;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.prometheus.metrics.core.metrics.Info;
 import java.lang.management.ManagementFactory;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +31,7 @@ public final class ServerMetrics {
 
     private ServerMetrics() {}
 
-    public static void registerProcess(NamesrvMetrics metrics, HealthChecks health) {
+    public static void registerProcess(NamesrvMetrics metrics, HealthChecks health, long startMillis) {
         ExpiredBrokerScanner scanner = health.scanner();
         Map<String, String> build = BuildInfo.properties();
         Info.builder()
@@ -41,7 +40,7 @@ public final class ServerMetrics {
                 .labelNames("version", "commit", "java")
                 .register(metrics.registry())
                 .addLabelValues(build.get("version"), build.get("commit"), build.get("java"));
-        long startMillis = Clock.systemUTC().millis();
+
         metrics.gauge("up", "Always 1", () -> 1);
         metrics.gauge("start_time_seconds", "Unix time of the start", () -> startMillis / MILLIS_PER_SECOND);
         metrics.gauge(

@@ -98,8 +98,8 @@ public final class StatusReport {
     private final ThroughputSampler throughputSampler;
     private final MemoryMonitor memory;
     private final ServerPhase phase;
-    private final Clock clock = Clock.systemUTC();
-    private final Instant startedAt = clock.instant();
+    private final Clock clock;
+    private final Instant startedAt;
     private final long startedNanos = System.nanoTime();
     private final Optional<String> host = Optional.ofNullable(host());
 
@@ -111,6 +111,8 @@ public final class StatusReport {
             ThroughputSampler throughputSampler,
             MemoryMonitor memory,
             ServerPhase phase) {
+        this.clock = phase.clock();
+        this.startedAt = clock.instant();
         this.config = config;
         this.server = server;
         this.requestStats = requestStats;

@@ -69,7 +69,7 @@ public final class ClusterUsage {
     private final UsageProcessor local;
     private final NameServerList served;
     private final PeerDirectory peers;
-    private final Clock clock = Clock.systemUTC();
+    private final Clock clock;
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             4,
             4,
@@ -83,7 +83,8 @@ public final class ClusterUsage {
 
     private volatile @Nullable Asked latest;
 
-    public ClusterUsage(TopicUsage usage, NameServerList served, PeerDirectory peers) {
+    public ClusterUsage(TopicUsage usage, NameServerList served, PeerDirectory peers, Clock clock) {
+        this.clock = clock;
         this.local = new UsageProcessor(usage);
         this.served = served;
         this.peers = peers;

@@ -67,6 +67,7 @@ public final class PeerComparisonJob implements AutoCloseable {
     private final NamesrvConfig config;
     private final PeerDirectory directory;
     private final Supplier<Optional<SslContext>> tls;
+    private final Clock clock;
     private final JobScheduler scheduler = new JobScheduler("namesrv-compare");
     private @Nullable Setup setup;
     private @Nullable ServerComparator comparator;
@@ -74,7 +75,9 @@ public final class PeerComparisonJob implements AutoCloseable {
     private volatile State state = new State(Optional.empty(), Map.of(), Set.of());
 
     /** Creates a job without starting it. */
-    public PeerComparisonJob(NamesrvConfig config, PeerDirectory directory, Supplier<Optional<SslContext>> tls) {
+    public PeerComparisonJob(
+            NamesrvConfig config, PeerDirectory directory, Supplier<Optional<SslContext>> tls, Clock clock) {
+        this.clock = clock;
         this.config = config;
         this.directory = directory;
         this.tls = tls;
@@ -127,7 +130,7 @@ public final class PeerComparisonJob implements AutoCloseable {
                     .asPeer();
             comparator = current.addresses().size() < 2
                     ? null
-                    : new ServerComparator(current.addresses(), options, tls, Clock.systemUTC());
+                    : new ServerComparator(current.addresses(), options, tls, clock);
             setup = current;
         }
         return Optional.ofNullable(comparator);

@@ -1,6 +1,5 @@
 package io.namesrv.server.peer.directory;
 
-import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.remoting.netty.NoResponseException;
 import io.namesrv.remoting.protocol.Credentials;
@@ -8,10 +7,10 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.process.JobScheduler;
+import io.namesrv.server.process.ServerClocks;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,8 +48,7 @@ public final class PeerDirectory implements AutoCloseable {
     private final NamesrvConfig config;
     private final PeerAddresses addresses;
     private final PeerConnections connections;
-    private final MonotonicClock brokerClock;
-    private final Clock clock = Clock.systemUTC();
+    private final ServerClocks clocks;
     private final JobScheduler scheduler = new JobScheduler("namesrv-peer-poll");
     private final ExecutorService threads =
             Executors.newCachedThreadPool(new DefaultThreadFactory("namesrv-peers", true));
@@ -62,14 +60,11 @@ public final class PeerDirectory implements AutoCloseable {
     private final Map<String, CompletableFuture<?>> running = new HashMap<>();
 
     public PeerDirectory(
-            NamesrvConfig config,
-            PeerAddresses addresses,
-            Supplier<Optional<SslContext>> tls,
-            MonotonicClock brokerClock) {
+            NamesrvConfig config, PeerAddresses addresses, Supplier<Optional<SslContext>> tls, ServerClocks clocks) {
         this.config = config;
         this.addresses = addresses;
         this.connections = new PeerConnections(config, tls);
-        this.brokerClock = brokerClock;
+        this.clocks = clocks;
         addresses.names().forEach(name -> setAddresses(name, List.of(name)));
     }
 
@@ -202,23 +197,28 @@ public final class PeerDirectory implements AutoCloseable {
             long timeout = config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis();
             for (String address : setAddresses(name, addresses.resolve(name))) {
                 queries.add(client(address)
-                        .brokers(brokerClock.millis(), timeout, () -> firstWithBrokers.complete(true))
+                        .brokers(clocks.brokers().millis(), timeout, () -> firstWithBrokers.complete(true))
                         .handle((brokers, failure) -> update(
                                 address,
                                 view -> brokers == null
-                                        ? view.withFailure(describe(failure), clock.instant())
-                                        : view.withResponse(brokers, clock.instant()))));
+                                        ? view.withFailure(
+                                                describe(failure), clocks.wall().instant())
+                                        : view.withResponse(
+                                                brokers, clocks.wall().instant()))));
             }
         } catch (IOException | RuntimeException e) {
             views(name::equals)
-                    .forEach(peer -> update(peer.address(), view -> view.withFailure(describe(e), clock.instant())));
+                    .forEach(peer -> update(
+                            peer.address(),
+                            view -> view.withFailure(describe(e), clocks.wall().instant())));
         }
         queries.forEach(CompletableFuture::join);
     }
 
     private synchronized List<String> setAddresses(String name, List<String> current) {
         resolved.put(name, current);
-        current.forEach(address -> views.putIfAbsent(address, PeerView.unknown(address, clock.instant())));
+        current.forEach(address -> views.putIfAbsent(
+                address, PeerView.unknown(address, clocks.wall().instant())));
         views.keySet()
                 .retainAll(resolved.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
         return current;

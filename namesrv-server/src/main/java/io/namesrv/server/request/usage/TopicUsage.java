@@ -69,7 +69,7 @@ public final class TopicUsage implements ConnectionListener {
     private final String id = Long.toHexString(ThreadLocalRandom.current().nextLong());
     private final RouteInfoManager routes;
     private final MonotonicClock clock;
-    private final Clock wallClock = Clock.systemUTC();
+    private final Clock wallClock;
     private final long startedAt;
     private final long bytesMax;
     private final AtomicLong budget;
@@ -89,7 +89,8 @@ public final class TopicUsage implements ConnectionListener {
      *
      * @param bytesMax the memory that connections with many topics share
      */
-    public TopicUsage(RouteInfoManager routes, MonotonicClock clock, long bytesMax) {
+    public TopicUsage(RouteInfoManager routes, MonotonicClock clock, Clock wallClock, long bytesMax) {
+        this.wallClock = wallClock;
         this.routes = routes;
         this.clock = clock;
         this.startedAt = clock.millis();

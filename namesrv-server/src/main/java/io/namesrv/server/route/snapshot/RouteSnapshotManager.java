@@ -11,6 +11,7 @@ import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.file.DataFileLock;
 import io.namesrv.server.file.FileOperations;
+import io.namesrv.server.process.ServerClocks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -52,7 +53,7 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
     private final String version;
     private final EventLog eventLog;
     private volatile @Nullable SnapshotWriter writer;
-    private final Clock clock = Clock.systemUTC();
+    private final Clock clock;
     private final SnapshotLoader loader;
     private final SnapshotWriteStatus status;
 
@@ -67,20 +68,21 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
      * Creates a manager. The manager writes nothing until {@link #startRecording} is called.
      *
      * @param lock the lock of the snapshot directory; if another process holds it, no snapshot is read or written
-     * @param monotonicClock measures the intervals
      * @param version the version of this server, which is written to the files for information
      */
     public RouteSnapshotManager(
             Settings settings,
             RouteInfoManager routes,
             DataFileLock lock,
-            MonotonicClock monotonicClock,
+            ServerClocks clocks,
             String version,
             EventLog eventLog) {
+        this.clock = clocks.wall();
+
         this.settings = settings;
         this.routes = routes;
         this.lock = lock;
-        this.monotonicClock = monotonicClock;
+        this.monotonicClock = clocks.brokers();
         this.version = version;
         this.eventLog = eventLog;
         this.loader = new SnapshotLoader(

@@ -48,7 +48,7 @@ public final class TestSources {
                 silence,
                 new ConnectionStatsCache(List::of, () -> 0),
                 new AddressViews(),
-                new TopicUsage(routes, clock, 0),
+                new TopicUsage(routes, clock, Clock.systemUTC(), 0),
                 Mockito.mock(KnownServers.class),
                 clock);
     }
@@ -61,7 +61,7 @@ public final class TestSources {
         Mockito.when(inspector.submit(Mockito.any()))
                 .thenAnswer(call -> CompletableFuture.completedFuture(
                         call.<Supplier<?>>getArgument(0).get()));
-        OutageFinder outages = new OutageFinder(sources);
+        OutageFinder outages = new OutageFinder(sources, Clock.systemUTC());
         return new BrokerEndpoints(sources, cache, outages, inspector, eventLog);
     }
 

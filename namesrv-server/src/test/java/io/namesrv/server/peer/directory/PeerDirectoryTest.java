@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.TestConfig;
+import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.net.InetAddress;
@@ -60,7 +61,8 @@ final class PeerDirectoryTest {
             return addresses("127.0.0.2", "127.0.0.1");
         });
 
-        try (PeerDirectory directory = new PeerDirectory(config, peers, Optional::empty, MonotonicClock.system())) {
+        try (PeerDirectory directory = new PeerDirectory(
+                config, peers, Optional::empty, ServerClocks.withSystemTime(MonotonicClock.system()))) {
             directory.poll().await(Duration.ofSeconds(30), Duration.ZERO);
             await().until(() -> !directory.responding().isEmpty());
 

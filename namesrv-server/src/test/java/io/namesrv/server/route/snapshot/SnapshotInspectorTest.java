@@ -15,6 +15,7 @@ import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.file.DataFileLock;
+import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.route.snapshot.SnapshotInspector.Counts;
 import io.namesrv.server.route.snapshot.SnapshotInspector.DirectoryReport;
 import io.namesrv.server.route.snapshot.SnapshotInspector.FileReport;
@@ -54,7 +55,7 @@ final class SnapshotInspectorTest {
                 new RouteSnapshotManager.Settings(true, directory.path(), HOUR, 100, HOUR),
                 routes,
                 DataFileLock.none(),
-                () -> 0,
+                ServerClocks.withSystemTime(() -> 0),
                 "namesrv 1.2.3",
                 new EventLog(16, Clock.systemUTC()));
         assertThat(snapshots.load(Duration.ofMinutes(2))).isFalse();

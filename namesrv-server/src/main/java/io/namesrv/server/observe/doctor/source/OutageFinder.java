@@ -47,10 +47,11 @@ public final class OutageFinder {
 
     private final ClusterSources sources;
     private final HeartbeatIntervals intervals = new HeartbeatIntervals();
-    private final Clock clock = Clock.systemUTC();
+    private final Clock clock;
     private final long startMillis;
 
-    public OutageFinder(ClusterSources sources) {
+    public OutageFinder(ClusterSources sources, Clock clock) {
+        this.clock = clock;
         this.sources = sources;
         this.startMillis = sources.clock().millis();
     }

@@ -14,6 +14,7 @@ import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.file.DataFileLock;
+import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ final class SnapshotCommandTest {
                 new RouteSnapshotManager.Settings(true, directory, hour, 100, hour),
                 routes,
                 DataFileLock.none(),
-                () -> 0,
+                ServerClocks.withSystemTime(() -> 0),
                 "namesrv 1.2.3",
                 new EventLog(16, Clock.systemUTC()));
         assertThat(snapshots.load(Duration.ofMinutes(2))).isFalse();
