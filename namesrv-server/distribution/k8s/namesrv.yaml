@@ -38,6 +38,10 @@ metadata:
 spec:
   serviceName: ns
   replicas: 3
+  # A pod that cannot start must not block the others. Updates still replace one pod at a time.
+  podManagementPolicy: Parallel
+  # Brokers cache the address of a pod for 30 seconds, and register every 30 seconds. Needs Kubernetes 1.34.
+  minReadySeconds: 60
   selector:
     matchLabels:
       app: namesrv
@@ -79,6 +83,9 @@ spec:
             # A new pod loads the routes of another one, and is not ready while only other pods have brokers.
             - name: NAMESRV_CONF_BOOTSTRAP_PEERS
               value: ns:9876
+            # A new pod keeps these routes until the brokers have found its new address.
+            - name: NAMESRV_DEFAULT_REPAIR_FROM_PEERS
+              value: "true"
             - name: NAMESRV_LOG_FORMAT
               value: stdout
             - name: NAMESRV_LOG_DIR

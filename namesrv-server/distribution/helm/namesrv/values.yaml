@@ -15,7 +15,8 @@ image:
   # Secrets for a private registry, for example [{name: registry}].
   pullSecrets: []
 
-# Settings from docs/configuration.md, for example {orderMessageEnable: true}. Lists can be YAML lists. A change restarts the pods.
+# Settings from docs/configuration.md, for example {orderMessageEnable: true}. Lists can be YAML lists, or blocks with
+# one entry per line. A change restarts the pods.
 settings: {}
 # Additional JVM options.
 javaOptions: ""
@@ -43,6 +44,7 @@ maxUnavailable: 1
 
 peers:
   # Sets comparePeers to all pods (2 to 15), so that they compare their routes and a new pod loads them from a peer.
+  # Also sets repairFromPeers, unless settings has it, so that a new pod keeps the routes until the brokers find its address.
   enabled: true
   # Secret with accessKey and secretKey in the key tools.yml. Required for peers if acl.secretName is set.
   secretName: ""

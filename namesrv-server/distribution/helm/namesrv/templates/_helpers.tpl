@@ -66,6 +66,9 @@ acl.secretName is set without peers.secretName
 {{- end }}
 {{- if not (include "namesrv.noPeersReason" .) }}
 comparePeers={{ include "namesrv.addresses" . }}
+{{- if not (hasKey .Values.settings "repairFromPeers") }}
+repairFromPeers=true
+{{- end }}
 {{- end }}
 {{- range $key, $value := .Values.settings }}
 {{- if hasKey $fixed $key }}

@@ -45,10 +45,15 @@ grafanaDashboard: {}
 {{- end }}
 {{- end }}
 
-{{/* A value as text. JSON has the escapes of a properties file, and writes large numbers without an exponent. */}}
+{{/*
+A value as text. The lines of a block are a list.
+JSON has the escapes of a properties file, and writes large numbers without an exponent.
+*/}}
 {{- define "namesrv.text" -}}
 {{- if kindIs "slice" . }}
 {{- range $i, $item := . }}{{ if $i }},{{ end }}{{ include "namesrv.text" $item }}{{ end }}
+{{- else if and (kindIs "string" .) (contains "\n" (toString .)) }}
+{{- include "namesrv.text" (regexSplit `[,;]?\s*\n\s*` (trim .) -1) }}
 {{- else }}
 {{- toRawJson . | trimPrefix "\"" | trimSuffix "\"" }}
 {{- end }}

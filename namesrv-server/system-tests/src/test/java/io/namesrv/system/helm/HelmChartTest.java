@@ -125,11 +125,41 @@ final class HelmChartTest {
                 .containsExactly("old:9876");
     }
 
+    @Test
+    void peers_repair_their_routes_unless_a_setting_disables_it() throws Exception {
+        assertThat(setting(defaults, "repairFromPeers")).containsExactly("true");
+        assertThat(setting(chart.objects("--set", "settings.repairFromPeers=false"), "repairFromPeers"))
+                .containsExactly("false");
+        assertThat(setting(chart.objects("--set", "replicas=1"), "repairFromPeers"))
+                .isEmpty();
+    }
+
+    @Test
+    void lines_of_a_block_are_the_entries_of_a_list(@TempDir Path directory) throws Exception {
+        Path values = Files.writeString(directory.resolve("values.yaml"), """
+                settings:
+                  checksSilenced: |
+                    uneven_queues:orders
+                    broker_without_topics
+                  routeOrder: >
+                    name
+                """);
+
+        Map<String, Map<?, ?>> objects = chart.objects("-f", values.toString());
+
+        assertThat(setting(objects, "checksSilenced")).containsExactly("uneven_queues:orders,broker_without_topics");
+        assertThat(setting(objects, "routeOrder")).containsExactly("name");
+    }
+
     private static List<String> comparePeers(Map<String, Map<?, ?>> objects) {
+        return setting(objects, "comparePeers");
+    }
+
+    private static List<String> setting(Map<String, Map<?, ?>> objects, String key) {
         String properties = (String) at(objects.get("ConfigMap/namesrv"), "data['namesrv.properties']");
         return properties
                 .lines()
-                .filter(line -> line.startsWith("comparePeers="))
+                .filter(line -> line.startsWith(key + "="))
                 .map(line -> line.split("=", 2)[1])
                 .toList();
     }

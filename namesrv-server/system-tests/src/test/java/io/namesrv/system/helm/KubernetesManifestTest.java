@@ -92,4 +92,12 @@ final class KubernetesManifestTest {
 
         assertThat(container("volumeMounts[*].name")).isEqualTo(volumes);
     }
+
+    @Test
+    void pods_start_independently_and_keep_their_routes_during_an_update() {
+        assertThat(value("StatefulSet", "spec.podManagementPolicy")).isEqualTo("Parallel");
+        assertThat(value("StatefulSet", "spec.minReadySeconds")).isEqualTo(60);
+        assertThat(container("env[?(@.name == 'NAMESRV_DEFAULT_REPAIR_FROM_PEERS')].value"))
+                .isEqualTo(List.of("true"));
+    }
 }
