@@ -14,6 +14,7 @@ import io.namesrv.system.peers.NamesrvHome;
 import io.namesrv.system.peers.NamesrvProcess;
 import io.namesrv.system.peers.NamesrvUnderTest;
 import io.namesrv.system.peers.Processes;
+import io.namesrv.system.support.Distribution;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,6 +45,16 @@ final class MigrateDocFieldTest {
     private static final Pattern VARIABLE = Pattern.compile("^(\\w+)=.*$", Pattern.MULTILINE);
     private static final NamesrvUnderTest APACHES = new NamesrvUnderTest(Clusters.NEWEST);
 
+    /**
+     * Replaces the programs that affect the whole machine. {@code pgrep} finds only the processes of this test, and
+     * {@code systemctl enable} runs the command of the unit.
+     */
+    private static final String STAND_INS = """
+            sudo() { [ "$1" != -u ] || shift 2; "$@"; }
+            pgrep() { command pgrep -a "$@" | grep -oF "$FILE"; }
+            systemctl() { [ "$1" != enable ] || eval "$(sed -n 's/^ExecStart=//p' "$3.service") &"; }
+            """;
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
@@ -68,7 +79,7 @@ final class MigrateDocFieldTest {
                 "THEIRS",
                 theirs.toString(),
                 "OURS",
-                BuildPaths.home().toString(),
+                Distribution.root().toString(),
                 "ACCOUNT",
                 System.getProperty("user.name"),
                 "DIR",
@@ -117,8 +128,7 @@ final class MigrateDocFieldTest {
         Path production = Files.createDirectory(home.path().resolve("production"));
         Files.writeString(production.resolve("namesrv.properties"), install.split("```(properties)?", -1)[1]);
 
-        run("cd production; sudo() { [ \"$1\" != -u ] || shift 2; \"$@\"; }\n"
-                + section("migrate.md", "Move to the production setup"));
+        run("cd production\n" + section("migrate.md", "Move to the production setup"));
 
         assertThat(run("\"$OURS/bin/mqnamesrv\" -p -c production/namesrv.properties")
                         .lines())
@@ -136,6 +146,12 @@ final class MigrateDocFieldTest {
         startApache();
 
         assertThat(run(section("migrate.md", "With a controller"))).contains("equal: ", "#ControllerLeaderId\tn0");
+
+        Path pidFile = directory.resolve("theirs/bin/controller.pid");
+        String previousPid = Files.readString(pidFile);
+        assertThat(run(section("migrate.md", "Start the controller at boot").replace("/etc/systemd/system/", "")))
+                .contains("\nUser=" + values.get("ACCOUNT") + "\n", "#ControllerLeaderId\tn0");
+        assertThat(pidFile).content().isNotEqualTo(previousPid);
     }
 
     private void startApache() throws Exception {
@@ -147,7 +163,7 @@ final class MigrateDocFieldTest {
     private static String section(String page, String heading) throws IOException {
         String document = Files.readString(BuildPaths.home().resolve("docs/" + page), StandardCharsets.UTF_8);
         Matcher section =
-                Pattern.compile("(?ms)^## " + heading + "$(.*?)(?=^## |\\z)").matcher(document);
+                Pattern.compile("(?ms)^##+ " + heading + "$(.*?)(?=^##+ |\\z)").matcher(document);
         assertThat(section.find()).as(heading).isTrue();
         List<String> commands = section.group(1)
                 .lines()
@@ -160,7 +176,7 @@ final class MigrateDocFieldTest {
 
     /** Runs the commands in a shell that exits at the first error. Returns their output. */
     private String run(String commands) throws Exception {
-        StringBuilder script = new StringBuilder();
+        StringBuilder script = new StringBuilder(STAND_INS);
         values.forEach(
                 (name, value) -> script.append(name).append("='").append(value).append("'\n"));
         script.append(VARIABLE.matcher(commands).replaceAll(variable -> {

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the systemd service without a running systemd. */
 final class SystemdIT {
@@ -24,13 +26,13 @@ final class SystemdIT {
         scripts = new Scripts(home);
     }
 
-    @Test
-    void unit_file_is_valid() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"namesrv.service", "rocketmq-controller.service"})
+    void unit_file_is_valid(String name) throws Exception {
         scripts.assumeCommandWorks("systemd-analyze", "--version");
-        String unit = Files.readString(scripts.root().resolve("share/systemd/namesrv.service"));
+        String unit = Files.readString(scripts.root().resolve("share/systemd/" + name));
         Path installed = Files.writeString(
-                home.resolve("namesrv.service"),
-                unit.replace("/opt/namesrv", scripts.root().toString()));
+                home.resolve(name), unit.replace("/opt/namesrv", scripts.root().toString()));
 
         assertThat(scripts.run("systemd-analyze", "verify", installed.toString()))
                 .isEqualTo(new ExitResult(0, "", ""));
