@@ -63,6 +63,10 @@ prepare_archive() {
         dependency:build-classpath -Dmdep.outputFile="$work/broker.classpath"
 }
 
+prepare_image() {
+    make_base
+}
+
 prepare_wine() {
     [ ! -f "$work/windows/Library/lib/jvm/bin/java.exe" ] || return 0
     HOME=$work micromamba create -y -r "$work/mamba" -p "$work/windows" --platform win-64 --no-deps -c conda-forge openjdk=17

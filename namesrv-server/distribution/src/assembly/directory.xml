@@ -11,7 +11,7 @@
       <directory>${project.basedir}</directory>
       <outputDirectory>share</outputDirectory>
       <includes>
-        <include>docker/**</include>
+        <include>docker/Dockerfile</include>
         <include>grafana/**</include>
         <include>helm/**</include>
         <include>k8s/**</include>

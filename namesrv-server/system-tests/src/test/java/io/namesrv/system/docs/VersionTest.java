@@ -36,6 +36,7 @@ class VersionTest {
                 "docs/java.md",
                 "docs/zh-CN/README.md",
                 "namesrv-server/distribution/docker/Dockerfile",
+                "namesrv-server/distribution/docker/source.Dockerfile",
                 "namesrv-server/distribution/helm/namesrv/Chart.yaml",
                 "namesrv-server/distribution/k8s/namesrv.yaml",
                 "namesrv-server/embedded/src/it/logging/pom.xml",

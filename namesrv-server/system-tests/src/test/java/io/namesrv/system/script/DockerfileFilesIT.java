@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +39,14 @@ final class DockerfileFilesIT {
             assertThat(home.resolve(directory).toRealPath())
                     .isEqualTo(home.resolve("rocketmq-" + version).toRealPath());
         }
+    }
+
+    @Test
+    void image_from_the_sources_has_the_same_steps_after_unpacking() throws IOException {
+        Path directory = Distribution.checkout().resolve("namesrv-server/distribution/docker");
+        String[] fromArchive = Files.readString(directory.resolve("Dockerfile")).split("(?m)^ADD .*$", 2);
+
+        assertThat(directory.resolve("source.Dockerfile")).content().endsWith(fromArchive[1]);
     }
 
     /** Returns the RUN instructions that contain this text. */
