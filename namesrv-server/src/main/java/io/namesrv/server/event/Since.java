@@ -4,9 +4,11 @@ import io.namesrv.remoting.UserText;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +27,9 @@ public record Since(long seq, Optional<Instant> time, boolean relative) {
 
     /** Sequence numbers start at a time in milliseconds, so a number in this range is a Unix time in seconds. */
     private static final Pattern UNIX_SECONDS = Pattern.compile("\\d{10}");
+
+    /** A date and an optional time without separators. A sequence number has 13 digits. */
+    private static final Pattern COMPACT_TIME = Pattern.compile("20\\d{6}(?:\\d{4}|\\d{6})?");
 
     private static final Pattern AGE_PART = Pattern.compile(
             "(\\d{1,9}) ?(S(?:EC(?:OND)?S?)?|M(?:IN(?:UTE)?S?)?|H(?:(?:OU)?RS?)?|D(?:AYS?)?|W(?:EEKS?)?) ?");
@@ -52,6 +57,10 @@ public record Since(long seq, Optional<Instant> time, boolean relative) {
         try {
             if (UNIX_SECONDS.matcher(text).matches()) {
                 return new Since(0, Optional.of(Instant.ofEpochSecond(Long.parseLong(text))), false);
+            } else if (COMPACT_TIME.matcher(text).matches()) {
+                LocalDateTime local = LocalDateTime.parse(
+                        text + "0".repeat(14 - text.length()), DateTimeFormatter.ofPattern("uuuuMMddHHmmss"));
+                return new Since(0, Optional.of(local.atZone(now.getZone()).toInstant()), false);
             } else if (text.matches("\\d+")) {
                 return new Since(Long.parseLong(text), Optional.empty(), false);
             } else if (AGE.matcher(text).matches()) {

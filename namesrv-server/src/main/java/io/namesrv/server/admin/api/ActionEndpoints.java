@@ -15,6 +15,8 @@ import io.namesrv.server.route.change.LostBrokers;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,12 +67,23 @@ public record ActionEndpoints(AdminOperations adminOperations, LostBrokers lostB
     private AdminResponse dismiss(AdminRequest request) {
         String broker = request.path().get(4);
         int dismissed = lostBrokers.dismiss(broker, request.peer());
-        if (dismissed == 0) {
-            broker = UserText.strip(broker);
-            dismissed = lostBrokers.dismiss(broker, request.peer());
+        if (dismissed > 0) {
+            return AdminResponse.json(new Dismissal(broker, dismissed));
+        }
+        broker = UserText.strip(broker);
+        List<String> unknown = new ArrayList<>();
+        for (String name : new LinkedHashSet<>(UserText.split(broker))) {
+            int count = lostBrokers.dismiss(name, request.peer());
+            dismissed += count;
+            if (count == 0) {
+                unknown.add(name);
+            }
         }
         if (dismissed == 0) {
             throw BrokerEndpoints.brokerNotFound("no lost broker matches " + broker);
+        } else if (!unknown.isEmpty()) {
+            throw BrokerEndpoints.brokerNotFound(
+                    "no lost broker matches " + String.join(", ", unknown) + "; the others are dismissed");
         }
         return AdminResponse.json(new Dismissal(broker, dismissed));
     }

@@ -8,14 +8,20 @@ import io.namesrv.server.config.YamlMap.BadYamlException;
 import io.namesrv.server.route.view.AddressMapping.Target;
 import io.netty.util.NetUtil;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads the address rules of one view. */
 final class AddressMappingParser {
+    /** A member of a group as the commands print it, such as {@code broker-a/1}. */
+    private static final Pattern MEMBER = Pattern.compile("(?<name>.+)/(?<id>[0-9]{1,18})");
+
     /** The line number of the rule that assigns each target address. The keys are canonical addresses. */
     private final Map<String, Integer> targetLines = new HashMap<>();
 
@@ -78,10 +84,17 @@ final class AddressMappingParser {
 
     private Map<String, Map<Long, Target>> byName(YamlMap brokers) throws BadYamlException {
         Map<String, Map<Long, Target>> targets = new HashMap<>();
-        for (String name : brokers.keys()) {
-            targets.put(
-                    name,
-                    brokers.isMap(name) ? byId(brokers.map(name)) : Map.of(MasterAddress.ID, target(brokers, name)));
+        for (String key : brokers.keys()) {
+            Matcher member = MEMBER.matcher(key);
+            boolean hasId = !brokers.isMap(key) && member.matches();
+            long id = hasId ? Long.parseLong(member.group("id")) : MasterAddress.ID;
+            Map<Long, Target> rules = brokers.isMap(key) ? byId(brokers.map(key)) : Map.of(id, target(brokers, key));
+            Map<Long, Target> group =
+                    targets.computeIfAbsent(hasId ? member.group("name") : key, name -> new HashMap<>());
+            if (!Collections.disjoint(group.keySet(), rules.keySet())) {
+                throw brokers.invalidValue(key, "another rule names the same broker");
+            }
+            group.putAll(rules);
         }
         return Map.copyOf(targets);
     }

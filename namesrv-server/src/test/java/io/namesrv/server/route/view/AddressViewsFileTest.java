@@ -271,4 +271,14 @@ final class AddressViewsFileTest {
                         "line 4: addresses: has no rules",
                         "line 6: 10.0.0.1:10911 is an address, not a broker name (move the rule to addresses)");
     }
+
+    @Test
+    void member_can_be_named_as_the_commands_print_it() throws IOException {
+        AddressMapping mapping = mapping("brokers: {b1/0: 'mq:1', b1/1: 'mq:2'}");
+
+        assertThat(mapping.addressOf(MASTER)).contains("mq:1");
+        assertThat(mapping.addressOf(SLAVE)).contains("mq:2");
+        assertThatThrownBy(() -> mapping("brokers: {b1: 'mq:1', b1/0: 'mq:2'}"))
+                .hasMessageEndingWith("line 4: b1/0: another rule names the same broker");
+    }
 }

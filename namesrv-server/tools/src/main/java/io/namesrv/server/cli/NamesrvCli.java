@@ -33,6 +33,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
@@ -45,6 +48,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The entry point of the subcommands of {@code mqnamesrv}. */
 public final class NamesrvCli {
     static final String NAME = "mqnamesrv";
+
+    /** An option whose hyphens a word processor or an input method has replaced. It would be read as a name. */
+    private static final Pattern PASTED_OPTION = Pattern.compile("^[\\u2010-\\u2015\\u2212\\uFF0D]{1,2}[A-Za-z-]+");
 
     private NamesrvCli() {}
 
@@ -60,6 +66,15 @@ public final class NamesrvCli {
         if (command.isEmpty() && !word.startsWith("-")) {
             cliContext.terminal().error(CommandLineArguments.describeUnknown(word));
             CommandLineArguments.usage().lines().forEach(cliContext.terminal()::error);
+            return ExitCode.FAILURE;
+        }
+        Optional<String> pasted = Stream.of(args)
+                .takeWhile(argument -> !argument.equals("--"))
+                .flatMap(argument -> PASTED_OPTION.matcher(argument).results())
+                .map(MatchResult::group)
+                .findFirst();
+        if (pasted.isPresent()) {
+            cliContext.terminal().error(pasted.get() + " starts with a typographic dash (expected: - or --)");
             return ExitCode.FAILURE;
         }
         // Creating only the command that runs keeps the start fast.

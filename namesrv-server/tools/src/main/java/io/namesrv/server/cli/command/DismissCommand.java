@@ -3,15 +3,20 @@ package io.namesrv.server.cli.command;
 import io.namesrv.core.Plurals;
 import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.api.ActionEndpoints.Dismissal;
+import java.util.List;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code dismiss}: ends the report of a lost broker that is not expected to return. */
 public final class DismissCommand extends AdminCommand {
-    @Parameters(paramLabel = "NAME[/ID]", description = "a broker group, one member (broker-a/1) or an address")
-    private String broker = "";
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "NAME[/ID]",
+            description = "a broker group, one member (broker-a/1) or an address")
+    private List<String> brokers = List.of();
 
     @Override
     int show(AdminClient client) throws CliException {
+        String broker = String.join(",", brokers);
         if (UserText.strip(broker).isEmpty()) {
             throw new CliException("the name of the broker is empty");
         }

@@ -68,6 +68,7 @@ public final class EventsCommand extends AdminCommand {
         if (maximum < 0) {
             throw new CliException("--limit: " + maximum + " (expected: 0 or more)");
         }
+        joinUnquotedTime();
         Since start = readSince();
         // The server applies an age to its own clock, but does not know the time zone of the user.
         Optional<?> sinceValue = start.time().isEmpty() || start.relative() ? since : start.time();
@@ -103,6 +104,21 @@ public final class EventsCommand extends AdminCommand {
                 ? 0
                 : RecordJson.read(latest.getLast(), Event.Json.class).seq();
         return new EventStreamReader(client, cliContext, this::onStreamEvent).readEvents(Math.max(lastSeq, newestSeq));
+    }
+
+    /** Without quotes, the shell splits a time such as {@code 2026-01-31 14:30}, and its second word arrives as TEXT. */
+    private void joinUnquotedTime() {
+        if (since.isEmpty() || text.isEmpty()) {
+            return;
+        }
+        String joined = since.get() + " " + text.get();
+        try {
+            Since.read(joined, cliContext.clock().instant().atZone(ZoneId.systemDefault()));
+            since = Optional.of(joined);
+            text = Optional.empty();
+        } catch (IllegalArgumentException ignored) {
+            // TEXT is a search text
+        }
     }
 
     private Since readSince() throws CliException {

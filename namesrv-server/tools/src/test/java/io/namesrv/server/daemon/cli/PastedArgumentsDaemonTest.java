@@ -1,0 +1,67 @@
+package io.namesrv.server.daemon.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.cli.CliInvocation;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestDaemon;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests arguments in the forms in which shells and documents deliver them. */
+class PastedArgumentsDaemonTest {
+    private final int port = FreePorts.forServer();
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon().with("adminPort", port);
+
+    private CliInvocation.Result run(String line) {
+        return new CliInvocation(daemon.home()).with("adminPort", port).run(line.split(" ", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "20200131143000, true",
+        "20990131143000, false",
+        "209901311430, false",
+        "20990131, false",
+        "2020-01-31 14:30:00, true",
+        "2099-01-31 14:30, false",
+        "1 hour, true",
+        "1h b1, true",
+        "1h b2, false"
+    })
+    void since_accepts_a_time_without_separators_or_quotes(String words, boolean shown) throws Exception {
+        daemon.register(TestBroker.master());
+
+        CliInvocation.Result result = run("events --since " + words);
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.out().contains("broker_registered")).isEqualTo(shown);
+    }
+
+    @Test
+    void dismiss_accepts_a_list_and_names_its_unknown_brokers() throws Exception {
+        for (int number = 1; number <= 4; number++) {
+            daemon.register(TestBroker.numbered(number));
+            daemon.request(TestBroker.numbered(number).unregister());
+        }
+        await().until(() ->
+                run("events --kind broker_unregistered").out().lines().count() == 4);
+
+        assertThat(run("dismiss b1,b2 b3").out()).isEqualTo("b1,b2,b3: 3 lost brokers dismissed\n");
+        assertThat(run("dismiss b4,b5").err()).contains("no lost broker matches b5; the others are dismissed");
+    }
+
+    @Test
+    void option_with_a_typographic_dash_is_named_without_its_value() {
+        assertThat(run("impact \u2014zone east").err()).contains("zone starts with a typographic dash");
+        assertThat(run("topics \u2013token=secret").err())
+                .contains("typographic dash")
+                .doesNotContain("secret");
+    }
+}
