@@ -31,7 +31,7 @@ public final class AskedTopics {
         return table.get(QueryTable.key(topic)) != 0;
     }
 
-    /** Returns whether only short connections have queried the topic, such as those of mqadmin or of short jobs. */
+    /** Returns whether only short connections, or connections that list all topics, have queried the topic. */
     public boolean isOneOff(String topic) {
         long entry = table.get(QueryTable.key(topic));
         return entry != 0 && !QueryTable.isRegular(entry);

@@ -84,6 +84,7 @@ final class ConnectionUsage {
     private int closedAt;
     private int bytes;
     private boolean tool;
+    private boolean listedTopics;
     private volatile boolean droppedTopics;
     private boolean droppedMisses;
 
@@ -195,7 +196,7 @@ final class ConnectionUsage {
     }
 
     synchronized void recordTopicList() {
-        tool = true;
+        listedTopics = true;
     }
 
     synchronized void close(int now) {
@@ -214,7 +215,7 @@ final class ConnectionUsage {
         return connection == null ? closedAs : connection.peerType();
     }
 
-    /** An application can share its connection with an admin client, but only tools go through all topics. */
+    /** An application can share its connection with an admin client. */
     private boolean mayBeUser() {
         PeerType type = peerType();
         return type == PeerType.CLIENT || (type == PeerType.ADMIN && !tool);
@@ -243,11 +244,16 @@ final class ConnectionUsage {
         return !isOneOff() && counts(topics.get(QueryTable.key(topic)));
     }
 
-    /** Returns the entries that count. They are {@link QueryTable#REGULAR} unless the connection was one-off. */
+    /** Returns the entries that count. They are {@link QueryTable#REGULAR} unless the connection may belong to a tool. */
     LongStream countedEntries() {
         applyBatch();
-        long flag = isOneOff() ? 0 : QueryTable.REGULAR;
-        return topics.entries().filter(this::counts).map(entry -> entry | flag);
+        long flag = isOneOff() || hasListedTopics() ? 0 : QueryTable.REGULAR;
+        return topics.entries().filter(this::counts).map(entry -> (entry & ~QueryTable.REGULAR) | flag);
+    }
+
+    /** Returns whether the connection can be an application's, but also that of a monitor that polls all topics. */
+    private synchronized boolean hasListedTopics() {
+        return listedTopics && peerType() != PeerType.CLIENT;
     }
 
     synchronized boolean isOneOff() {
@@ -260,14 +266,16 @@ final class ConnectionUsage {
     }
 
     synchronized List<Misses> misses() {
-        return List.copyOf(misses);
+        return hasListedTopics() ? List.of() : List.copyOf(misses);
     }
 
     synchronized boolean hasDroppedTopics() {
-        return droppedTopics && mayBeUser();
+        return droppedTopics
+                && mayBeUser()
+                && (!hasListedTopics() || topics.entries().anyMatch(QueryTable::isRegular));
     }
 
     synchronized boolean hasDroppedMisses() {
-        return droppedMisses && mayBeUser();
+        return droppedMisses && mayBeUser() && !hasListedTopics();
     }
 }

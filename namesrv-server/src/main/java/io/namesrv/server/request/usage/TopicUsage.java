@@ -137,7 +137,7 @@ public final class TopicUsage implements ConnectionListener {
                 || TopicKind.of(topic.substring(topic.lastIndexOf('%') + 1)) == TopicKind.SYSTEM;
     }
 
-    /** Wraps the processor of a request that lists topics. A tool queries their routes next, without using them. */
+    /** Wraps the processor of a request that lists topics. Tools go on to query routes that they do not use. */
     public RequestProcessor listing(RequestProcessor processor) {
         return (connection, request) -> {
             ConnectionUsage usage = connection.attachment(ConnectionUsage.class);

@@ -191,9 +191,10 @@ class TopicUsageTest {
         DaemonConnection shared = connect();
         shared.request(Request.of(RequestCode.GET_BROKER_CLUSTER_INFO));
         query(shared, "idle");
+        query(dashboard, "idle");
         for (int i = 0; i < 2; i++) {
             query(broker, "idle", "ordres");
-            query(dashboard, "idle", "ordres");
+            query(dashboard, "ordres");
             query(shared, "orders");
             advance(30);
         }
@@ -207,6 +208,19 @@ class TopicUsageTest {
         }
         await().until(() -> usage().askedTopics().isOneOff("idle"));
         assertThat(usage().clients("idle")).isEqualTo(new TopicUsage.Clients(List.of(), 1, true));
+    }
+
+    @Test
+    void topic_that_a_connection_polls_is_not_unused_although_it_has_listed_all_topics() throws IOException {
+        DaemonConnection application = connect();
+        application.request(Request.of(RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER));
+        query(application, "orders", "idle");
+        advance(30);
+        query(application, "orders");
+
+        assertThat(clients("orders")).containsExactly(address(application));
+        assertThat(usage().askedTopics().isOneOff("orders")).isTrue();
+        assertThat(usage().askedTopics().contains("idle")).isFalse();
     }
 
     @Test

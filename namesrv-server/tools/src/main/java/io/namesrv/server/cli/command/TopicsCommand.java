@@ -65,8 +65,9 @@ public final class TopicsCommand extends ListCommand<Summary> {
         UnusedBasis basis = RecordJson.read(print(client), UnusedBasis.class);
         if (!basis.oneOffTopics().isEmpty()) {
             terminal()
-                    .error("not listed, because mqadmin or a short job has asked for them: "
-                            + String.join(", ", basis.oneOffTopics()));
+                    .error(
+                            "not listed, because mqadmin, a short job or a program that lists all topics has asked for them: "
+                                    + String.join(", ", basis.oneOffTopics()));
         }
         CoveragePrinter.print(incomplete.orElse(basis.coverage()), "listed topics may be in use", terminal());
         return incomplete.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILURE;
