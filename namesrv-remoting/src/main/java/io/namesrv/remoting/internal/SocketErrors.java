@@ -6,6 +6,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.ServerSocket;
+import java.nio.channels.ClosedChannelException;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,7 +42,14 @@ public final class SocketErrors {
 
     /** Describes why a connection has failed. An uncommon error keeps its own message. */
     public static String describe(Throwable failure) {
-        String message = String.valueOf(failure.getMessage());
+        String message = failure.getMessage();
+        if (failure instanceof ClosedChannelException) {
+            return "connection closed";
+        } else if (message == null) {
+            return failure instanceof ConnectException
+                    ? REFUSED
+                    : failure.getClass().getSimpleName();
+        }
         Matcher nativeMessage = NATIVE_MESSAGE.matcher(message);
         if (nativeMessage.find()) {
             return LINUX_ERRORS.getOrDefault(Integer.parseInt(nativeMessage.group(1)), nativeMessage.group(2));

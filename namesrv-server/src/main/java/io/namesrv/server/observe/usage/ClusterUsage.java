@@ -186,7 +186,9 @@ public final class ClusterUsage {
     private Map<String, CompletableFuture<RemotingCommand>> queryAll(RemotingCommand request) {
         Map<String, CompletableFuture<RemotingCommand>> responses = new LinkedHashMap<>();
         try {
-            responses.put(peers.localAddress(), CompletableFuture.completedFuture(local.respond(request.fields())));
+            responses.put(
+                    peers.ownName().orElse(peers.localAddress()),
+                    CompletableFuture.completedFuture(local.respond(request.fields())));
         } catch (RemotingCommandException e) {
             throw new CompletionException(e);
         }

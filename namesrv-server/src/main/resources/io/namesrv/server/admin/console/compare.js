@@ -19,9 +19,15 @@ function serverState({server, answers, failure, brokers}, differences) {
 
 const millis = value => value?.toFixed(1);
 
-const serverTable = (servers, differences) =>
+/** Replaces the address at which this server has queried itself by its configured name. */
+function withOwnName(text, servers, known) {
+  const {address} = known.items.find(server => server.self);
+  return text.replace(/[\w.:[\]-]+:\d+/g, found => (found === servers[0].server ? address : found));
+}
+
+const serverTable = (servers, differences, named) =>
   table(t`Name servers`, servers, server => server.server, [
-    [t`Name server`, server => code(server.server)],
+    [t`Name server`, server => code(named(server.server))],
     [t`Status`, server => serverState(server, differences)],
     [t`Clusters`, server => server.answers && number(server.clusters), 'n'],
     [t`Brokers`, server => server.answers && number(server.brokers), 'n'],
@@ -30,7 +36,7 @@ const serverTable = (servers, differences) =>
     [t`Slowest, ms`, server => millis(server.slowestMs), 'n'],
   ]);
 
-const difference = ({kind, what, text}) => h.li({'data-key': `${kind} ${what}`}, unbroken(detail(text)));
+const difference = ({kind, what, text}, named) => h.li({'data-key': `${kind} ${what}`}, unbroken(detail(named(text))));
 
 /** Differences between this name server and its peers. */
 export function compare(page) {
@@ -47,16 +53,18 @@ export function compare(page) {
       ),
     );
   }
-  const draw = ([comparison, interval]) => {
+  const draw = ([comparison, interval, known]) => {
     const schedule = t`The servers are compared every ${duration(interval.value * 1000)} (${h.code(interval.key)}).`;
     if (!comparison) return page.render(t`Not compared yet`, h.p(schedule));
     const {equal, differences, differencesOmitted, ageMs, tookMs, topics, servers} = comparison;
+    const named = text => withOwnName(text, servers, known);
+    const items = differences.map(each => difference(each, named));
     page.render(
       equal ? t`No differences` : count(differences.length + differencesOmitted, 'difference'),
       hint(t`Compared ${duration(ageMs)} ago: ${count(topics, 'topic')} in ${duration(tookMs)}. `, schedule),
-      serverTable(servers, differences),
+      serverTable(servers, differences, named),
       differences.length > 0 && h.h2(t`Differences`),
-      h.ul({class: 'differences'}, differences.map(difference)),
+      h.ul({class: 'differences'}, items),
       andMore(differencesOmitted),
     );
   };
@@ -64,6 +72,7 @@ export function compare(page) {
     Promise.all([
       get(path, signal).catch(e => (e.code === 'not_yet' ? null : Promise.reject(e))),
       get('config/comparePeersIntervalSeconds', signal),
+      get('servers', signal),
     ]);
   const load = page.watch(
     () => 'compare',

@@ -76,10 +76,12 @@ public record DrainResult(
         return servers.stream().anyMatch(Outcome::reached);
     }
 
-    /** Returns whether at least one server knows the broker or its topics. */
+    /** Returns whether at least one server knows the broker or its topics, or has ended its stored drain. */
     public boolean known() {
         return servers.stream()
-                .anyMatch(server -> server.registered() || server.touched().orElse(0L) > 0);
+                .anyMatch(server -> server.registered()
+                        || server.touched().orElse(0L) > 0
+                        || (undo && server.touched().isPresent() && server.change() == Change.AS_REQUESTED));
     }
 
     /**

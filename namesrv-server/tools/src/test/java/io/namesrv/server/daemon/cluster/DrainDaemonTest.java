@@ -277,7 +277,9 @@ class DrainDaemonTest {
                 .contains("The name a|b is stored (permWipeSticky): if a broker with this name registers, producers"
                         + " cannot use it. To remove the name, run: mqnamesrv drain 'a|b' --undo --on "
                         + address(first));
-        CommandResult.run("drain", "a|b", "--undo", "--on", address(first));
+        CommandResult undo = CommandResult.run("drain", "a|b", "--undo", "--on", address(first));
+        assertThat(undo.exitCode()).isZero();
+        assertThat(undo.out()).doesNotContain("check the name");
         assertThat(first.controller().kvConfig().getKVListByNamespace("WRITE_PERM_WIPED"))
                 .isEmpty();
     }
