@@ -34,7 +34,17 @@ groups:
           description: &problems |-
             {{ with query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=%q}" $labels.instance $labels.check) | sortByLabel "object" -}}
             {{ range . }}{{ with .Labels.cause }}{{ . }} {{ end }}{{ end }}{{ (first .).Labels.meaning }} {{ (first .).Labels.advice }}
-            {{- end }}
+            {{- with (first .).Labels.command }} Command: `{{ . }}`.{{ end }} {{ end -}}
+            Run mqnamesrv status on this server for all names and commands.
+      # One mistyped command is a finding for at most 100 seconds.
+      - alert: NamesrvLockedOut
+        expr: rocketmq_namesrv_check_findings{check="locked_out"} > 0
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} keeps rejecting {{ $value }} programs'
+          description: *problems
       - alert: NamesrvTopicMissing
         expr: rocketmq_namesrv_check_findings{check="topic_missing"} > 0
         for: 5m
@@ -59,8 +69,14 @@ groups:
         annotations:
           summary: 'No broker is registered at {{ $labels.instance }}'
           description: 'Clients of this name server get no routes. The brokers are down, cannot reach it, or lack it in namesrvAddr.'
+      # A failed broker moves from one check to another, for example from late to lost. Each of the next three alerts then
+      # keeps firing for 5 minutes while a broker is missing, so that it overlaps with the alert that follows.
       - alert: NamesrvBrokersLost
-        expr: rocketmq_namesrv_check_findings{check="broker_lost"} > 0
+        expr: |-
+          rocketmq_namesrv_check_findings{check="broker_lost"} > 0
+          or max_over_time(rocketmq_namesrv_check_findings{check="broker_lost"}[5m]) > 0
+            and ignoring (check) rocketmq_namesrv_check_findings{check=~"broker_(borrowed|rejected)"} > 0
+            and on (instance, check) ALERTS{alertname="NamesrvBrokersLost",alertstate="firing"}
         for: 2m
         labels:
           severity: warning
@@ -68,14 +84,22 @@ groups:
           summary: '{{ $labels.instance }} has lost {{ $value }} brokers'
           description: *problems
       - alert: NamesrvBrokerSilent
-        expr: rocketmq_namesrv_check_findings{check=~"broker_silent|broker_late|broker_cut_off"} > 0
+        expr: |-
+          rocketmq_namesrv_check_findings{check=~"broker_silent|broker_late|broker_cut_off"} > 0
+          or max_over_time(rocketmq_namesrv_check_findings{check=~"broker_silent|broker_late|broker_cut_off"}[5m]) > 0
+            and ignoring (check) rocketmq_namesrv_check_findings{check=~"broker_(lost|borrowed|rejected)"} > 0
+            and on (instance, check) ALERTS{alertname="NamesrvBrokerSilent",alertstate="firing"}
         labels:
           severity: warning
         annotations:
           summary: '{{ $value }} brokers are silent or late at {{ $labels.instance }}'
           description: *problems
       - alert: NamesrvBrokerBorrowed
-        expr: rocketmq_namesrv_check_findings{check="broker_borrowed"} > 0
+        expr: |-
+          rocketmq_namesrv_check_findings{check="broker_borrowed"} > 0
+          or max_over_time(rocketmq_namesrv_check_findings{check="broker_borrowed"}[5m]) > 0
+            and ignoring (check) rocketmq_namesrv_check_findings{check=~"broker_(lost|rejected)"} > 0
+            and on (instance, check) ALERTS{alertname="NamesrvBrokerBorrowed",alertstate="firing"}
         for: 2m
         labels:
           severity: warning

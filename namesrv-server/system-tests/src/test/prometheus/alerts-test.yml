@@ -685,7 +685,7 @@ tests:
         values: 2 2
       - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="topic_unavailable",object="t2",cause="Two.",meaning="Effect.",advice="Action."}
         values: 1 1
-      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="topic_unavailable",object="t1",cause="One.",meaning="Effect.",advice="Action."}
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="topic_unavailable",object="t1",cause="One.",command="repair t1",meaning="Effect.",advice="Action."}
         values: 1 1
       - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="broker_lost",object="b1",cause="Other check."}
         values: 1 1
@@ -697,8 +697,67 @@ tests:
         alertname: NamesrvTopicUnavailable
         exp_alerts:
           - exp_labels: {instance: a, check: topic_unavailable, severity: critical}
-            exp_annotations: {summary: Clients of a cannot use some topics, description: One. Two. Effect. Action.}
+            exp_annotations: {summary: Clients of a cannot use some topics, description: "One. Two. Effect. Action. Command: `repair t1`. Run mqnamesrv status on this server for all names and commands."}
     promql_expr_test:
       - eval_time: 1m
         expr: count(ALERTS{alertname="NamesrvTopicUnavailable",alertstate="firing"})
         exp_samples: [{value: 1}]
+
+  # NamesrvLockedOut
+  - name: a mistyped command raises no alert, but a program that keeps trying does
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",check="locked_out"}
+        values: 1 1 0 1+0x3
+    alert_rule_test:
+      - {eval_time: 1m, alertname: NamesrvLockedOut, exp_alerts: []}
+    promql_expr_test:
+      - eval_time: 6m
+        expr: count(ALERTS{alertname="NamesrvLockedOut",alertstate="firing"})
+        exp_samples: [{value: 1}]
+
+  # An alert fires in each of the 12 minutes of an outage, and none fires afterwards.
+  - name: a frozen broker is evicted
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_late"}
+        values: 0 1 1 0 0 0 0 0 0 0 0 0 0 0
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_lost"}
+        values: 0 0 0 1 1 1 1 1 1 1 1 1 1 0
+    promql_expr_test: &without_gap
+      - eval_time: 12m
+        expr: count_over_time(count(ALERTS{alertname=~"NamesrvBroker.*",alertstate="firing"})[15m:1m])
+        exp_samples: [{value: 12}]
+      - eval_time: 13m
+        expr: ALERTS{alertname=~"NamesrvBroker.*"}
+        exp_samples: []
+  - name: a cut-off broker is borrowed
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_silent"}
+        values: 0 1 0 0 0 0 0 0 0 0 0 0 0 0
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_cut_off"}
+        values: 0 0 1 0 0 0 0 0 0 0 0 0 0 0
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_borrowed"}
+        values: 0 0 0 1 1 1 1 1 1 1 1 1 1 0
+    promql_expr_test: *without_gap
+  - name: a borrowed broker dies
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_cut_off"}
+        values: 0 1 0 0 0 0 0 0 0 0 0 0 0 0
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_borrowed"}
+        values: 0 0 1 1 1 1 1 1 1 0 0 0 0 0
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_lost"}
+        values: 0 0 0 0 0 0 0 0 0 1 1 1 1 0
+    promql_expr_test: *without_gap
+  - name: a lost broker returns only to the peers
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_late"}
+        values: 0 1 0 0 0 0 0 0 0 0 0 0 0 0
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_lost"}
+        values: 0 0 1 1 1 1 1 1 1 0 0 0 0 0
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_borrowed"}
+        values: 0 0 0 0 0 0 0 0 0 1 1 1 1 0
+    promql_expr_test: *without_gap

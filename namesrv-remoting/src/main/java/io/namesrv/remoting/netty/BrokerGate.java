@@ -2,7 +2,8 @@ package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.RejectionPolicy;
-import io.namesrv.remoting.protocol.HeaderLimits;
+import io.namesrv.remoting.netty.internal.RejectedConnection;
+import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
@@ -28,13 +29,15 @@ final class BrokerGate extends ByteToMessageDecoder {
     private static final int HEADER_OFFSET = 8;
     private static final int HEADER_MAX_BYTES = 4 << 10;
 
+    private final String limitSetting;
     private final Runnable onRejected;
     private @Nullable Future<?> timeoutTask;
     private boolean activeWithheld;
     private boolean rejected;
 
     /** Creates a gate that calls {@code onRejected} before it closes the connection. */
-    BrokerGate(Runnable onRejected) {
+    BrokerGate(String limitSetting, Runnable onRejected) {
+        this.limitSetting = limitSetting;
         this.onRejected = onRejected;
     }
 
@@ -68,18 +71,20 @@ final class BrokerGate extends ByteToMessageDecoder {
         if (headerLength > HEADER_MAX_BYTES) {
             reject(ctx);
         } else if (in.readableBytes() >= HEADER_OFFSET + headerLength) {
-            if (isFromBroker(in, headerLength)) {
+            RemotingCommand request = FrameDecoder.peekHeader(in);
+            if (request == null) {
+                reject(ctx);
+            } else if (isFromBroker(request)) {
                 admit(ctx);
             } else {
+                ctx.fireUserEventTriggered(new RejectedConnection(Cause.CONNECTION_LIMIT, limitSetting, request));
                 reject(ctx);
             }
         }
     }
 
-    private static boolean isFromBroker(ByteBuf in, int headerLength) {
-        RemotingCommand request = FrameDecoder.peekHeader(in, headerLength, HeaderLimits.DEFAULT);
-        return request != null
-                && (PeerType.UNKNOWN.after(request.code()) == PeerType.BROKER || RejectionPolicy.isGroupQuery(request));
+    private static boolean isFromBroker(RemotingCommand request) {
+        return PeerType.UNKNOWN.after(request.code()) == PeerType.BROKER || RejectionPolicy.isGroupQuery(request);
     }
 
     private void admit(ChannelHandlerContext ctx) {

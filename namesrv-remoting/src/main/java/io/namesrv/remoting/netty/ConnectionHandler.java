@@ -7,6 +7,8 @@ import io.namesrv.remoting.ConnectionSerialExecutor;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.Responder;
+import io.namesrv.remoting.netty.internal.RejectedConnection;
+import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
 import io.namesrv.remoting.protocol.BodyPool;
 import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.FrameEncoder;
@@ -25,6 +27,7 @@ import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.io.IOException;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -272,6 +275,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof CloseConnectionEvent close) {
             openConnections.close(connection, close.reason(), close.detail());
+        } else if (event instanceof RejectedConnection rejection) {
+            openConnections.reportRejection(connection.remoteAddress(), rejection);
         } else if (event instanceof IdleStateEvent idle) {
             if (idle.state() == IdleState.ALL_IDLE) {
                 connection.close(CloseReason.IDLE);
@@ -287,6 +292,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
         Throwable cause = wrapped ? exception.getCause() : exception;
         if (cause instanceof SSLException) {
             String detail = "TLS failed: " + UntrustedText.sanitizeForLog(String.valueOf(cause.getMessage()));
+            if (cause instanceof SSLHandshakeException) {
+                openConnections.reportRejection(
+                        connection.remoteAddress(), new RejectedConnection(Cause.TLS_HANDSHAKE, detail, null));
+            }
             openConnections.close(connection, CloseReason.BAD_FRAME, detail);
         } else if (cause instanceof IOException) {
             log.debug("connection lost from={} cause={}", connection, cause.toString());

@@ -3,6 +3,8 @@ package io.namesrv.remoting.netty;
 import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.netty.ConnectionLimiter.Admission;
+import io.namesrv.remoting.netty.internal.RejectedConnection;
+import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -24,7 +26,7 @@ final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger(RemotingServer.class);
 
     private static final String TOTAL_LIMIT = "connectionsMax, or the system's limit of open files";
-    private static final String PER_IP_LIMIT = "connectionsPerIpMax";
+    static final String PER_IP_LIMIT = "connectionsPerIpMax";
 
     private final ConnectionLimiter connectionLimiter;
     private final CidrSet proxies;
@@ -57,7 +59,7 @@ final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
         }
         if (total == Admission.BROKERS_ONLY || perIp == Admission.BROKERS_ONLY) {
             String limit = total == Admission.BROKERS_ONLY ? TOTAL_LIMIT : PER_IP_LIMIT;
-            channel.attr(BrokerGate.ATTRIBUTE).set(new BrokerGate(() -> reportRejection(channel, limit)));
+            channel.attr(BrokerGate.ATTRIBUTE).set(new BrokerGate(limit, () -> reportRejection(channel, limit)));
         }
         channel.closeFuture()
                 .addListener(
@@ -78,6 +80,10 @@ final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
 
     private void reject(Channel channel, String limitSetting) {
         reportRejection(channel, limitSetting);
+        if (channel.remoteAddress() instanceof InetSocketAddress address) {
+            openConnections.reportRejection(
+                    address, new RejectedConnection(Cause.CONNECTION_LIMIT, limitSetting, null));
+        }
         channel.unsafe().closeForcibly();
     }
 

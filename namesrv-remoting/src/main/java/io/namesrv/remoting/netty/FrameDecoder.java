@@ -238,6 +238,16 @@ final class FrameDecoder extends ByteToMessageDecoder {
         return request != null && request.code() == RequestCode.REGISTER_BROKER;
     }
 
+    /** Decodes the header at the start of unchecked bytes without consuming it. Returns null if there is none. */
+    static @Nullable RemotingCommand peekHeader(ByteBuf in) {
+        int available = in.readableBytes() - LENGTH_BYTES - HEADER_WORD_BYTES;
+        if (available <= 0) {
+            return null;
+        }
+        int headerLength = in.getUnsignedMedium(in.readerIndex() + LENGTH_BYTES + 1);
+        return headerLength <= available ? peekHeader(in, headerLength, HeaderLimits.DEFAULT) : null;
+    }
+
     /** Decodes the header of the next frame without consuming it. Returns null if the header is malformed. */
     static @Nullable RemotingCommand peekHeader(ByteBuf in, int headerLength, HeaderLimits limits) {
         boolean json = in.getByte(in.readerIndex() + LENGTH_BYTES) == SerializeType.JSON.code();

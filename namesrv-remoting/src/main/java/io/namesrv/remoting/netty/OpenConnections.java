@@ -3,7 +3,9 @@ package io.namesrv.remoting.netty;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.netty.internal.RejectedConnection;
 import io.netty.channel.EventLoop;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -79,6 +81,14 @@ final class OpenConnections {
     void close(NettyConnection connection, CloseReason reason, String detail) {
         closeLog.warn(log, "closing connection from={} reason={} detail={}", connection, reason, detail);
         connection.close(reason);
+    }
+
+    void reportRejection(InetSocketAddress remoteAddress, RejectedConnection rejection) {
+        notifyListeners(listener -> {
+            if (listener instanceof RejectedConnection.Listener interested) {
+                interested.onRejected(remoteAddress, rejection);
+            }
+        });
     }
 
     /** Notifies the listeners. A listener that throws affects neither the caller nor the other listeners. */

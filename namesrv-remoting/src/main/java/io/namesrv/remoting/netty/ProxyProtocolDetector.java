@@ -1,7 +1,12 @@
 package io.namesrv.remoting.netty;
 
+import static io.namesrv.remoting.netty.ConnectionLimitHandler.PER_IP_LIMIT;
+
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.netty.ConnectionLimiter.Admission;
+import io.namesrv.remoting.netty.internal.RejectedConnection;
+import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
+import io.namesrv.remoting.protocol.RequestHeader;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -47,9 +52,13 @@ final class ProxyProtocolDetector extends ByteToMessageDecoder {
             return;
         }
         if (first != VERSION_1 && first != VERSION_2) {
+            String detail = "no PROXY header, which proxyProtocolFrom requires from this address";
+            RequestHeader request = FrameDecoder.peekHeader(in);
+            if (request != null || first == TlsDetector.HANDSHAKE) {
+                ctx.fireUserEventTriggered(new RejectedConnection(Cause.PROXY_HEADER, detail, request));
+            }
             in.skipBytes(in.readableBytes());
-            ctx.fireUserEventTriggered(new CloseConnectionEvent(
-                    CloseReason.BAD_FRAME, "no PROXY header, which proxyProtocolFrom requires from this address"));
+            ctx.fireUserEventTriggered(new CloseConnectionEvent(CloseReason.BAD_FRAME, detail));
             return;
         }
         HeaderHandler handler = new HeaderHandler();
@@ -112,13 +121,14 @@ final class ProxyProtocolDetector extends ByteToMessageDecoder {
         private void countClient(ChannelHandlerContext ctx, InetAddress client) {
             Admission admission = connectionLimiter.acquire(client);
             if (admission == Admission.REJECTED) {
+                ctx.fireUserEventTriggered(new RejectedConnection(Cause.CONNECTION_LIMIT, PER_IP_LIMIT, null));
                 reject();
                 return;
             }
             ctx.channel().closeFuture().addListener(ignored -> connectionLimiter.release(client));
             if (admission == Admission.BROKERS_ONLY) {
                 String decoder = ctx.pipeline().context(FrameDecoder.class).name();
-                ctx.pipeline().addBefore(decoder, "broker-gate", new BrokerGate(this::reject));
+                ctx.pipeline().addBefore(decoder, "broker-gate", new BrokerGate(PER_IP_LIMIT, this::reject));
             }
         }
 

@@ -1,6 +1,9 @@
 package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.CloseReason;
+import io.namesrv.remoting.netty.internal.RejectedConnection;
+import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
+import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.tls.TlsMode;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -9,6 +12,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -18,7 +22,7 @@ import java.util.function.Supplier;
  * itself from the pipeline, and adds a TLS handler if necessary.
  */
 final class TlsDetector extends ByteToMessageDecoder {
-    private static final byte HANDSHAKE = 0x16;
+    static final byte HANDSHAKE = 0x16;
 
     private final TlsMode mode;
     private final Supplier<SslContext> serverContext;
@@ -46,9 +50,7 @@ final class TlsDetector extends ByteToMessageDecoder {
         }
         boolean handshake = in.getByte(in.readerIndex()) == HANDSHAKE;
         if (mode == (handshake ? TlsMode.DISABLED : TlsMode.ENFORCING)) {
-            String conflict = "tls.server.mode=" + mode
-                    + (handshake ? ", but the client uses TLS" : ", but the client does not use TLS");
-            reject(ctx, in, handshake ? conflict : ForeignProtocol.describe(in).orElse(conflict));
+            reject(ctx, in, handshake);
             return;
         }
         if (!handshake) {
@@ -70,7 +72,17 @@ final class TlsDetector extends ByteToMessageDecoder {
                         ctx.executor());
     }
 
-    private static void reject(ChannelHandlerContext ctx, ByteBuf in, String detail) {
+    private void reject(ChannelHandlerContext ctx, ByteBuf in, boolean handshake) {
+        String detail = "tls.server.mode=" + mode.name().toLowerCase(Locale.ROOT)
+                + (handshake ? ", but the client uses TLS" : ", but the client does not use TLS");
+        RequestHeader request = FrameDecoder.peekHeader(in);
+        if (handshake) {
+            ctx.fireUserEventTriggered(new RejectedConnection(Cause.TLS_DISABLED, detail, null));
+        } else if (request != null) {
+            ctx.fireUserEventTriggered(new RejectedConnection(Cause.TLS_REQUIRED, detail, request));
+        } else {
+            detail = ForeignProtocol.describe(in).orElse(detail); // a port scan or a probe
+        }
         in.skipBytes(in.readableBytes());
         ctx.fireUserEventTriggered(new CloseConnectionEvent(CloseReason.BAD_FRAME, detail));
     }

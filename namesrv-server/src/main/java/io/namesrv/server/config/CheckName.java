@@ -18,6 +18,7 @@ public enum CheckName implements Labeled {
     TOPIC_MISSING,
     TOPICS_SKIPPED,
     SERVER_WITHOUT_BROKERS,
+    LOCKED_OUT,
     BROKER_REJECTED,
     BROKER_CUT_OFF,
     BROKER_SILENT,

@@ -5,6 +5,7 @@ import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.Registration;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.ExtFields;
+import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.UntrustedText;
 import java.time.Duration;
@@ -69,6 +70,15 @@ public final class RequestHeaders {
                     fields.getOrDefault("brokerName", ""),
                     -1,
                     fields.getOrDefault("brokerAddr", ""));
+        }
+
+        /** Returns as much as a rejected request states about its broker. */
+        public static BrokerIdentity ofRejected(RemotingCommand request) {
+            try {
+                return from(request.fields());
+            } catch (RemotingCommandException e) {
+                return fromRawFields(request.extFields());
+            }
         }
 
         public String logFields() {

@@ -124,6 +124,7 @@ public final class AdminModule {
                 state.kvConfig(),
                 routeModule.removals(),
                 remoting.anomalies(),
+                remoting.access().lockouts(),
                 routeModule.silence(),
                 new ConnectionStatsCache(remoting.server()::connectionStats, System::nanoTime),
                 routeModule.queryService().addressViews(),
@@ -220,7 +221,7 @@ public final class AdminModule {
         topics.addTo(router);
         new ExplainEndpoint(sources, topics, config, queries, remoting.startupGate(), inspector).addTo(router);
         new BrokerEndpoints(sources, tables, outages, inspector, eventLog).addTo(router);
-        new ConnectionEndpoints(sources.connections(), tables).addTo(router);
+        new ConnectionEndpoints(sources.connections(), remoting.server()::connections, tables).addTo(router);
         new EventEndpoint(eventLog).addTo(router);
         new EventStreamEndpoint(eventLog, status, tables, context.clock(), config.get(ConfigKeys.ADMIN_STREAMS_MAX))
                 .addTo(router);

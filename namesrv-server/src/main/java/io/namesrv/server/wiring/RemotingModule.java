@@ -14,7 +14,9 @@ import io.namesrv.server.event.EventType;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.metrics.ConnectionMetrics;
 import io.namesrv.server.request.access.AddressAllowlists;
+import io.namesrv.server.request.access.Lockouts;
 import io.namesrv.server.request.access.NamesrvAccessControl;
+import io.namesrv.server.request.access.RejectedConnectionRecorder;
 import io.namesrv.server.request.operation.AdminOperations;
 import io.namesrv.server.request.query.StartupGate;
 import io.namesrv.server.request.registration.BrokerConnectionListener;
@@ -64,13 +66,11 @@ public record RemotingModule(
         GlobalInboundQuota inboundQuota =
                 new GlobalInboundQuota(config.get(LimitKeys.REGISTRATION_IN_FLIGHT_MAX), "registrationInFlightMax");
         NamesrvAccessControl access = new NamesrvAccessControl(
-                new AddressAllowlists(
-                        config.get(ConfigKeys.CLIENT_ALLOW_CIDRS),
-                        config.get(ConfigKeys.BROKER_ALLOW_CIDRS),
-                        config.get(ConfigKeys.ADMIN_ALLOW_CIDRS)),
+                AddressAllowlists.from(config),
                 config.accountsFile(),
                 tls.requiresTrustedClientCertificate(),
-                context.eventLog());
+                context.eventLog(),
+                new Lockouts(context.clock()));
         StartupGate startupGate = new StartupGate(context.dynamicConfig(), context.clock());
 
         NamesrvProcessors processors =
@@ -86,6 +86,8 @@ public record RemotingModule(
                         routeModule.watchers(),
                         routeModule.usage(),
                         new ConnectionMetrics(context.metrics()),
+                        new RejectedConnectionRecorder(
+                                access.lockouts(), context.eventLog(), processors.anomalies()::recordRejection),
                         new ConnectionLimitEventListener(context.eventLog())),
                 inboundQuota);
         var scanner = new ExpiredBrokerScanner(

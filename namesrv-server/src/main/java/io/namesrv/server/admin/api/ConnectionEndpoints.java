@@ -1,5 +1,6 @@
 package io.namesrv.server.admin.api;
 
+import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionStats;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.protocol.LanguageCode;
@@ -10,17 +11,21 @@ import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.observe.status.ConnectionStatsCache;
+import io.namesrv.server.request.access.PresentedCredentials;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The endpoint for the open connections. */
-public record ConnectionEndpoints(ConnectionStatsCache connections, RouteTableCache tables) {
+public final class ConnectionEndpoints {
     private static final int GROUPS_MAX = 50;
 
     private static final Map<String, Comparator<ConnectionStats>> ORDERS = Map.of(
@@ -56,6 +61,7 @@ public record ConnectionEndpoints(ConnectionStatsCache connections, RouteTableCa
             String remote,
             @Inline Release release,
             boolean tls,
+            @Inline PresentedCredentials credentials,
             Instant connectedAt,
             long idleMs,
             long requests,
@@ -68,6 +74,19 @@ public record ConnectionEndpoints(ConnectionStatsCache connections, RouteTableCa
 
     record ClientPage(@Inline Page<Client> page, List<ReleaseCount> groups) {}
 
+    private final ConnectionStatsCache connections;
+    private final Supplier<Collection<Connection>> openConnections;
+    private final RouteTableCache tables;
+
+    public ConnectionEndpoints(
+            ConnectionStatsCache connections,
+            Supplier<Collection<Connection>> openConnections,
+            RouteTableCache tables) {
+        this.connections = connections;
+        this.openConnections = openConnections;
+        this.tables = tables;
+    }
+
     public void addTo(Router router) {
         router.add("/api/v1/clients", this::clients);
     }
@@ -75,23 +94,23 @@ public record ConnectionEndpoints(ConnectionStatsCache connections, RouteTableCa
     private AdminResponse clients(AdminRequest request) {
         Optional<String> kind = request.choice("kind", KINDS, label -> label);
         Map<Long, List<String>> brokers = brokersByConnection();
+        Map<Long, Connection> open =
+                openConnections.get().stream().collect(Collectors.toMap(Connection::id, connection -> connection));
+        Function<ConnectionStats, Client> toClient =
+                stats -> toJson(stats, open.get(stats.id()), brokers.getOrDefault(stats.id(), List.of()));
         Collection<ConnectionStats> matching = connections.connections();
         if (request.parameter("q").isPresent()) {
             TextFilter filter = TextFilter.of(request);
             matching = matching.stream()
-                    .filter(connection -> matches(filter, connection, brokers.getOrDefault(connection.id(), List.of())))
+                    .filter(connection -> matches(filter, toClient.apply(connection)))
                     .toList();
         }
         List<ConnectionStats> selected = matching.stream()
                 .filter(connection ->
                         kind.isEmpty() || kind.get().equals(ConnectionStatsCache.label(connection.peerType())))
                 .toList();
-        Page<Client> page = Pagination.page(
-                request,
-                Pagination.sorted(request, selected, ORDERS),
-                connection -> toJson(connection, brokers.getOrDefault(connection.id(), List.of())),
-                "q",
-                "kind");
+        Page<Client> page =
+                Pagination.page(request, Pagination.sorted(request, selected, ORDERS), toClient, "q", "kind");
         return AdminResponse.json(new ClientPage(page, groups(matching)));
     }
 
@@ -116,17 +135,26 @@ public record ConnectionEndpoints(ConnectionStatsCache connections, RouteTableCa
                 .toList();
     }
 
-    private static boolean matches(TextFilter filter, ConnectionStats connection, List<String> brokers) {
-        String language = connection.language().map(LanguageCode::name).orElse("");
-        return filter.matches(Stream.concat(Stream.of(connection.remote(), language), brokers.stream()));
+    private static boolean matches(TextFilter filter, Client client) {
+        PresentedCredentials credentials = client.credentials();
+        Stream<String> texts = Stream.of(
+                        Optional.of(client.remote()),
+                        client.release().language(),
+                        credentials.account(),
+                        credentials.signature(),
+                        credentials.certificate())
+                .flatMap(Optional::stream);
+        return filter.matches(Stream.concat(texts, client.brokers().stream()));
     }
 
-    private static Client toJson(ConnectionStats connection, List<String> brokers) {
+    /** Converts the stats of a connection. {@code open} is null if the connection has closed since. */
+    private static Client toJson(ConnectionStats connection, @Nullable Connection open, List<String> brokers) {
         return new Client(
                 connection.id(),
                 connection.remote(),
                 Release.of(connection),
                 connection.tls(),
+                open == null ? PresentedCredentials.NONE : PresentedCredentials.of(open),
                 Instant.ofEpochMilli(connection.openedAtMillis()),
                 connection.idleMillis(),
                 connection.traffic().requests(),

@@ -8,6 +8,7 @@ import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.route.view.AddressViews;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Reads the parameters {@code view} and {@code client}, which select an address view by name or by source address. */
@@ -17,7 +18,7 @@ final class ViewParameters {
     /** Returns a supplier of the selected view, because the views can change while a request waits. */
     static Supplier<AddressView> parse(AdminRequest request, AddressViews views) {
         String name = UserText.ascii(request.parameter("view").orElse(""));
-        String client = UserText.ascii(request.parameter("client").orElse(""));
+        Optional<InetAddress> client = client(request);
         if (client.isEmpty()) {
             if (!name.isEmpty() && views.named(name).isEmpty()) {
                 throw AdminException.badRequest("view: expected one of " + String.join(", ", views.names()));
@@ -27,10 +28,19 @@ final class ViewParameters {
         if (!name.isEmpty()) {
             throw AdminException.badRequest("expected view or client, not both");
         }
+        return () -> views.select(client.get(), 0);
+    }
+
+    /** Returns the address in the parameter {@code client}. */
+    static Optional<InetAddress> client(AdminRequest request) {
+        String client = UserText.ascii(request.parameter("client").orElse(""));
+        if (client.isEmpty()) {
+            return Optional.empty();
+        }
         InetAddress address = NetUtil.createInetAddressFromIpAddressString(HostPort.canonicalHost(client));
         if (address == null) {
             throw AdminException.badRequest("client: expected an IP address");
         }
-        return () -> views.select(address, 0);
+        return Optional.of(address);
     }
 }

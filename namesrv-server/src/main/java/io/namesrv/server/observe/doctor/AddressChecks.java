@@ -1,10 +1,13 @@
 package io.namesrv.server.observe.doctor;
 
+import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.remoting.ConnectionStats;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
@@ -40,7 +43,7 @@ record AddressChecks(ConnectionStatsCache connections, AddressViews views) {
 
     List<Finding> find(List<BrokerLiveInfo> brokers, CommandSuggester suggester) {
         List<BrokerLiveInfo> candidates = brokers.stream()
-                .filter(broker -> hostOf(broker)
+                .filter(broker -> hostOf(broker.brokerAddr())
                         .map(host -> isLoopback(host) || isWildcard(host))
                         .orElse(true))
                 .toList();
@@ -66,7 +69,7 @@ record AddressChecks(ConnectionStatsCache connections, AddressViews views) {
                             "brokerIP1",
                             NetUtil.toAddressString(address)))
                     .orElse(List.of());
-            Optional<String> host = hostOf(broker);
+            Optional<String> host = hostOf(broker.brokerAddr());
             String name = BrokerChecks.nameOf(broker);
             if (host.isEmpty() || isWildcard(host.get())) {
                 Phrase cause = Phrase.of(
@@ -99,16 +102,41 @@ record AddressChecks(ConnectionStatsCache connections, AddressViews views) {
         return !hiding.isEmpty() && hiding.containsAll(clientViews);
     }
 
-    /** Returns the source address of each connection from another machine, by connection ID. */
-    private Map<Long, InetAddress> remoteSources() {
-        Set<InetAddress> local;
+    /** Finds the brokers of a route that a client cannot reach, because it runs on another machine. */
+    static List<Finding> loopbacksFor(InetAddress client, TopicRouteData route) {
+        if (client.isLoopbackAddress() || localAddresses().contains(client)) {
+            return List.of();
+        }
+        List<Finding> findings = new ArrayList<>();
+        for (BrokerData group : route.brokerDatas()) {
+            group.brokerAddrs().forEach((id, address) -> {
+                if (hostOf(address).filter(AddressChecks::isLoopback).isPresent()) {
+                    String name = group.brokerName() + "/" + id;
+                    Phrase cause = Phrase.of(
+                            "A client at {} gets the loopback address {} for {}, which leads to its own machine.",
+                            NetUtil.toAddressString(client),
+                            address,
+                            name);
+                    findings.add(new Finding(name, cause).advising(Advice.SET_BROKER_IP, List.of()));
+                }
+            });
+        }
+        return findings;
+    }
+
+    private static Set<InetAddress> localAddresses() {
         try {
-            local = NetworkInterface.networkInterfaces()
+            return NetworkInterface.networkInterfaces()
                     .flatMap(NetworkInterface::inetAddresses)
                     .collect(Collectors.toSet());
         } catch (SocketException e) {
-            local = Set.of();
+            return Set.of();
         }
+    }
+
+    /** Returns the source address of each connection from another machine, by connection ID. */
+    private Map<Long, InetAddress> remoteSources() {
+        Set<InetAddress> local = localAddresses();
         Map<Long, InetAddress> sources = new HashMap<>();
         for (ConnectionStats connection : connections.connections()) {
             InetAddress source = connection.remoteAddress().getAddress();
@@ -120,8 +148,8 @@ record AddressChecks(ConnectionStatsCache connections, AddressViews views) {
     }
 
     /** Returns the canonical host of a broker; empty if its address has no valid host or port. */
-    private static Optional<String> hostOf(BrokerLiveInfo broker) {
-        return HostPort.parse(broker.brokerAddr())
+    private static Optional<String> hostOf(String brokerAddress) {
+        return HostPort.parse(brokerAddress)
                 .map(address -> HostPort.canonicalHost(address.getHostString()))
                 .filter(HostPort::isHost);
     }

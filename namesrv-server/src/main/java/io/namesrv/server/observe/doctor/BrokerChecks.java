@@ -36,12 +36,12 @@ final class BrokerChecks {
             if (inspection.states().of(name) == GroupState.WITHOUT_MASTER) {
                 List<String> slaves = List.copyOf(group.brokerAddrs().values());
                 Finding finding = new Finding(name, Phrase.of("{} has no master.", name), slaves, List.of());
-                boolean doubtful = inspection
+                findings.add(inspection
                         .states()
                         .outageOf(name)
                         .filter(outage -> !OutageChecks.isCertain(outage))
-                        .isPresent();
-                findings.add(doubtful ? finding.advising(Advice.CHECK_FIRST, List.of()) : finding);
+                        .map(outage -> OutageChecks.advise(finding, outage, inspection))
+                        .orElse(finding));
             }
         });
     }

@@ -11,6 +11,7 @@ import io.namesrv.server.observe.doctor.finding.Verdict;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.status.ServerPhase;
 import io.namesrv.server.process.JobScheduler;
+import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the checks and other analyses of the layout on one thread, so that they delay neither route queries nor other
@@ -72,8 +74,14 @@ public final class Inspector implements AutoCloseable {
 
     /** Returns the verdict on a topic for a client that gets {@code route}. Also works during the start. */
     public CompletableFuture<Verdict> verdict(String topic, Optional<TopicRouteData> route) {
+        return verdict(topic, route, null);
+    }
+
+    /** Like {@link #verdict(String, Optional)}, for the client at an address; null stands for any client. */
+    public CompletableFuture<Verdict> verdict(
+            String topic, Optional<TopicRouteData> route, @Nullable InetAddress client) {
         return submit(() ->
-                checks.verdictsOf(topic, config.current(), clock.instant()).judge(route));
+                checks.verdictsOf(topic, config.current(), clock.instant()).judge(route, client));
     }
 
     /** Returns the number of findings of each check in the latest run; 0 before the first run. Does not block. */

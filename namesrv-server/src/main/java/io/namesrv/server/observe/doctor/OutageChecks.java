@@ -14,6 +14,7 @@ import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Outage.Evidence;
 import io.namesrv.server.observe.layout.Outage.Kind;
+import io.namesrv.server.request.access.Lockout;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -64,7 +65,7 @@ final class OutageChecks {
     }
 
     private static boolean isUnconfirmedFailure(Outage outage) {
-        return outage.isUnresponsive() && outage.evidence() != Evidence.DOWN;
+        return outage.isUnresponsive() && outage.lockout() == null && outage.evidence() != Evidence.DOWN;
     }
 
     private static boolean seemsIsolated(GroupStates states) {
@@ -118,8 +119,15 @@ final class OutageChecks {
     /** Appends what the peers know about a broker. */
     static Phrase withEvidence(Phrase text, Outage outage) {
         List<String> peers = outage.witnesses();
+        Lockout lockout = outage.lockout();
         if (outage.kind() == Kind.REJECTED || outage.kind() == Kind.UNCONFIRMED) {
             return text;
+        } else if (lockout != null) {
+            return Phrase.of(
+                    "{} It may be the program at {} that this name server rejects: {}.",
+                    text,
+                    lockout.host(),
+                    LockoutCheck.reasonOf(lockout));
         } else if (outage.evidence() == Evidence.UNDECIDED) {
             return Phrase.of("{} No peer has confirmed this, so the cause can be the link to this name server.", text);
         } else if (outage.evidence() == Evidence.NO_PEERS) {
@@ -136,6 +144,9 @@ final class OutageChecks {
 
     /** Returns whether the broker may be called down. Without peers, only a close by the broker's side shows that. */
     static boolean isCertain(Outage outage) {
+        if (outage.lockout() != null) {
+            return false;
+        }
         boolean closed = outage.kind() == Kind.DISCONNECTED;
         return outage.evidence() == Evidence.DOWN || (closed && outage.evidence() == Evidence.NO_PEERS);
     }
@@ -146,6 +157,8 @@ final class OutageChecks {
         String group = outage.group();
         if (outage.kind() == Kind.REJECTED) {
             return finding.advising(Advice.ACCEPT_REGISTRATION, List.of());
+        } else if (outage.lockout() != null) {
+            return finding.advising(Advice.ADMIT_FIRST, List.of());
         } else if (outage.evidence() == Evidence.HEARD) {
             return adviseBorrowing(finding, inspection);
         } else if (!isCertain(outage)) {

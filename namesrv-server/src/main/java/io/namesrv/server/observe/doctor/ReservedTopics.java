@@ -43,6 +43,10 @@ final class ReservedTopics {
             return harmless(Phrase.of(
                     "{} does not exist yet: no message of this group has used up its retries. This is harmless.",
                     topic));
+        } else if (topic.contains("%LMQ%")) {
+            return harmless(Phrase.of(
+                    "{} is a light message queue, which only its broker knows. Do not create it. Clients use the route of its parent topic, so explain that topic.",
+                    topic));
         } else if (topic.equals(AUTO_CREATE)) {
             return harmless(Phrase.of(
                     "{} does not exist, because automatic topic creation is off (autoCreateTopicEnable). This is harmless. Producers query it after they have found no route for their own topic.",

@@ -74,6 +74,7 @@ public final class StandingChecks {
         topicChecks.add(new StandingCheck(CheckName.BROKER_WITHOUT_TOPICS, BrokerWithoutTopicsCheck::inspect));
 
         add(CheckName.TOPIC_MISSING, new TopicChecks()::missing);
+        add(CheckName.LOCKED_OUT, LockoutCheck::inspect);
         add(CheckName.TOPICS_SKIPPED, BrokerChecks::skippedTopics);
         add(CheckName.GROUP_WITHOUT_MASTER, BrokerChecks::withoutMaster);
         add(CheckName.MEMBER_WITHOUT_ROLE, new BrokerChecks()::withoutRole);
@@ -110,7 +111,8 @@ public final class StandingChecks {
         GroupStates states = outageFinder.states();
         List<?> outages = states.outages().stream()
                 .filter(outage -> outage.kind() != Outage.Kind.UNCONFIRMED)
-                .map(outage -> List.of(outage.name(), outage.kind(), outage.evidence(), outage.witnesses()))
+                .map(outage -> List.of(
+                        outage.name(), outage.kind(), outage.evidence(), outage.witnesses(), outage.lockout() != null))
                 .toList();
         TopicResults current = topicResults;
         if (current == null
@@ -176,6 +178,9 @@ public final class StandingChecks {
         Inspection inspection =
                 new Inspection(sources, layout, ClusterBalance.allOf(layout), lostQueues, config, suggester, now);
         OF_ONE_TOPIC.forEach((name, body) -> results.put(name, new StandingCheck(name, body).run(inspection)));
+        results.put(
+                CheckName.LOCKED_OUT,
+                new StandingCheck(CheckName.LOCKED_OUT, LockoutCheck::inspectClients).run(inspection));
         return new TopicVerdicts(topic, inspection, results);
     }
 

@@ -177,6 +177,10 @@ final class TopicDiagnosis {
                 && (ClusterBalance.isActive(entry.declared())
                         || entry.permOverride() == PermOverride.ADDED_THEN_WIPED)) {
             state = states.of(group) == GroupState.UNRESPONSIVE ? GroupState.UNRESPONSIVE : GroupState.DRAINED;
+        } else if ((entry.declared().perm() & PermName.WRITE) != 0
+                && entry.declared().writeQueueNums() <= 0) {
+            Phrase clause = Phrase.of("{} has 0 write queues", group);
+            return new Obstacle(cluster, entry.declared(), state, clause, Instant.MAX);
         }
         return new Obstacle(cluster, entry.declared(), state, describe(group, state), Instant.MAX);
     }
@@ -283,7 +287,7 @@ final class TopicDiagnosis {
                                 : commands);
     }
 
-    /** Describes the topics that a master has not registered since its return, although they are still in its routes. */
+    /** Describes the topics that a master no longer registers, although they are still in its routes. */
     Optional<Finding> stale(String group, Stream<String> topics) {
         NameSampler<QueueData> stale = new NameSampler<>(Findings.LIMIT);
         for (String topic :
@@ -299,7 +303,7 @@ final class TopicDiagnosis {
         List<String> commands = new ArrayList<>();
         stale.first().forEach((topic, queues) -> commands.addAll(create(topic, queues, group)));
         Phrase cause = Phrase.of(
-                "The master of {} has returned without topics that are still in its routes: {}.",
+                "The master of {} no longer registers topics that are still in its routes: {}.",
                 group,
                 Phrase.join(names.items(), names.total()));
         return Optional.of(
@@ -381,8 +385,17 @@ final class TopicDiagnosis {
                 .toList();
     }
 
+    private boolean isStatic(String topic) {
+        return sources.removals().topics().wasStatic(topic)
+                || sources.routes().pickupTopicRouteData(topic, false).stream()
+                        .anyMatch(route -> !route.topicQueueMappingByBroker().isEmpty());
+    }
+
     /** Only a group in service gets a command, because a change of its topics can end a drain. Brokers reject system topics. */
     private List<String> create(String topic, QueueData queues, String group) {
+        if (isStatic(topic)) {
+            return List.of(); // updateTopic would create a plain topic of this name
+        }
         return states.masterOf(group)
                 .filter(master -> states.of(group) == GroupState.IN_SERVICE)
                 .filter(master -> TopicKind.of(topic, name -> name.equals(queues.brokerName())) == TopicKind.NORMAL)

@@ -4,14 +4,17 @@ import static io.namesrv.server.config.CheckName.BROKER_LATE;
 import static io.namesrv.server.config.CheckName.BROKER_SILENT;
 
 import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.remoting.UserText;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.TopicDiagnosis.Obstacle;
+import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.CheckDescription;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
 import io.namesrv.server.observe.doctor.finding.Finding;
@@ -19,7 +22,10 @@ import io.namesrv.server.observe.doctor.finding.Phrase;
 import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.doctor.finding.Verdict;
 import io.namesrv.server.observe.layout.GroupState;
+import io.namesrv.server.request.access.AddressAllowlists;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -29,7 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reaches the {@link Verdict} on one topic. An instance serves one request. */
 final class TopicVerdicts {
@@ -80,7 +88,9 @@ final class TopicVerdicts {
     }
 
     private boolean isRelated(CheckName check, Finding finding, Set<String> brokers) {
-        if (FAILURES.contains(check) || MISSING_ROUTES.contains(check)) {
+        if (check == CheckName.LOCKED_OUT) {
+            return true;
+        } else if (FAILURES.contains(check) || MISSING_ROUTES.contains(check)) {
             return brokers.contains(finding.object())
                     || !Collections.disjoint(finding.affected(), brokers)
                     || (queues.isEmpty() && lost.isEmpty() && MISSING_ROUTES.contains(check));
@@ -90,8 +100,35 @@ final class TopicVerdicts {
                 : StandingChecks.OF_ONE_TOPIC.containsKey(check);
     }
 
-    /** @param route the route that the client gets with its zone and address view */
-    Verdict judge(Optional<TopicRouteData> route) {
+    /**
+     * Returns the verdict for a client.
+     *
+     * @param route the route that the client gets with its zone and address view
+     * @param client the address of the client; null for any client
+     */
+    Verdict judge(Optional<TopicRouteData> route, @Nullable InetAddress client) {
+        if (client == null) {
+            return judge(route);
+        }
+        String host = NetUtil.toAddressString(client);
+        related.computeIfPresent(CheckName.LOCKED_OUT, (check, findings) -> {
+            findings.removeIf(finding -> !finding.object().startsWith(host + "/"));
+            return findings.isEmpty() ? null : findings;
+        });
+        if (!AddressAllowlists.from(inspection.config()).allowsQueries(client)) {
+            Phrase cause = Phrase.of("A client at {} gets no routes: its address is not in clientAllowCidrs.", host);
+            return failure(
+                    Severity.ERROR, new Finding(host, cause).advising(Advice.ALLOW_ADDRESS, List.of()), List.of());
+        }
+        List<Finding> loopbacks =
+                route.map(data -> AddressChecks.loopbacksFor(client, data)).orElse(List.of());
+        if (!loopbacks.isEmpty()) {
+            related.putIfAbsent(CheckName.BROKER_ADDRESS_UNUSABLE, loopbacks);
+        }
+        return judge(route);
+    }
+
+    private Verdict judge(Optional<TopicRouteData> route) {
         if (queues.isEmpty()) {
             return absent();
         } else if (diagnosis.isUnavailable(topic, queues, lost)) {
@@ -106,6 +143,16 @@ final class TopicVerdicts {
                     diagnosis.stale(stale.getKey(), Stream.of(topic).filter(stale.getValue()::contains));
             if (finding.isPresent()) {
                 return failure(Severity.ERROR, finding.get(), List.of());
+            }
+        }
+        for (String group : inspection.sources().anomalies().groupsOmitting(topic)) {
+            if (diagnosis.stale(group, Stream.of(topic)).isPresent()) {
+                return Verdict.failure(
+                        Severity.WARNING,
+                        Phrase.of(
+                                "Sends to {} may fail: the latest registration of {} did not contain it. Repeat this query in a minute.",
+                                topic,
+                                group));
             }
         }
         List<String> shown = route.stream()
@@ -168,6 +215,10 @@ final class TopicVerdicts {
         Phrase summary = (ok || writers.isEmpty()) && Collections.disjoint(related.keySet(), FAILURES)
                 ? summary(!writers.isEmpty(), readable)
                 : Phrase.of("Clients get a route for {}, but their requests can fail.", topic);
+        if (ok && !writers.isEmpty() && related.containsKey(CheckName.LOCKED_OUT)) {
+            summary = Phrase.of("{} has a route, but clients that this name server rejects do not get it.", topic);
+            ok = false;
+        }
         Optional<Finding> worst =
                 related.values().stream().flatMap(List::stream).findFirst();
         List<Phrase> sentences = sentences(summary, worst);
@@ -179,6 +230,10 @@ final class TopicVerdicts {
                     Phrase.join(obstacles.stream().map(Obstacle::clause).toList());
             int groups = visible.size() + lost.size();
             sentences.add(1, Phrase.of("Producers use {} of its {} groups: {}.", writers.size(), groups, clauses));
+        }
+        if (ok && restrictsClients()) {
+            sentences.add(Phrase.of(
+                    "This holds only for admitted clients. This name server does not know whom the others reject."));
         }
         Set<Severity> severities = EnumSet.noneOf(Severity.class);
         related.keySet()
@@ -192,13 +247,32 @@ final class TopicVerdicts {
         return new Verdict(ok, severities.stream().findFirst().map(Severity::label), sentences, List.of(), commands);
     }
 
+    private boolean restrictsClients() {
+        NamesrvConfig config = inspection.config();
+        return config.get(ConfigKeys.ACL_ENABLE)
+                || !config.get(ConfigKeys.CLIENT_ALLOW_CIDRS).isEmpty()
+                || inspection.suggester().tls();
+    }
+
     private boolean isReachable(String group) {
         return inspection.states().of(group) != GroupState.UNRESPONSIVE
                 && related.getOrDefault(CheckName.BROKER_ADDRESS_UNUSABLE, List.of()).stream()
                         .noneMatch(finding -> finding.object().equals(group + "/0"));
     }
 
+    private boolean permitsWithoutQueues(int permission, ToIntFunction<QueueData> queueCount) {
+        return queues.stream()
+                .map(TopicQueueEntry::declared)
+                .anyMatch(data -> (data.perm() & permission) != 0 && queueCount.applyAsInt(data) <= 0);
+    }
+
     private Phrase summary(boolean writable, boolean readable) {
+        if (!writable && permitsWithoutQueues(PermName.WRITE, QueueData::writeQueueNums)) {
+            return Phrase.of("Producers cannot send to {}: it has 0 write queues.", topic);
+        }
+        if (!readable && permitsWithoutQueues(PermName.READ, QueueData::readQueueNums)) {
+            return Phrase.of("Consumers cannot read {}: it has 0 read queues.", topic);
+        }
         if (writable) {
             return readable
                     ? Phrase.of("Producers can send to {}, and consumers can read it.", topic)

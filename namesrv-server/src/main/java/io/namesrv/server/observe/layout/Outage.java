@@ -1,13 +1,16 @@
 package io.namesrv.server.observe.layout;
 
+import io.namesrv.server.request.access.Lockout;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A broker on which this name server cannot count, and what the peers know about it.
  *
  * @param witnesses the peers that hear or miss the broker, as {@code evidence} states
  * @param detail the peer of a borrowed broker, or the cause of a rejection
+ * @param lockout a rejection of connections that can belong to the broker; null if there is none
  */
 public record Outage(
         String group,
@@ -17,7 +20,8 @@ public record Outage(
         Instant since,
         Evidence evidence,
         List<String> witnesses,
-        String detail) {
+        String detail,
+        @Nullable Lockout lockout) {
 
     /** What this name server has observed. */
     public enum Kind {

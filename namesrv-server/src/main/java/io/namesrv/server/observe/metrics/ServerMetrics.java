@@ -129,7 +129,7 @@ public final class ServerMetrics {
         metrics.gauge(
                 "problem_since_seconds",
                 "Start of a current problem since 1970, for the first problems of each check",
-                List.of("check", "severity", "object", "cause", "meaning", "advice"),
+                List.of("check", "severity", "object", "cause", "meaning", "advice", "command"),
                 () -> inspector.latestProblems(PROBLEMS_PER_CHECK).stream()
                         .collect(Collectors.toMap(
                                 problem -> List.of(
@@ -138,7 +138,10 @@ public final class ServerMetrics {
                                         withNames ? problem.object() : "",
                                         withNames ? problem.cause().text() : "",
                                         problem.meaning(),
-                                        problem.advice()),
+                                        problem.advice(),
+                                        withNames && problem.commands().size() == 1
+                                                ? problem.commands().get(0)
+                                                : ""),
                                 problem -> (double) problem.since().getEpochSecond(),
                                 Math::min)));
     }

@@ -1,6 +1,9 @@
 package io.namesrv.server.request.access;
 
 import io.namesrv.remoting.CidrSet;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.NamesrvConfig;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.EnumSet;
 import java.util.Set;
@@ -20,6 +23,27 @@ public record AddressAllowlists(CidrSet clients, CidrSet brokers, CidrSet admins
 
     boolean isOpen() {
         return clients.isEmpty() && brokers.isEmpty() && admins.isEmpty();
+    }
+
+    /** Returns the lists of a configuration. */
+    public static AddressAllowlists from(NamesrvConfig config) {
+        return new AddressAllowlists(
+                config.get(ConfigKeys.CLIENT_ALLOW_CIDRS),
+                config.get(ConfigKeys.BROKER_ALLOW_CIDRS),
+                config.get(ConfigKeys.ADMIN_ALLOW_CIDRS));
+    }
+
+    /** Returns the name of the setting that allows a permission. */
+    static String settingFor(AccessPermission permission) {
+        return switch (permission) {
+            case READ -> ConfigKeys.CLIENT_ALLOW_CIDRS.name();
+            case REGISTER -> ConfigKeys.BROKER_ALLOW_CIDRS.name();
+            case ADMIN -> ConfigKeys.ADMIN_ALLOW_CIDRS.name();
+        };
+    }
+
+    public boolean allowsQueries(InetAddress address) {
+        return of(new InetSocketAddress(address, 0)).contains(AccessPermission.READ);
     }
 
     /** Returns the permissions that these lists allow for an address. */

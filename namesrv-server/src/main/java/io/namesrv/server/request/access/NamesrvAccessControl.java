@@ -15,10 +15,12 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.request.access.Accounts.Account;
+import io.namesrv.server.request.access.Lockout.Reason;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +60,7 @@ public final class NamesrvAccessControl implements AccessControl {
     private final boolean allAddressesAllowed;
     private final boolean certificatesVerified;
     private final EventLog eventLog;
+    private final Lockouts lockouts;
 
     /** The accounts; null if no authentication is required. */
     private final @Nullable ReloadingAccounts reloadingAccounts;
@@ -70,12 +73,17 @@ public final class NamesrvAccessControl implements AccessControl {
      * @throws IOException if the file cannot be read or is invalid
      */
     public NamesrvAccessControl(
-            AddressAllowlists lists, Optional<Path> file, boolean certificatesVerified, EventLog eventLog)
+            AddressAllowlists lists,
+            Optional<Path> file,
+            boolean certificatesVerified,
+            EventLog eventLog,
+            Lockouts lockouts)
             throws IOException {
         this.lists = lists;
         this.allAddressesAllowed = lists.isOpen();
         this.certificatesVerified = certificatesVerified;
         this.eventLog = eventLog;
+        this.lockouts = lockouts;
         this.reloadingAccounts = file.isPresent() ? new ReloadingAccounts(file.get(), certificatesVerified) : null;
         if (reloadingAccounts == null && lists.admins().isEmpty()) {
             log.warn("access control is off, any client that can connect can change settings, topics and brokers:"
@@ -88,6 +96,10 @@ public final class NamesrvAccessControl implements AccessControl {
         return Optional.ofNullable(reloadingAccounts);
     }
 
+    public Lockouts lockouts() {
+        return lockouts;
+    }
+
     private @Nullable Accounts accounts() {
         return reloadingAccounts == null ? null : reloadingAccounts.current();
     }
@@ -97,6 +109,10 @@ public final class NamesrvAccessControl implements AccessControl {
     @Override
     public void checkAddress(Connection connection, RequestHeader request) throws RemotingCommandException {
         if (!allAddressesAllowed && !isAllowed(peer(connection).addressPermissions, request)) {
+            AccessPermission needed = RejectionPolicy.isGroupQuery(request)
+                    ? AccessPermission.REGISTER
+                    : AccessPermission.requiredFor(request.code());
+            recordLockout(Reason.ADDRESS, connection, request, AddressAllowlists.settingFor(needed));
             logDenial("address not allowed", connection, request.code(), "");
             throw denial(ADDRESS_DENIED);
         }
@@ -118,10 +134,11 @@ public final class NamesrvAccessControl implements AccessControl {
     @Override
     public void checkCredentials(Connection connection, RequestHeader request) throws RemotingCommandException {
         Accounts accounts = accounts();
+        PeerAuthState authState = peer(connection);
+        authState.sampleSignature(accounts, connection, request);
         if (accounts == null) {
             return;
         }
-        PeerAuthState authState = peer(connection);
         AccessPermission permission = AccessPermission.requiredFor(request.code());
         if (authState.permissionsWithoutSignature(accounts, connection).contains(permission)) {
             return;
@@ -131,6 +148,8 @@ public final class NamesrvAccessControl implements AccessControl {
             throw denial(request.extField(RequestSignature.ACCESS_KEY) != null ? DENIED : UNSIGNED);
         }
         if (!account.get().permissions().contains(permission)) {
+            recordLockout(
+                    Reason.NO_PERMISSION, connection, request, account.get().accessKey() + ": " + permission);
             logDenial(
                     "account without permission " + permission,
                     connection,
@@ -155,6 +174,8 @@ public final class NamesrvAccessControl implements AccessControl {
         String accessKey = request.extField(RequestSignature.ACCESS_KEY);
         Optional<Account> account = accessKey == null ? Optional.empty() : accounts.find(accessKey);
         if (accessKey == null || account.isEmpty()) {
+            Reason reason = accessKey == null ? Reason.UNSIGNED : Reason.UNKNOWN_ACCOUNT;
+            recordLockout(reason, connection, request, Objects.requireNonNullElse(accessKey, ""));
             logDenial(accessKey == null ? "no AccessKey" : "unknown AccessKey", connection, request.code(), accessKey);
             return Optional.empty();
         }
@@ -164,12 +185,14 @@ public final class NamesrvAccessControl implements AccessControl {
         InetAddress remoteAddress = connection.remoteAddress().getAddress();
         boolean verifiedBefore = authState.verifiedAccessKey.equals(accessKey);
         if (!verifiedBefore && failures.isReached(remoteAddress, accessKey)) {
+            recordLockout(Reason.WRONG_SIGNATURE, connection, request, accessKey);
             logDenial("too many wrong signatures", connection, request.code(), accessKey);
             return Optional.empty();
         }
         if (!account.get().hasSigned(request)) {
             failures.failed(remoteAddress, accessKey);
             authState.verifiedAccessKey = "";
+            recordLockout(Reason.WRONG_SIGNATURE, connection, request, accessKey);
             logDenial("wrong Signature", connection, request.code(), accessKey);
             return Optional.empty();
         }
@@ -201,6 +224,10 @@ public final class NamesrvAccessControl implements AccessControl {
                 .findFirst()
                 .map(name -> " certificate=" + UntrustedText.sanitizeForLog(name))
                 .orElse("");
+    }
+
+    private void recordLockout(Reason reason, Connection connection, RequestHeader request, String detail) {
+        lockouts.record(connection.remoteAddress(), reason, request, UntrustedText.sanitizeForLog(detail));
     }
 
     private void logDenial(String reason, Connection connection, int code, @Nullable String accessKey) {

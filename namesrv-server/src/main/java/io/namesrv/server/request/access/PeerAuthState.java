@@ -1,11 +1,14 @@
 package io.namesrv.server.request.access;
 
 import io.namesrv.remoting.Connection;
+import io.namesrv.remoting.protocol.RequestHeader;
+import io.namesrv.remoting.protocol.UntrustedText;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import javax.naming.NamingException;
 import javax.naming.directory.Attribute;
@@ -31,6 +34,8 @@ final class PeerAuthState {
 
     /** The access key of the last valid signature on this connection; empty after a wrong signature. */
     volatile String verifiedAccessKey = "";
+
+    private volatile SignatureSample signatures = SignatureSample.EMPTY;
 
     private PeerAuthState(Set<AccessPermission> addressPermissions, List<String> certificateNames) {
         this.addressPermissions = addressPermissions;
@@ -66,6 +71,26 @@ final class PeerAuthState {
             unsignedPermissions = cached;
         }
         return cached.permissions();
+    }
+
+    /** Records how a request is signed. The result never affects the permissions. */
+    void sampleSignature(@Nullable Accounts accounts, Connection connection, RequestHeader request) {
+        if (!signatures.covers(accounts, request)) {
+            SignatureSample sample = SignatureSample.of(accounts, connection, request);
+            synchronized (this) {
+                signatures = signatures.plus(sample);
+            }
+        }
+    }
+
+    PresentedCredentials presentedCredentials() {
+        SignatureSample sample = signatures;
+        return new PresentedCredentials(
+                Optional.ofNullable(sample.accessKey()),
+                sample.kindBits() == 0
+                        ? Optional.empty()
+                        : Optional.of(sample.state().label()),
+                certificateNames.stream().findFirst().map(UntrustedText::sanitizeForLog));
     }
 
     /** Returns the common names and the DNS names in a certificate. */

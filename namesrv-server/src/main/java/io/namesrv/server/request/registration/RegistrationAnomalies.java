@@ -7,14 +7,15 @@ import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.SkippedTopics;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Records rejections, skipped and stale topics, and repeated takeovers of registrations for the standing checks. Thread-safe. */
@@ -27,9 +28,6 @@ public final class RegistrationAnomalies {
     /** A failover and its reversal are two takeovers. */
     private static final int TAKEOVERS_MIN = 3;
 
-    /** A broker can split its table into several registrations, which follow each other within this time. */
-    private static final long SPLIT_GAP_MILLIS = 3_000;
-
     /**
      * Two brokers that replace each other.
      *
@@ -41,14 +39,11 @@ public final class RegistrationAnomalies {
 
     private record Rejection(BrokerIdentity broker, String cause, long lastMillis) {}
 
-    /** The topics that a master has not registered since its return, and when it last registered one of the others. */
-    private record Stale(Set<String> topics, long lastMillis) {}
-
     private final MonotonicClock clock;
     private final Map<String, SkippedTopics> skipped = new LinkedHashMap<>();
     private final Map<Contest, Takeovers> takeovers = new LinkedHashMap<>();
     private final Map<List<String>, Rejection> rejections = new LinkedHashMap<>();
-    private final Map<String, Stale> stale = new LinkedHashMap<>();
+    private final Map<String, StaleTopics> stale = new LinkedHashMap<>();
 
     public RegistrationAnomalies(MonotonicClock clock) {
         this.clock = clock;
@@ -66,6 +61,11 @@ public final class RegistrationAnomalies {
         }
     }
 
+    /** Records a registration of which the server has read only the header. */
+    public void recordRejection(RequestHeader registration, String cause) {
+        recordRejection(BrokerIdentity.ofRejected(registration.toCommand()), cause);
+    }
+
     /** The names can come from a peer without any permission, so their length is limited. */
     synchronized void recordRejection(BrokerIdentity broker, String cause) {
         String group = UntrustedText.sanitizeForLog(broker.brokerName());
@@ -78,7 +78,7 @@ public final class RegistrationAnomalies {
                 new Rejection(shown, UntrustedText.sanitizeForLog(cause), clock.millis()));
     }
 
-    /** Compares the table of a master with the routes of its group. They outlive the master while a slave runs. */
+    /** Compares the table of a master with the routes of its group. */
     void recordTopics(Registered registered, Registration registration, RouteInfoManager routes) {
         if (!registration.broker().isMaster()) {
             return;
@@ -86,22 +86,18 @@ public final class RegistrationAnomalies {
         String group = registration.broker().brokerName();
         boolean returned = registered.first()
                 || registered.conflicts().stream().anyMatch(conflict -> conflict.kind() == Kind.ID_TAKEN_OVER);
-        Set<String> previous;
+        boolean complete =
+                routes.topicCount(group) <= registration.table().topics().size();
+        StaleTopics topics;
         synchronized (this) {
-            previous = stale.containsKey(group) ? stale.get(group).topics() : Set.of();
-        }
-        boolean hasMoreRoutes = returned
-                && routes.topicCount(group) > registration.table().topics().size();
-        Set<String> topics =
-                new HashSet<>(hasMoreRoutes ? routes.topicsOfBroker(group) : returned ? Set.of() : previous);
-        if (!topics.isEmpty()) {
-            registration.table().topics().forEach(topic -> topics.remove(topic.topicName()));
-        }
-        if (!topics.equals(previous)) {
-            synchronized (this) {
-                putLatest(stale, group, new Stale(topics, clock.millis()));
+            if (complete) {
+                stale.remove(group);
+                return;
             }
+            topics = stale.getOrDefault(group, new StaleTopics());
+            putLatest(stale, group, topics);
         }
+        topics.record(registration, returned, () -> routes.topicsOfBroker(group), clock.millis());
     }
 
     private void recordTakeover(Contest contest) {
@@ -135,13 +131,24 @@ public final class RegistrationAnomalies {
         return causes;
     }
 
-    /** Returns the topics that each master has not registered since its return. They may have been deleted since. */
-    public synchronized Map<String, Set<String>> staleTopics() {
-        return stale.entrySet().stream()
-                .filter(entry -> !entry.getValue().topics().isEmpty()
-                        && clock.millis() - entry.getValue().lastMillis() >= SPLIT_GAP_MILLIS)
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, entry -> entry.getValue().topics()));
+    /** Returns the topics that each master no longer registers. They may have been deleted since. */
+    public Map<String, Set<String>> staleTopics() {
+        Map<String, Set<String>> topics = new HashMap<>();
+        staleByGroup().forEach((group, ofGroup) -> topics.put(group, ofGroup.confirmed(clock.millis())));
+        topics.values().removeIf(Set::isEmpty);
+        return topics;
+    }
+
+    /** Returns the groups whose master has omitted a topic from its latest table, even if that is not confirmed yet. */
+    public List<String> groupsOmitting(String topic) {
+        return staleByGroup().entrySet().stream()
+                .filter(entry -> entry.getValue().isOmitted(topic))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private synchronized Map<String, StaleTopics> staleByGroup() {
+        return new TreeMap<>(stale);
     }
 
     /** Returns the brokers that currently replace each other. */

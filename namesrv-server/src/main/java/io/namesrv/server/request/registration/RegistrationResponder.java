@@ -131,12 +131,7 @@ public final class RegistrationResponder {
 
     /** Reports a registration that was denied or too large, and so has not reached the processor. */
     public void recordUnprocessed(Connection connection, RemotingCommand request, RemotingCommandException cause) {
-        BrokerIdentity broker;
-        try {
-            broker = BrokerIdentity.from(request.fields());
-        } catch (RemotingCommandException e) {
-            broker = BrokerIdentity.fromRawFields(request.extFields());
-        }
+        BrokerIdentity broker = BrokerIdentity.ofRejected(request);
         boolean denied = cause.code() == ResponseCode.NO_PERMISSION;
         recordRejection(
                 denied ? RegistrationRejection.DENIED : RegistrationRejection.INVALID,

@@ -5,6 +5,7 @@ import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Edit;
 import io.namesrv.core.data.RouteChange.GroupEdit;
 import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
+import io.namesrv.core.data.RouteChange.MappingEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.route.RouteInfoManager;
@@ -19,6 +20,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -95,6 +97,9 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
     /** The oldest first. */
     private final Deque<GroupRemoval> groupRemovals = new ArrayDeque<>();
 
+    /** The topics whose static mappings have changed most recently, the oldest first. */
+    private final Set<String> staticTopics = new LinkedHashSet<>();
+
     private int rowCount;
     private long topicsOfGroups;
     private long version;
@@ -118,6 +123,9 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         }
         for (Event event : events) {
             EventDetails details = event.details();
+            if (details.kind() == EventType.TOPIC_CHANGED && details.topic() != null && details.queues() == null) {
+                markStatic(details.topic()); // only the event of a mapping has no queues
+            }
             RemovalReason reason = RemovalReason.of(details).orElse(null);
             if (reason == null || details.topic() == null || details.queues() == null) {
                 continue;
@@ -157,6 +165,8 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
             } else if (edit instanceof GroupQueuesRemoval removal) {
                 add(new GroupRemoval(
                         removal, clusters.removed(), RemovalReason.ofBroker(change.cause()), origin.peer(), now));
+            } else if (edit instanceof MappingEdit mapping) {
+                markStatic(mapping.topic());
             } else if (edit instanceof GroupEdit group && group.before().isEmpty()) {
                 markReturned(group.after().orElseThrow().brokerName());
             }
@@ -164,6 +174,19 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         synchronized (this) {
             version++; // any change can bring a topic back
         }
+    }
+
+    private synchronized void markStatic(String topic) {
+        staticTopics.remove(topic);
+        staticTopics.add(topic);
+        if (staticTopics.size() > ROWS_MAX) {
+            staticTopics.remove(staticTopics.iterator().next());
+        }
+    }
+
+    /** Returns whether a topic is known to have had a static mapping, which its removed queues do not show. */
+    public synchronized boolean wasStatic(String topic) {
+        return staticTopics.contains(topic);
     }
 
     private synchronized void put(String topic, RemovedQueues row) {

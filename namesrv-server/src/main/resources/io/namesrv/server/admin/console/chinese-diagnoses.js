@@ -249,8 +249,8 @@ export const CHINESE_DIAGNOSES = {
   '{}, so producers cannot send to {} topics.': '{0}，因此生产者无法向 {1} 个主题发送消息。',
   '{}, so consumers cannot read {} topics.': '{0}，因此消费者无法读取 {1} 个主题。',
   '{} Consumers cannot read them either.': '{0}消费者也无法读取。',
-  'The master of {} has returned without topics that are still in its routes: {}.':
-    '{0} 的 Master 已恢复，但缺少仍在路由中的主题：{1}。',
+  'The master of {} no longer registers topics that are still in its routes: {}.':
+    '{0} 的 Master 不再注册以下仍在其路由中的主题：{1}。',
   '{} Sends do not create it, because TBW102 has no writable group (autoCreateTopicEnable).':
     '{0}发送消息不会创建该主题，因为 TBW102 没有可写的 Broker 组（autoCreateTopicEnable）。',
   '{} TBW102 is writable on {}, so the first send creates the topic, unless autoCreateTopicEnable was switched off later.':
@@ -258,4 +258,60 @@ export const CHINESE_DIAGNOSES = {
   '{} Clients of 4.3.0 fail, because they query AUTO_CREATE_TOPIC_KEY instead.':
     '{0}4.3.0 的客户端会失败，因为它们查询的是 AUTO_CREATE_TOPIC_KEY。',
   '{} has {}': '{0} 上为 {1}',
+  'If the program is yours, add its network to the list of allowed addresses, and restart the name servers one at a time.':
+    '如果这是你的程序，请把它的网段加入允许的地址列表，然后逐台重启 NameServer。',
+  'Give the program the accessKey and secretKey of an account. If it cannot sign, list it under trusted in the accounts file, which needs no restart.':
+    '为该程序配置某个账号的 accessKey 和 secretKey。如果它无法签名，请把它列入账号文件的 trusted，无需重启。',
+  'Add the permission to namesrvPerm in the accounts file, or give the program another account.':
+    '在账号文件的 namesrvPerm 中加入该权限，或为该程序换一个账号。',
+  'Restart the program with -Dtls.enable=true, or the name servers with -Dtls.server.mode=permissive.':
+    '用 -Dtls.enable=true 重启该程序，或用 -Dtls.server.mode=permissive 重启 NameServer。',
+  'Restart the name servers with -Dtls.server.mode=permissive, or the program without TLS.':
+    '用 -Dtls.server.mode=permissive 重启 NameServer，或关闭 TLS 后重启该程序。',
+  'If client certificates are required, give the program one from a trusted authority (tls.client.certPath, tls.client.keyPath). Also check that it trusts this name server, and supports its tls.protocols and tls.ciphers.':
+    '如果要求客户端证书，请为该程序配置受信任机构签发的证书（tls.client.certPath、tls.client.keyPath）。同时检查它是否信任本节点，并支持本节点的 tls.protocols 和 tls.ciphers。',
+  'Make the proxy send PROXY headers, or remove its address from proxyProtocolFrom and restart.':
+    '让代理发送 PROXY 头，或从 proxyProtocolFrom 中删除它的地址并重启。',
+  'Search mqnamesrv clients for a program that leaks connections, or raise the limit and restart.':
+    '用 mqnamesrv clients 查找泄漏连接的程序，或调高上限并重启。',
+  'Check first whether the broker runs. If it does, correct the cause for which its connections are rejected.':
+    '先检查该 Broker 是否在运行。如果在运行，请排除其连接被拒绝的原因。',
+  'Rejected clients get no new routes, and rejected brokers leave the routes.':
+    '被拒绝的客户端获取不到新路由，被拒绝的 Broker 会从路由中消失。',
+  'Admit the program, or stop it.': '允许该程序访问，或停止它。',
+  'This name server rejects {} at {}: {}.': '本节点拒绝了位于 {1} 的{0}：{2}。',
+  'a client': '客户端',
+  'a broker': ' Broker',
+  'a tool': '工具',
+  'a name server': ' NameServer',
+  'a program': '程序',
+  'its address is not in {}': '它的地址不在 {0} 中',
+  'it does not sign its requests': '它没有为请求签名',
+  'its account {} does not exist': '它的账号 {0} 不存在',
+  'its signature for the account {} is wrong': '它对账号 {0} 的签名错误',
+  'its account lacks a permission ({})': '它的账号缺少权限（{0}）',
+  'it does not use TLS': '它没有使用 TLS',
+  'it uses TLS, which is disabled here': '它使用了 TLS，而本节点已禁用 TLS',
+  'its handshake does not complete ({})': '它的握手未能完成（{0}）',
+  'it sends no PROXY header': '它没有发送 PROXY 头',
+  'too many connections are open ({})': '连接数过多（{0}）',
+  '{} It may be the program at {} that this name server rejects: {}.':
+    '{0}它可能就是位于 {1}、被本节点拒绝的程序：{2}。',
+  'A client at {} gets no routes: its address is not in clientAllowCidrs.':
+    '位于 {0} 的客户端获取不到路由：它的地址不在 clientAllowCidrs 中。',
+  '{} has a route, but clients that this name server rejects do not get it.':
+    '{0} 有路由，但被本节点拒绝的客户端获取不到。',
+  'This holds only for admitted clients. This name server does not know whom the others reject.':
+    '这只适用于获准访问的客户端。本节点不知道其他节点拒绝了谁。',
+  'Producers cannot send to {}: it has 0 write queues.': '生产者无法向 {0} 发送消息：它的写队列数为 0。',
+  'Consumers cannot read {}: it has 0 read queues.': '消费者无法读取 {0}：它的读队列数为 0。',
+  '{} has 0 write queues': '{0} 的写队列数为 0',
+  '{} is a light message queue, which only its broker knows. Do not create it. Clients use the route of its parent topic, so explain that topic.':
+    '{0} 是轻量级消息队列，只有它的 Broker 知道它。不要创建它。客户端使用其父主题的路由，请对父主题执行 explain。',
+  'A client at {} gets the loopback address {} for {}, which leads to its own machine.':
+    '位于 {0} 的客户端得到的 {2} 的地址是回环地址 {1}，它指向客户端自己的机器。',
+  'Set brokerIP1 of the broker to an address that the client can reach, and restart the broker.':
+    '把该 Broker 的 brokerIP1 设为客户端能够访问的地址，然后重启该 Broker。',
+  'Sends to {} may fail: the latest registration of {} did not contain it. Repeat this query in a minute.':
+    '向 {0} 发送消息可能失败：{1} 最近一次注册不包含该主题。请在一分钟后重新查询。',
 };

@@ -400,4 +400,11 @@ export const CHINESE = {
   'Listen address': '监听地址',
   'Logs': '日志',
   'Endpoints: ': '接口：',
+  'Account': '账号',
+  'unsigned': '未签名',
+  'not verified': '未校验',
+  'lacks a permission': '缺少权限',
+  'wrong signature': '签名错误',
+  'unknown account': '未知账号',
+  'Programs that are locked out': '被拒绝访问的程序',
 };

@@ -15,6 +15,11 @@ const SORTS = {
   '-idleMs': t`Longest idle`,
   '-requests': t`Most requests`,
 };
+const SIGNATURE_FAULTS = {
+  no_permission: t`lacks a permission`,
+  wrong_signature: t`wrong signature`,
+  unknown_account: t`unknown account`,
+};
 const IDLE_MILLIS = 120_000;
 
 const typeOf = ({kind, nameServer}) => (nameServer ? t`Name server` : KINDS[kind]);
@@ -33,10 +38,18 @@ function memberLink(member) {
   return [brokerLink(member.slice(0, slash)), member.slice(slash), ' '];
 }
 
+const account = client => [
+  client.account && [code(client.account), ' '],
+  client.signature === 'unsigned' && t`unsigned`,
+  client.signature === 'unverified' && badge('muted', t`not verified`),
+  client.signature in SIGNATURE_FAULTS && badge('warn', SIGNATURE_FAULTS[client.signature]),
+];
+
 const details = client => [
   client.pendingBytes > 0 && [badge('warn', t`slow, ${bytes(client.pendingBytes)} unsent`), ' '],
   client.idleMs > IDLE_MILLIS && [badge('muted', t`idle`), ' '],
   client.tls && 'TLS ',
+  client.certificate && [code(client.certificate), ' '],
   client.brokers.slice(0, 5).map(memberLink),
 ];
 
@@ -45,6 +58,7 @@ const clientTable = clients =>
     [t`Address`, client => code(client.remote)],
     [t`Type`, typeOf],
     [t`Version`, client => [client.language, ' ', client.version]],
+    [t`Account`, account],
     [t`Requests`, client => number(client.requests), 'n'],
     [t`Idle`, client => duration(client.idleMs), 'n'],
     [t`Received`, client => bytes(client.bytesIn), 'n'],

@@ -41,6 +41,7 @@ const CHECKS = {
   topic_missing: [t`Queried topics that do not exist`, 'topics'],
   topics_skipped: [t`Topics skipped because of a limit`, 'brokers'],
   server_without_brokers: [t`Name servers without brokers`, 'compare'],
+  locked_out: [t`Programs that are locked out`, 'connections'],
   broker_rejected: [t`Rejected brokers`, 'brokers'],
   broker_cut_off: [t`Brokers that only this server cannot hear`, 'brokers'],
   broker_late: [t`Late brokers`, 'brokers'],

@@ -16,6 +16,7 @@ import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.status.ConnectionStatsCache;
+import io.namesrv.server.request.access.Lockouts;
 import io.namesrv.server.request.registration.RegistrationAnomalies;
 import io.namesrv.server.request.usage.TopicUsage;
 import io.namesrv.server.route.change.RemovalHistory;
@@ -45,6 +46,7 @@ public final class TestSources {
                 new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE),
                 new RemovalHistory(routes, eventLog, Clock.systemUTC(), 1),
                 new RegistrationAnomalies(clock),
+                new Lockouts(clock),
                 silence,
                 new ConnectionStatsCache(List::of, () -> 0),
                 new AddressViews(),

@@ -64,8 +64,8 @@ class ClusterLayoutTest {
         List<Topic> topics = List.of(
                 new Topic("both", List.of(queues(4, PermOverride.NONE).get(0), onOther)),
                 new Topic("only-other", List.of(onOther)));
-        Outage outage =
-                new Outage("b2", 0, "10.0.0.2:10911", kind, Instant.EPOCH, Outage.Evidence.UNDECIDED, List.of(), "");
+        Outage outage = new Outage(
+                "b2", 0, "10.0.0.2:10911", kind, Instant.EPOCH, Outage.Evidence.UNDECIDED, List.of(), "", null);
         GroupStates groups =
                 new GroupStates(new TreeMap<>(Map.of("b1", GROUP, "b2", other)), Set.of(), List.of(outage), Map.of());
         ClusterLayout layout = new ClusterLayout(groups, topics, Set.of(), Map.of());
@@ -83,7 +83,15 @@ class ClusterLayoutTest {
     @Test
     void late_broker_that_routes_omit_is_unreliable() {
         Outage late = new Outage(
-                "b1", 0, "10.0.0.1:10911", Outage.Kind.LATE, Instant.EPOCH, Outage.Evidence.NO_PEERS, List.of(), "");
+                "b1",
+                0,
+                "10.0.0.1:10911",
+                Outage.Kind.LATE,
+                Instant.EPOCH,
+                Outage.Evidence.NO_PEERS,
+                List.of(),
+                "",
+                null);
 
         assertThat(new GroupStates(new TreeMap<>(), Set.of(), List.of(late), Map.of()).unreliableBrokers())
                 .containsExactly("b1/0");

@@ -33,6 +33,21 @@ public enum Advice {
             "If the name is right, send a first message or create the topic. Otherwise, correct the name in the client."),
     CORRECT_CLIENT("Correct the name in the client. Do not create a topic with this name."),
     CORRECT_NAME("Remove the blank from brokerClusterName or brokerName, and restart the broker."),
+    SET_BROKER_IP("Set brokerIP1 of the broker to an address that the client can reach, and restart the broker."),
+    ALLOW_ADDRESS(
+            "If the program is yours, add its network to the list of allowed addresses, and restart the name servers one at a time."),
+    GIVE_KEYS(
+            "Give the program the accessKey and secretKey of an account. If it cannot sign, list it under trusted in the accounts file, which needs no restart."),
+    EXTEND_ACCOUNT("Add the permission to namesrvPerm in the accounts file, or give the program another account."),
+    ENABLE_TLS("Restart the program with -Dtls.enable=true, or the name servers with -Dtls.server.mode=permissive."),
+    ALLOW_TLS("Restart the name servers with -Dtls.server.mode=permissive, or the program without TLS."),
+    CORRECT_TLS(
+            "If client certificates are required, give the program one from a trusted authority (tls.client.certPath, tls.client.keyPath). Also check that it trusts this name server, and supports its tls.protocols and tls.ciphers."),
+    SEND_PROXY_HEADER("Make the proxy send PROXY headers, or remove its address from proxyProtocolFrom and restart."),
+    RAISE_CONNECTION_LIMIT(
+            "Search mqnamesrv clients for a program that leaks connections, or raise the limit and restart."),
+    ADMIT_FIRST(
+            "Check first whether the broker runs. If it does, correct the cause for which its connections are rejected."),
     RAISE_FILE_LIMIT("Raise the limit of open files (LimitNOFILE or ulimit -n), and restart.");
 
     private final String text;

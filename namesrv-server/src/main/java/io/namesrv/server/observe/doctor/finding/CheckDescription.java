@@ -26,6 +26,10 @@ public record CheckDescription(Severity severity, String meaning, String advice)
                                 + "restart.");
             case SERVER_WITHOUT_BROKERS ->
                 Severity.ERROR.describe("Clients that use this name server get no routes.", Advice.CHECK_LINK.text());
+            case LOCKED_OUT ->
+                Severity.ERROR.describe(
+                        "Rejected clients get no new routes, and rejected brokers leave the routes.",
+                        "Admit the program, or stop it.");
             case BROKER_SILENT, BROKER_LATE ->
                 Severity.WARNING.describe(
                         "The broker stays in the routes until it expires. If it is down, requests to it time out.",

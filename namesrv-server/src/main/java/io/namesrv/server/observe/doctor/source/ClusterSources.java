@@ -4,6 +4,7 @@ import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.observe.status.ConnectionStatsCache;
+import io.namesrv.server.request.access.Lockouts;
 import io.namesrv.server.request.registration.RegistrationAnomalies;
 import io.namesrv.server.request.usage.TopicUsage;
 import io.namesrv.server.route.change.RemovalHistory;
@@ -17,6 +18,7 @@ public record ClusterSources(
         KVConfigManager kvConfig,
         RemovalHistory removals,
         RegistrationAnomalies anomalies,
+        Lockouts lockouts,
         SilenceMonitor silence,
         ConnectionStatsCache connections,
         AddressViews views,

@@ -21,8 +21,14 @@ public record KnownServers(
         PeerDirectory directory,
         ReloadingSslContexts tls,
         Instant start) {
-    /** The servers, and in {@code list} the addresses that suggested commands use. */
-    public record Report(List<Server> items, List<String> list) {}
+    /**
+     * The known servers.
+     *
+     * @param list the addresses that commands use
+     * @param complete whether the settings name the servers; otherwise there can be more than this one
+     * @param tls whether commands should connect to these addresses with TLS
+     */
+    public record Report(List<Server> items, List<String> list, boolean complete, boolean tls) {}
 
     /**
      * A name server.
@@ -72,6 +78,10 @@ public record KnownServers(
                         Optional.of(peer.brokers().listed().size())
                                 .filter(count -> peer.failure().isEmpty()),
                         peer.failure())));
-        return new Report(servers, UserText.split(suggester.allAddresses()));
+        return new Report(
+                servers,
+                UserText.split(suggester.allAddresses()),
+                suggester.complete(),
+                suggester.tls() || tls.client().isPresent());
     }
 }

@@ -6,6 +6,7 @@ import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerOffer;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Outage.Evidence;
@@ -13,12 +14,14 @@ import io.namesrv.server.observe.layout.Outage.Kind;
 import io.namesrv.server.peer.directory.PeerBrokers;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
+import io.namesrv.server.request.access.Lockout;
 import io.namesrv.server.route.change.LostBrokers.LostBroker;
 import io.namesrv.server.route.change.RemovalReason;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +30,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the brokers that this server misses, and asks the peers about each of them. Does no I/O and reads no topics.
@@ -72,11 +76,15 @@ public final class OutageFinder {
         }
         Map<String, String> sticky = sources.namespace(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED);
         List<PeerView> peers = sources.servers().peers();
+        List<Lockout> unidentified = sources.lockouts().current().stream()
+                .filter(Lockout::isUnidentified)
+                .sorted(Comparator.comparing(Lockout::name))
+                .toList();
         Set<List<String>> seen = new HashSet<>();
         List<Outage> outages = observe(brokers).stream()
                 .filter(own ->
                         seen.add(List.of(own.broker().brokerName(), own.broker().brokerAddr())))
-                .map(own -> ask(peers, own))
+                .map(own -> ask(peers, own, possibleLockout(own, unidentified)))
                 .toList();
         return new GroupStates(groups, sticky.keySet(), outages, Map.of());
     }
@@ -132,6 +140,24 @@ public final class OutageFinder {
         return Optional.of(new Observation(identity, kind, since, lateAfterMillis, ""));
     }
 
+    /**
+     * Returns a lockout that can be the cause of an outage. A broker that fails in the TLS handshake cannot state its name,
+     * and behind NAT it connects from another address than it registers. Before a removed broker is called down, a
+     * persistent lockout of any address therefore counts.
+     */
+    private static @Nullable Lockout possibleLockout(Observation own, List<Lockout> unidentified) {
+        String host = HostPort.parse(own.broker().brokerAddr())
+                .map(address -> HostPort.canonicalHost(address.getHostString()))
+                .orElse("");
+        return unidentified.stream()
+                .filter(lockout -> lockout.host().equals(host))
+                .findFirst()
+                .or(() -> unidentified.stream()
+                        .filter(lockout -> own.kind().isRemoval() && lockout.isPersistent())
+                        .findFirst())
+                .orElse(null);
+    }
+
     public static Kind kindOf(RemovalReason removal) {
         return switch (removal) {
             case EVICTED -> Kind.EVICTED;
@@ -145,7 +171,7 @@ public final class OutageFinder {
      * A peer lists a dead broker until it notices the failure itself. It therefore hears the broker only if it has a
      * later contact than this server. A peer that reports no heartbeats counts only if it lacks the broker.
      */
-    private Outage ask(List<PeerView> peers, Observation own) {
+    private Outage ask(List<PeerView> peers, Observation own, @Nullable Lockout lockout) {
         BrokerIdentity broker = own.broker();
         List<String> hearing = new ArrayList<>();
         List<String> missing = new ArrayList<>();
@@ -201,6 +227,14 @@ public final class OutageFinder {
 
         String group = broker.brokerName();
         return new Outage(
-                group, broker.brokerId(), broker.brokerAddr(), kind, own.since(), evidence, witnesses, own.detail());
+                group,
+                broker.brokerId(),
+                broker.brokerAddr(),
+                kind,
+                own.since(),
+                evidence,
+                witnesses,
+                own.detail(),
+                lockout);
     }
 }

@@ -19,7 +19,10 @@ import picocli.CommandLine.Parameters;
 
 /** The command {@code clients}: lists the open connections of brokers, clients and tools. */
 public final class ClientsCommand extends ListCommand<Client> {
-    @Parameters(arity = "0..1", paramLabel = "TEXT", description = "part of an address, language or broker name")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "TEXT",
+            description = "part of an address, language, broker name, certificate, account or signature state")
     private Optional<String> text = Optional.empty();
 
     /** The columns by which the list can be sorted, with their fields in the HTTP API. */
@@ -47,6 +50,9 @@ public final class ClientsCommand extends ListCommand<Client> {
                 "LANGUAGE",
                 "VERSION",
                 "TLS",
+                "CERTIFICATE",
+                "ACCOUNT",
+                "SIGNATURE",
                 "SINCE",
                 ">IDLE",
                 ">REQUESTS",
@@ -114,6 +120,9 @@ public final class ClientsCommand extends ListCommand<Client> {
                 client.release().language(),
                 client.release().version(),
                 client.tls() ? "yes" : "no",
+                client.credentials().certificate(),
+                client.credentials().account(),
+                client.credentials().signature(),
                 RecordJson.format(client.connectedAt()),
                 HumanReadable.millis(client.idleMs()),
                 client.requests(),

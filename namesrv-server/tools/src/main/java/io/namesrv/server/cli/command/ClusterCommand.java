@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -69,9 +70,15 @@ abstract class ClusterCommand extends ConfiguredCommand {
     boolean json;
 
     /** The part of the response of {@code /api/v1/servers} that commands use. */
-    private record ServerList(List<String> list) {}
+    private record ServerList(List<String> list, boolean complete, boolean tls) {}
 
-    private record Source(String name, List<String> servers) {
+    /**
+     * A list of name servers.
+     *
+     * @param complete whether a list with only one server is meant that way
+     * @param tls whether the servers are known to accept TLS, and may require it
+     */
+    private record Source(String name, List<String> servers, boolean complete, boolean tls) {
         String describe() {
             return String.join(";", servers) + " (from " + name + ")";
         }
@@ -146,7 +153,7 @@ abstract class ClusterCommand extends ConfiguredCommand {
 
     /**
      * Returns the servers in {@code NAMESRV_ADDR}, or else those that the name server on this machine knows, and prints
-     * them. The option {@code -c} reverses this order.
+     * them. The option {@code -c} reverses this order. Switches to TLS if that name server uses it.
      *
      * @param hint how to name the servers on the command line
      * @throws CliException if the result could be incomplete
@@ -156,7 +163,7 @@ abstract class ClusterCommand extends ConfiguredCommand {
         Source local = ofLocalServer();
         boolean useLocal = configFile != null || variable.servers().isEmpty();
         // A server without peers in its settings is often one of several.
-        if (useLocal && local.servers().size() < 2) {
+        if (useLocal && local.servers().size() < 2 && !local.complete()) {
             throw new CliException("the name server on this machine has no list of all name servers: " + hint
                     + ", or set comparePeers");
         }
@@ -165,14 +172,15 @@ abstract class ClusterCommand extends ConfiguredCommand {
         if (other.servers().size() > used.servers().size()) {
             throw new CliException(used.describe() + " are fewer name servers than " + other.describe() + ": " + hint);
         }
-        terminal().error("name servers: " + used.describe());
+        tls |= local.tls() && !Collections.disjoint(used.servers(), local.servers());
+        terminal().error("name servers: " + used.describe() + (tls ? ", with TLS" : ""));
         return used.servers();
     }
 
     private Source ofVariable() throws CliException {
         String value = UserText.strip(cliContext.environment().getOrDefault(VARIABLE, ""));
         try {
-            return new Source(VARIABLE, value.isEmpty() ? List.of() : parseAddresses(List.of(value)));
+            return new Source(VARIABLE, value.isEmpty() ? List.of() : parseAddresses(List.of(value)), true, false);
         } catch (IllegalArgumentException e) {
             throw new CliException(VARIABLE + ": " + e.getMessage());
         }
@@ -182,11 +190,16 @@ abstract class ClusterCommand extends ConfiguredCommand {
         try {
             AdminClient client =
                     localClients(tokenOrVariable(Optional.empty()), false).get(0);
-            return new Source(
-                    "the running name server",
-                    client.get("/api/v1/servers", ServerList.class).list());
+            ServerList known = client.get("/api/v1/servers", ServerList.class);
+            return new Source("the running name server", known.list(), known.complete(), known.tls());
         } catch (CliException | RecordJson.ShapeException ignored) {
-            return new Source("the settings", ofSettings()); // the commands must also work while this server is down
+            // The commands must also work while this server is down.
+            List<String> servers = ofSettings();
+            return new Source(
+                    "the settings",
+                    servers,
+                    !servers.isEmpty(),
+                    Boolean.parseBoolean(cliContext.properties().get("tls.enable")));
         }
     }
 
@@ -201,6 +214,10 @@ abstract class ClusterCommand extends ConfiguredCommand {
                 || config.get(ConfigKeys.NSADDR_FILE).isPresent()
                 || !config.get(ConfigKeys.NSADDR_DNS).isEmpty()) {
             return config.get(ConfigKeys.NSADDR_LIST); // the peers can be fewer than the list in a file or in DNS
+        }
+        if (config.get(ConfigKeys.COMPARE_PEERS).isEmpty()
+                && config.get(ConfigKeys.BOOTSTRAP_PEERS).isEmpty()) {
+            return List.of();
         }
         List<String> servers = new ArrayList<>(List.of(localAddress()));
         servers.addAll(new PeerAddresses(config, () -> config.get(ConfigKeys.LISTEN_PORT), InetAddress::getAllByName)

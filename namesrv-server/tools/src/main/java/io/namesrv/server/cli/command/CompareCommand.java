@@ -97,6 +97,9 @@ public final class CompareCommand extends ClusterCommand {
         addresses.addAll(others);
         if (addresses.isEmpty()) {
             addresses.addAll(findServers("name them as arguments"));
+            if (addresses.size() == 1 && !cliContext.environment().containsKey("NAMESRV_ADDR")) {
+                throw new CliException(addresses.get(0) + " is the only name server: add the address of another one");
+            }
         }
         if (UserText.splitWords(String.join(",", addresses)).size() == 1) {
             addresses.add(0, localAddress());

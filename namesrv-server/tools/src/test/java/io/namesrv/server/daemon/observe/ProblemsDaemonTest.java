@@ -438,7 +438,7 @@ class ProblemsDaemonTest {
         daemon.register(broker(1, "invoices").counter(2));
         assertThat(problems()).isEmpty(); // further parts of a split registration can follow
         clock.advance(3_000);
-        String cause = "The master of b1 has returned without topics that are still in its routes: orders.";
+        String cause = "The master of b1 no longer registers topics that are still in its routes: orders.";
 
         assertThat(problems())
                 .containsExactly(
@@ -603,5 +603,71 @@ class ProblemsDaemonTest {
                         .singleElement()
                         .asString()
                         .startsWith("peer_unreachable: The name server PEER cannot be queried: "));
+    }
+
+    @Test
+    void topic_that_a_running_master_stops_registering_is_first_in_doubt_and_then_an_error() throws Exception {
+        daemon.register(broker(1, "orders", "retired"), broker(1, "orders").counter(2));
+        assertThat(verdict("retired"))
+                .containsExactly(
+                        "Sends to retired may fail: the latest registration of b1 did not contain it. Repeat this query in a minute.");
+        assertThat(problems()).isEmpty();
+
+        clock.advance(35_000);
+
+        String cause = "The master of b1 no longer registers topics that are still in its routes: retired.";
+        assertThat(verdict("retired")).startsWith(cause);
+        assertThat(problems()).startsWith("topic_unavailable: " + cause);
+    }
+
+    @Test
+    void registrations_of_new_topics_and_split_tables_put_no_topic_in_doubt() throws Exception {
+        TestBroker secondPart = numbered(1).topics(new Topic("new1"), new Topic("new2"));
+        daemon.register(broker(1, "orders"), secondPart.counter(2));
+        assertThat(verdict("orders")).containsExactly("Producers can send to orders, and consumers can read it.");
+
+        clock.advance(30_000);
+        daemon.register(broker(1, "orders").counter(3), secondPart.counter(4));
+        clock.advance(35_000);
+
+        assertThat(problems()).noneMatch(line -> line.startsWith("topic_"));
+    }
+
+    @Test
+    void topic_without_queues_is_not_called_read_only_or_write_only() throws Exception {
+        daemon.register(numbered(1).topics(new Topic("parked", 8, 0, 6, 0), new Topic("unread", 0, 8, 6, 0)));
+
+        assertThat(verdict("parked")).containsExactly("Producers cannot send to parked: it has 0 write queues.");
+        assertThat(verdict("unread")).startsWith("Consumers cannot read unread: it has 0 read queues.");
+    }
+
+    @Test
+    void light_message_queue_is_not_to_be_created() throws Exception {
+        daemon.register(broker(1, "orders"));
+
+        assertThat(verdict("%LMQ%device")).singleElement().asString().contains("Do not create it.");
+    }
+
+    @Test
+    void client_of_another_machine_is_warned_of_a_loopback_address() throws Exception {
+        daemon.register(broker(1, "orders").addr("127.0.0.1:10911"));
+
+        assertThat(verdict("orders", "--client", "203.0.113.1"))
+                .containsExactly(
+                        "Clients get a route for orders, but their requests can fail.",
+                        "A client at 203.0.113.1 gets the loopback address PEER for b1/0, which leads to its own machine.",
+                        Advice.SET_BROKER_IP.text());
+        assertThat(verdict("orders", "--client", "127.0.0.1")).hasSize(1);
+    }
+
+    @Test
+    void lost_static_topic_is_not_created_as_a_plain_topic() throws Exception {
+        TestBroker lost = broker(1, "t1", "plain")
+                .queueMapping("{\"topic\":\"t1\",\"bname\":\"b1\",\"totalQueues\":1,\"currIdMap\":{\"0\":0}}");
+        daemon.register(lost, broker(2));
+        daemon.request(lost.unregister());
+
+        await().untilAsserted(() -> assertThat(verdict("plain")).contains(Advice.START_OR_CREATE.text()));
+        assertThat(verdict("t1")).endsWith(Advice.START.text());
     }
 }

@@ -1,0 +1,243 @@
+package io.namesrv.server.daemon.observe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.server.cli.CliInvocation;
+import io.namesrv.server.config.TlsOptionsLoader;
+import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.Http;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestAuthority;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestDaemon;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests what the commands show about programs that the server rejects, or would reject. */
+class LockoutDaemonTest {
+    private static final Request QUERY =
+            Request.of(RequestCode.GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
+    private static final String ACCOUNTS = """
+            accounts:
+            - {accessKey: clients, secretKey: secret-1}
+            - {accessKey: retired, secretKey: secret-2, namesrvPerm: DENY}
+            - {accessKey: brokers, secretKey: secret-3, namesrvPerm: REGISTER}
+            """;
+
+    private final FakeMonotonicClock clock = new FakeMonotonicClock();
+    private final int port = FreePorts.forServer();
+    private final Http http = new Http(port);
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon()
+            .with("adminPort", port)
+            .with("checksSilenced", "server_degraded:scanner, certificate_expiring")
+            .with(clock);
+
+    @TempDir
+    Path directory;
+
+    private CliInvocation.Result run(String... arguments) {
+        return new CliInvocation(daemon.home()).with("adminPort", port).run(arguments);
+    }
+
+    private List<String> causes() throws Exception {
+        return http.json("/api/v1/problems").getList("items", JSONObject.class).stream()
+                .map(problem -> problem.getJSONObject("cause").getString("text"))
+                .toList();
+    }
+
+    private void restartWithAccounts(String text) throws Exception {
+        daemon.with("aclEnable", true)
+                .with("aclFile", Files.writeString(directory.resolve("acl.yml"), text))
+                .restart();
+        daemon.request(TestBroker.master().register().signed("brokers", "secret-3"));
+    }
+
+    private void restartWithTls(String mode, String clientAuth) throws Exception {
+        TestAuthority.write(new TestAuthority().issue("CN=server"), directory, "server");
+        Map<String, String> properties = Map.of(
+                "tls.config.file",
+                Files.writeString(directory.resolve("tls.properties"), "").toString(),
+                "tls.server.mode",
+                mode,
+                "tls.server.need.client.auth",
+                clientAuth,
+                "tls.test.mode.enable",
+                "false",
+                "tls.server.keyPath",
+                directory.resolve("server.key").toString(),
+                "tls.server.certPath",
+                directory.resolve("server.pem").toString());
+        daemon.with(TlsOptionsLoader.load(properties, Map.of(), warning -> {})).restart();
+    }
+
+    private void sendRejected(byte[] bytes) throws IOException {
+        try (DaemonConnection connection = daemon.connect()) {
+            connection.writeBytes(bytes);
+            assertThat(connection.isClosedByServer()).isTrue();
+        }
+    }
+
+    private static Request query(@Nullable String account, String secret) {
+        return account == null ? QUERY : QUERY.signed(account, secret);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        ", '', it does not sign its requests",
+        "nobody, secret-1, its account nobody does not exist",
+        "clients, secret-0, its signature for the account clients is wrong",
+        "retired, secret-2, its account lacks a permission (retired: READ)"
+    })
+    void denied_client_is_a_problem_from_its_second_poll_until_it_stops(
+            @Nullable String account, String secret, String reason) throws Exception {
+        restartWithAccounts(ACCOUNTS);
+        String cause = "This name server rejects a client at 127.0.0.1: " + reason + ".";
+
+        daemon.request(query(account, secret));
+        assertThat(causes()).isEmpty();
+        assertThat(run("explain", "t1").out().lines())
+                .startsWith("t1 has a route, but clients that this name server rejects do not get it.", cause);
+        assertThat(run("explain", "t1", "--client", "203.0.113.1").out())
+                .startsWith("Producers can send")
+                .contains("only for admitted clients");
+
+        clock.advance(30_000);
+        daemon.request(query(account, secret));
+        assertThat(causes()).containsExactly(cause);
+        assertThat(run("status").out()).startsWith("ERROR locked_out\n  " + cause);
+
+        clock.advance(70_000);
+        assertThat(causes()).doesNotContain(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        ", '', - +unsigned",
+        "clients, secret-1, clients +valid",
+        "nobody, secret-1, nobody +unknown_account",
+        "clients, secret-0, clients +wrong_signature",
+        "retired, secret-2, retired +no_permission"
+    })
+    void clients_shows_the_signature_while_everybody_is_trusted(@Nullable String account, String secret, String cells)
+            throws Exception {
+        restartWithAccounts(ACCOUNTS + "trusted: [{address: '*'}]");
+
+        try (DaemonConnection client = daemon.connect()) {
+            assertThat(client.requestCode(query(account, secret))).isZero();
+
+            await().untilAsserted(() -> assertThat(run("clients").out()).containsPattern("client .* no +- +" + cells));
+        }
+    }
+
+    @Test
+    void connection_that_signs_only_some_requests_counts_as_unsigned() throws Exception {
+        DaemonConnection client = daemon.connect();
+        client.request(query("clients", "secret-1"));
+        await().untilAsserted(() -> assertThat(run("clients").out()).containsPattern("clients +unverified"));
+
+        client.request(Request.of(RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER));
+        client.request(query("clients", "secret-1"));
+
+        assertThat(run("clients", "unsigned").out()).contains("127.0.0.1:" + client.localPort());
+    }
+
+    @Test
+    void address_behind_a_proxy_is_named_with_its_list() throws Exception {
+        daemon.with("proxyProtocolFrom", "127.0.0.1")
+                .with("clientAllowCidrs", "10.0.0.0/8")
+                .restart();
+        assertThat(run("explain", "t1", "--client", "203.0.113.1").out())
+                .startsWith("A client at 203.0.113.1 gets no routes: its address is not in clientAllowCidrs.");
+        DaemonConnection client = daemon.connect();
+        client.writeBytes("PROXY TCP4 203.0.113.1 10.0.0.1 4000 9876\r\n".getBytes(UTF_8));
+
+        client.request(QUERY);
+        clock.advance(30_000);
+        client.request(QUERY);
+        sendRejected(QUERY.frame());
+
+        assertThat(causes())
+                .containsExactly(
+                        "This name server rejects a client at 127.0.0.1: it sends no PROXY header.",
+                        "This name server rejects a client at 203.0.113.1: its address is not in clientAllowCidrs.");
+    }
+
+    @Test
+    void programs_without_tls_are_named_but_probes_and_one_command_are_not() throws Exception {
+        restartWithTls("enforcing", "none");
+        sendRejected(Request.of(RequestCode.GET_NAMESRV_CONFIG).frame());
+        for (int round = 0; round < 2; round++) {
+            clock.advance(30_000);
+            daemon.connect().close();
+            sendRejected("GET / HTTP/1.1\r\n\r\n".getBytes(UTF_8));
+            sendRejected(new byte[64]);
+        }
+        assertThat(causes()).isEmpty();
+
+        sendRejected(QUERY.frame());
+        sendRejected(TestBroker.master().register().frame());
+
+        assertThat(causes())
+                .containsExactly(
+                        "This name server rejects a client at 127.0.0.1: it does not use TLS.",
+                        "This name server rejects the registrations of b1/0 at 10.0.0.1:10911: tls.server.mode=enforcing, but the client does not use TLS.");
+        assertThat(run("events", "--kind", "access_refused").out()).hasLineCount(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"permissive, its handshake does not complete", "disabled, 'it uses TLS, which is disabled here'"})
+    void lost_broker_that_may_fail_in_the_handshake_is_not_told_to_start(String mode, String reason) throws Exception {
+        restartWithTls(mode, "require");
+        TestBroker broker = TestBroker.master().addr("127.0.0.1:10911");
+        daemon.register(broker);
+        daemon.request(broker.unregister());
+        await().untilAsserted(() -> assertThat(run("status").out()).contains("Start the broker"));
+
+        assertThat(run("drain", "b1", "--tls", "-n", "127.0.0.1:" + daemon.port())
+                        .exitCode())
+                .isEqualTo(69);
+
+        await().untilAsserted(() -> assertThat(run("status").out())
+                .contains("It may be the program at 127.0.0.1 that this name server rejects: " + reason)
+                .doesNotContain("Start the broker"));
+    }
+
+    @Test
+    void client_beyond_the_limit_of_connections_is_named() throws Exception {
+        daemon.with("connectionsPerIpMax", 1).restart();
+        daemon.request(QUERY);
+
+        sendRejected(QUERY.frame());
+
+        assertThat(causes())
+                .contains(
+                        "This name server rejects a client at 127.0.0.1: too many connections are open (connectionsPerIpMax).");
+    }
+
+    @Test
+    void drain_takes_tls_and_the_only_server_from_the_local_name_server() throws Exception {
+        int listenPort = FreePorts.forServer();
+        daemon.with("listenPort", listenPort).with("comparePeers", "127.0.0.1:" + listenPort);
+        restartWithTls("enforcing", "none");
+
+        assertThat(run("drain", "b1").out()).startsWith("127.0.0.1:" + listenPort + ": write permission removed");
+        assertThat(run("compare").err()).contains("is the only name server");
+    }
+}
