@@ -6,13 +6,16 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.rocketmq.acl.common.AclUtils;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
+import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.remoting.RPCHook;
 
 /**
  * A producer and a consumer that run until a file appears: {@code TrafficClient NAMESRV TOPIC GROUP STOP_FILE}. The
@@ -20,12 +23,16 @@ import org.apache.rocketmq.common.message.Message;
  * received yet, and prints those that were lost. Compiles with every tested release of Apache's client.
  */
 public final class TrafficClient {
+    private static final int POLL_MILLIS = Integer.getInteger("pollMillis", 1_000);
     private static final long PAUSE_MILLIS = 20;
     private static final long PROGRESS_MILLIS = 250;
     private static final long DRAIN_SECONDS = 45;
 
     /** If two of three name servers are down, all attempts fail in about 1 of 25,000 runs. */
     private static final int START_ATTEMPTS = 25;
+
+    /** Null unless {@code conf/tools.yml} exists. */
+    private final RPCHook signer = AclUtils.getAclRPCHook(System.getProperty("rocketmq.home.dir") + "/conf/tools.yml");
 
     private final Set<String> acked = ConcurrentHashMap.newKeySet();
     private final Set<String> received = ConcurrentHashMap.newKeySet();
@@ -43,9 +50,9 @@ public final class TrafficClient {
     private void run(String namesrv, String topic, String group, Path stopFile) throws Exception {
         startConsumer(namesrv, topic, group, "consumer");
 
-        DefaultMQProducer producer = new DefaultMQProducer(group + "_producer");
+        DefaultMQProducer producer = new DefaultMQProducer(group + "_producer", signer);
         producer.setNamesrvAddr(namesrv);
-        producer.setPollNameServerInterval(1_000);
+        producer.setPollNameServerInterval(POLL_MILLIS);
         producer.setHeartbeatBrokerInterval(3_000);
         producer.setSendMsgTimeout(2_000);
         producer.setRetryTimesWhenSendFailed(3);
@@ -80,9 +87,10 @@ public final class TrafficClient {
      */
     private void startConsumer(String namesrv, String topic, String group, String name) throws Exception {
         for (int attempt = 1; ; attempt++) {
-            DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(group + "_" + name);
+            DefaultMQPushConsumer consumer =
+                    new DefaultMQPushConsumer(group + "_" + name, signer, new AllocateMessageQueueAveragely());
             consumer.setNamesrvAddr(namesrv);
-            consumer.setPollNameServerInterval(1_000);
+            consumer.setPollNameServerInterval(POLL_MILLIS);
             consumer.setHeartbeatBrokerInterval(3_000);
             consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
             consumer.subscribe(topic, "*");

@@ -92,6 +92,12 @@ public final class NamesrvProcess implements AutoCloseable {
                 host.launcher());
     }
 
+    /** Starts our daemon on another host with an existing settings file. */
+    public static NamesrvProcess startOn(NetworkNamespace host, Path home, Path file, String jvmOptions)
+            throws IOException, InterruptedException {
+        return startWithFile(Files.createDirectories(home), file, jvmOptions, false, host.launcher());
+    }
+
     private static NamesrvProcess startWithFile(
             Path home, Path file, String jvmOptions, boolean tls, List<String> launcher)
             throws IOException, InterruptedException {
