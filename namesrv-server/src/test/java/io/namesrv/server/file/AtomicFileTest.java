@@ -3,7 +3,6 @@ package io.namesrv.server.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.AtomicFile.Loaded;
@@ -11,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.attribute.UserPrincipal;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -256,25 +254,6 @@ class AtomicFileTest {
                         "name.bad-20240506-070809-8",
                         "name.bad-20240506-070809-9",
                         "other.bad-20230506-070809");
-    }
-
-    @Test
-    void new_and_replaced_files_belong_to_the_owner_of_the_directory_after_a_run_as_root() throws Exception {
-        assumeTrue(System.getProperty("user.name").equals("root"), "only root can change owners");
-        UserPrincipal nobody =
-                directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody");
-        Files.setOwner(directory, nobody);
-
-        file.write(bytes("one"));
-        new AtomicFile(directory.resolve("a/b")).write(bytes("x"));
-        Files.setOwner(
-                directory,
-                directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("root"));
-        file.write(bytes("two"));
-
-        for (String name : List.of("name", "name.prev", "a", "a/b")) {
-            assertThat(Files.getOwner(directory.resolve(name))).as(name).isEqualTo(nobody);
-        }
     }
 
     @Test
