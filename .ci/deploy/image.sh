@@ -8,7 +8,7 @@ for directory in "$scratch" /run /var/lib/containers; do
     mount -t tmpfs none "$directory"
 done
 ip link set lo up
-export BUILDAH_ISOLATION=chroot BUILDAH_FORMAT=docker STORAGE_DRIVER=vfs
+export BUILDAH_ISOLATION=chroot BUILDAH_FORMAT=docker
 version=${archive##*/namesrv-}
 image=namesrv:$version
 
