@@ -337,7 +337,7 @@ public final class AtomicFile {
     private static Optional<byte[]> content(Path file) throws IOException {
         try {
             Path current = InPlaceWriter.current(file);
-            long size = Files.size(current);
+            long size = Files.isRegularFile(current) ? Files.size(current) : 0;
             if (size > MAX_READ_BYTES) {
                 throw new IOException("the file is too large for this heap: " + size + " bytes");
             }
