@@ -109,12 +109,12 @@ final class ProcessDaemonTest {
     @Test
     @MostlyWaits
     void suspended_daemon_reads_waiting_heartbeats_before_it_checks_for_idle_connections() throws Exception {
-        try (DaemonProcess daemon = launch("serverChannelMaxIdleTimeSeconds", "1")) {
+        try (DaemonProcess daemon = launch("serverChannelMaxIdleTimeSeconds", "3")) {
             int port = daemon.awaitStarted();
             try (DaemonConnection broker = new DaemonConnection(port)) {
                 TestDaemon.register(broker, numbered(1));
 
-                suspend(daemon, 2_000, () -> broker.send(numbered(1).heartbeat()));
+                suspend(daemon, 4_000, () -> broker.send(numbered(1).heartbeat()));
 
                 assertThat(broker.nextReply()).isEqualTo(Reply.SUCCESS);
                 assertThat(broker.request(numbered(1).heartbeat())).isEqualTo(Reply.SUCCESS);
