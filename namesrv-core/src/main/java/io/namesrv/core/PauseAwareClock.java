@@ -26,7 +26,7 @@ public final class PauseAwareClock implements MonotonicClock {
      * @param lastPauseMillis the length of the last pause in milliseconds; 0 if there was none
      */
     public record Reading(long millis, long pauses, long resumedAt, long lastPauseMillis) {
-        /** Returns whether this reading is in the grace period after a pause. No broker is evicted in this period. */
+        /** Returns whether this reading is in the grace period after a pause. Brokers get time to reconnect in it. */
         public boolean inGrace() {
             return pauses > 0 && millis - resumedAt <= GRACE_MILLIS;
         }

@@ -46,14 +46,15 @@ public record BrokerLiveInfo(
 
     private static Lease lease(Broker broker, long lastSeen, ConnectionId connection, BrokerState state, int misses) {
         boolean hasRegistered = !connection.equals(ConnectionId.NONE);
-        Lease.Evidence provisional = hasRegistered ? Lease.Evidence.UNCONFIRMED : Lease.Evidence.RESTORED;
+        Lease.State provisional = hasRegistered ? Lease.State.UNCONFIRMED : Lease.State.RESTORED;
         return new Lease(
-                state == BrokerState.PROVISIONAL ? provisional : Lease.Evidence.REGISTERED,
+                state == BrokerState.PROVISIONAL ? provisional : Lease.State.REGISTERED,
                 broker.timeoutMillis(),
                 hasRegistered,
                 lastSeen,
                 lastSeen + broker.timeoutMillis(),
                 null,
+                false,
                 misses,
                 state == BrokerState.NOT_AVAILABLE);
     }
@@ -69,8 +70,8 @@ public record BrokerLiveInfo(
 
     /** Returns the time of the last heartbeat or registration; for a borrowed broker, of the one at the peer. */
     public long lastSeen() {
-        Lease.Loan loan = lease.loan();
-        return loan != null && lease.isBorrowed() ? loan.heardAt() : lease.lastHeartbeat();
+        Lease.Confirmation confirmation = lease.confirmation();
+        return confirmation != null && lease.isBorrowed() ? confirmation.heardAtMillis() : lease.lastHeartbeatMillis();
     }
 
     /** Returns the number of consecutive scans that found the broker expired. */

@@ -6,59 +6,67 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides for how long a broker stays in the tables. Each method named {@code on...} is one row of the table of
- * transitions in docs/architecture.md, and an empty result ends the lease. A registration starts a new lease, and an
- * unregistration ends any lease. Nothing else keeps a broker in the tables.
+ * Decides for how long a broker stays in the route tables. Every broker in the tables has exactly one lease. A
+ * registration starts a new lease, and an unregistration ends any lease. Each method named {@code on...} handles one
+ * other event, and an empty result ends the lease. docs/architecture.md shows these transitions as a table.
  *
- * <p>Times are milliseconds of a {@link PauseAwareClock}. It stops when this server has read no connection for 5 seconds,
- * and such a pause is followed by a grace period of 30 seconds.
+ * <p>Usually, the broker's own heartbeats renew the lease. If they stop while a peer still receives them, the lease
+ * stores that peer's {@link Confirmation}. At the deadline, the broker then becomes <i>borrowed</i> instead of being
+ * evicted. It stays for as long as the polls of the peers bring new confirmations.
  *
- * @param timeout the time by which a heartbeat extends the lease
+ * <p>A lease is immutable, so a heartbeat can replace it under the read lock. Its times come from a {@link
+ * PauseAwareClock}, which does not count the pauses of this server.
+ *
+ * @param timeoutMillis the time by which a heartbeat extends the lease
  * @param hasRegistered whether the broker has registered at this server since it was added to the tables
- * @param lastHeartbeat the time of the broker's own last heartbeat or registration, or else the time when it was loaded
- * @param loan the evidence of a peer that has heard from the broker after this server; null if there is none
+ * @param lastHeartbeatMillis the time of the broker's last heartbeat or registration at this server. If there was
+ *     none, the time at which the broker was added.
+ * @param confirmation the report of a peer that has heard from the broker after this server; null if there is none
+ * @param braked whether {@code evictionBrake} has extended the deadline since the last heartbeat
  * @param misses the number of scans since the deadline
- * @param hidden whether the next scan ends the lease
+ * @param hidden whether routes omit the broker, because the next scan will end the lease
  */
 public record Lease(
-        Evidence evidence,
-        long timeout,
+        State state,
+        long timeoutMillis,
         boolean hasRegistered,
-        long lastHeartbeat,
-        long deadline,
-        @Nullable Loan loan,
+        long lastHeartbeatMillis,
+        long deadlineMillis,
+        @Nullable Confirmation confirmation,
+        boolean braked,
         int misses,
         boolean hidden) {
 
-    /** The time in which a broker registers again. */
+    /** A live broker registers again within this time. */
     public static final long RECONNECT_MILLIS = PauseAwareClock.GRACE_MILLIS;
 
-    /** The time within which Apache's NameServer evicts a dead broker: its timeout and one scan. */
-    public static final long LISTING_MILLIS = 135_000;
+    /**
+     * Apache's server reports no heartbeat times, but it evicts a dead broker within this time. A broker in its list has
+     * therefore sent a heartbeat at most this long ago.
+     */
+    public static final long APACHE_EVICTION_MILLIS = 135_000;
 
-    /** The length of a loan from a peer without heartbeat times. It covers a restart of the peer. */
-    private static final long LISTED_LOAN_MILLIS = 75_000;
+    /** A confirmation by Apache's server lasts this long, which is enough for a restart of that server. */
+    private static final long APACHE_CONFIRMATION_MILLIS = 75_000;
 
     private static final long REGISTRATION_INTERVAL_MAX_MILLIS = 60_000;
+    private static final long TWO_POLLS_MILLIS = 10_000;
 
-    /** Two polls of the peers. */
-    private static final long BRIDGE_MILLIS = 10_000;
+    /** After this long without a heartbeat, the default timeout is at most two polls away. */
+    private static final long NEARLY_EXPIRED_MILLIS = 120_000 - TWO_POLLS_MILLIS;
 
-    /** The silence from which a listing can bridge the deadline: shortly before the default timeout. */
-    private static final long BRIDGE_FROM_MILLIS = 120_000 - BRIDGE_MILLIS;
-
-    /** The reason for the deadline. */
-    public enum Evidence {
+    /** Why the broker is in the tables. */
+    public enum State {
         /** The broker has registered, and its timeout has not passed. */
         REGISTERED,
-        /** As {@link #REGISTERED}, but the broker must register again, because it has lost its connection or has missed its timeout. */
+        /** The broker has registered, but must do so again: it has lost its connection or has missed its timeout. */
         DETACHED,
         /** This server has heard from the broker, but other brokers must not rely on it until it registers. */
         UNCONFIRMED,
-        /** The broker was loaded at the start, and has sent nothing since. */
+        /** The start has loaded the broker from the snapshot or a peer, and the broker has sent nothing since. */
         RESTORED,
         /** Only a peer has heard from the broker within its timeout. */
-        PEER
+        BORROWED
     }
 
     /** Why the connection of a registration has closed. */
@@ -67,149 +75,215 @@ public record Lease(
         BY_BROKER,
         /** The broker has closed it after this server had kept it waiting. */
         AFTER_WAITING,
-        /** This server has closed it, which says nothing about the broker. */
+        /** This server has closed it, so the broker may be alive. */
         BY_SERVER
     }
 
-    /** The confirmation of a broker by a peer. {@code heardAt} is its heartbeat there, or else the time of the poll. */
-    public record Loan(String peer, long heardAt, long deadline) {
-        /** Returns the loan for a broker that a peer has. {@code heardAt} is empty if it reports no heartbeats. */
-        public static Loan of(String peer, OptionalLong heardAt, long timeout, long now) {
+    /**
+     * The report of a peer that a broker is registered there.
+     *
+     * @param hasHeartbeat whether the peer has reported the time of a heartbeat. Apache's server does not.
+     * @param heardAtMillis the time of that heartbeat, or else the time of the poll
+     * @param deadlineMillis the time until which this report keeps the broker in the tables
+     */
+    public record Confirmation(String peer, boolean hasHeartbeat, long heardAtMillis, long deadlineMillis) {
+        public static Confirmation of(String peer, OptionalLong heardAt, long timeoutMillis, long now) {
             return heardAt.isPresent()
-                    ? new Loan(peer, heardAt.getAsLong(), heardAt.getAsLong() + timeout)
-                    : new Loan(peer, now, now + LISTED_LOAN_MILLIS);
+                    ? new Confirmation(peer, true, heardAt.getAsLong(), heardAt.getAsLong() + timeoutMillis)
+                    : new Confirmation(peer, false, now, now + APACHE_CONFIRMATION_MILLIS);
         }
     }
 
-    public static Lease registered(long timeout, long now) {
-        return new Lease(Evidence.REGISTERED, timeout, true, now, now + timeout, null, 0, false);
+    public static Lease registered(long timeoutMillis, long now) {
+        return new Lease(State.REGISTERED, timeoutMillis, true, now, now + timeoutMillis, null, false, 0, false);
     }
 
     /**
-     * Returns the lease of a broker from the snapshot or a peer, which has {@code remaining} milliseconds to register. A
-     * broker whose timeout is shorter than the interval of registrations sends heartbeats, and has only its timeout.
+     * Returns the lease of a broker from the snapshot or a peer. The broker has {@code remainingMillis} to register. A
+     * broker with a timeout below a minute sends heartbeats between its registrations, so it gets at most its timeout.
      */
-    public static Lease restored(long timeout, long remaining, long now) {
-        long length = timeout < REGISTRATION_INTERVAL_MAX_MILLIS ? Math.min(timeout, remaining) : remaining;
-        return new Lease(Evidence.RESTORED, timeout, false, now, now + length, null, 0, false);
+    public static Lease restored(long timeoutMillis, long remainingMillis, long now) {
+        long length = timeoutMillis < REGISTRATION_INTERVAL_MAX_MILLIS
+                ? Math.min(timeoutMillis, remainingMillis)
+                : remainingMillis;
+        return new Lease(State.RESTORED, timeoutMillis, false, now, now + length, null, false, 0, false);
     }
 
     // ---- transitions
 
-    /** A heartbeat has arrived, or this server delays, skips or cannot apply a request that can be one. */
+    /** Renews the lease. A request of the broker also counts as a heartbeat if this server delays or rejects it. */
     public Lease onHeartbeat(long now) {
-        Evidence next = switch (evidence) {
-            case REGISTERED, DETACHED, UNCONFIRMED -> evidence;
-            case RESTORED, PEER -> hasRegistered ? Evidence.DETACHED : Evidence.UNCONFIRMED;
+        State next = switch (state) {
+            case REGISTERED, DETACHED, UNCONFIRMED -> state;
+            case RESTORED, BORROWED -> hasRegistered ? State.DETACHED : State.UNCONFIRMED;
         };
-        return new Lease(next, timeout, hasRegistered, now, now + timeout, null, 0, false);
+        return new Lease(next, timeoutMillis, hasRegistered, now, now + timeoutMillis, null, false, 0, false);
     }
 
+    /** Ends the lease if the broker has closed its connection, unless this server may have caused that. */
     public Optional<Lease> onClose(Close close, PauseAwareClock.Reading now) {
-        if (!restsOnOwnEvidence() || close == Close.BY_SERVER) {
-            return Optional.of(evidence == Evidence.REGISTERED ? with(Evidence.DETACHED, deadline, loan) : this);
+        if (!isHeardHere() || close == Close.BY_SERVER) {
+            return Optional.of(state == State.REGISTERED ? with(State.DETACHED, deadlineMillis, confirmation) : this);
         }
         if (close == Close.BY_BROKER && !now.inGrace()) {
             return Optional.empty();
         }
-        // Brokers that got no response during a pause close their connections too.
+        // A live broker also closes its connection if it gets no response, for example during a pause of this server.
         long since = close == Close.AFTER_WAITING ? now.millis() : now.resumedAt();
-        return Optional.of(restart(Evidence.UNCONFIRMED, since + RECONNECT_MILLIS, loan));
+        return Optional.of(restart(State.UNCONFIRMED, since + RECONNECT_MILLIS, confirmation));
     }
 
-    /** A peer has the broker. This changes nothing that brokers or clients see before the deadline. */
+    /**
+     * Stores that the broker is registered at a peer. Brokers and clients see no change before the deadline.
+     *
+     * @param heardAt the time of the last heartbeat at the peer; empty for Apache's server
+     */
     public Lease onPeerConfirmation(String peer, OptionalLong heardAt, long now) {
-        Loan offered = Loan.of(peer, heardAt, timeout, now);
-        boolean isNews = heardAt.orElse(now - LISTING_MILLIS) - lastHeartbeatAnywhere() > 0;
-        if (!isNews && (hasRegistered || evidence != Evidence.PEER)) {
-            if (heardAt.isPresent() || now - lastHeartbeat < BRIDGE_FROM_MILLIS) {
-                return this;
-            }
-            // The peer is about to evict the broker too, unless it hears from it.
-            offered = new Loan(peer, now, now + BRIDGE_MILLIS);
+        boolean peerHasLaterHeartbeat = heardAt.orElse(now - APACHE_EVICTION_MILLIS) - lastHeartbeatAtPeersMillis() > 0;
+        boolean isKnownOnlyFromPeers = isBorrowed() && !hasRegistered;
+        if (peerHasLaterHeartbeat || isKnownOnlyFromPeers) {
+            return confirmedBy(Confirmation.of(peer, heardAt, timeoutMillis, now));
         }
-        return loan != null && offered.heardAt() - loan.heardAt() < 0
-                ? this
-                : with(evidence, evidence == Evidence.PEER ? offered.deadline() : deadline, offered);
+        if (heardAt.isEmpty() && now - lastHeartbeatMillis >= NEARLY_EXPIRED_MILLIS) {
+            // The broker may be dead, or only cut off from this server. If it is dead, Apache's server evicts it
+            // within seconds. Until that is clear, each poll keeps the broker for two more polls.
+            return confirmedBy(new Confirmation(peer, false, now, now + TWO_POLLS_MILLIS));
+        }
+        return this;
     }
 
-    /** A peer has removed the broker, and no other peer has heard from it since. */
+    private Lease confirmedBy(Confirmation next) {
+        if (confirmation != null && next.heardAtMillis() - confirmation.heardAtMillis() < 0) {
+            return this;
+        }
+        return with(state, isBorrowed() ? next.deadlineMillis() : deadlineMillis, next);
+    }
+
+    /** Handles the removal of the broker at a peer. The lease ends unless this server hears from the broker itself. */
     public Optional<Lease> onPeerRemoval() {
-        return restsOnOwnEvidence() ? Optional.of(with(evidence, deadline, null)) : Optional.empty();
+        return isHeardHere() ? Optional.of(with(state, deadlineMillis, null)) : Optional.empty();
     }
 
-    /** With {@code evictionBrake}: most brokers are overdue, so this server's network may have failed. Extends once. */
+    /**
+     * Extends an overdue lease once by 30 seconds. With {@code evictionBrake}, this happens when most brokers are
+     * overdue, because this server's own network may have failed.
+     */
     public Lease onBrake(long now) {
-        return isOverdue(now) && misses == 0 && deadline == lastHeartbeat + timeout
-                ? with(evidence, deadline + RECONNECT_MILLIS, loan)
-                : this;
+        if (braked || misses > 0 || !isOverdue(now)) {
+            return this;
+        }
+        long extended = deadlineMillis + RECONNECT_MILLIS;
+        return new Lease(
+                state, timeoutMillis, hasRegistered, lastHeartbeatMillis, extended, confirmation, true, 0, false);
     }
 
-    /** A scan, every 5 seconds. A lease that is not provisional ends {@code evictionMisses} scans after its deadline. */
+    /**
+     * Checks the deadline. An expired broker becomes borrowed if a peer confirms it. Otherwise, a provisional lease
+     * ends now, and any other lease after {@code evictionMisses} scans.
+     */
     public Optional<Lease> onScan(PauseAwareClock.Reading now, int evictionMisses) {
         if (!isExpired(now)) {
-            // If only a pause or the brake keeps the broker, its topics may be outdated.
-            long paused = now.pauses() > 0 && lastHeartbeat - now.resumedAt() <= 0 ? now.lastPauseMillis() : 0;
-            boolean isExtended = evidence == Evidence.REGISTERED && now.millis() - lastHeartbeat + paused > timeout;
-            return Optional.of(isExtended ? with(Evidence.DETACHED, deadline, loan) : this);
+            // If only a pause or the brake keeps the broker, its topics may be outdated. It must then register again.
+            boolean mustRegister = state == State.REGISTERED && millisSinceHeartbeat(now) > timeoutMillis;
+            return Optional.of(mustRegister ? with(State.DETACHED, deadlineMillis, confirmation) : this);
         }
-        if (loan != null && loan.deadline() - now.millis() >= 0) {
-            return Optional.of(borrowed(loan));
+        if (confirmation != null && confirmation.deadlineMillis() - now.millis() >= 0) {
+            return Optional.of(borrowed(confirmation));
         }
         int scans = misses + 1;
-        return isProvisional() || scans >= evictionMisses
-                ? Optional.empty()
-                : Optional.of(new Lease(
-                        evidence,
-                        timeout,
-                        hasRegistered,
-                        lastHeartbeat,
-                        deadline,
-                        null,
-                        scans,
-                        scans + 1 == evictionMisses));
+        if (isProvisional() || scans >= evictionMisses) {
+            return Optional.empty();
+        }
+        boolean endsWithNextScan = scans + 1 == evictionMisses;
+        return Optional.of(new Lease(
+                state,
+                timeoutMillis,
+                hasRegistered,
+                lastHeartbeatMillis,
+                deadlineMillis,
+                null,
+                braked,
+                scans,
+                endsWithNextScan));
     }
 
-    /** Returns this lease with the loan as its only evidence. */
-    public Lease borrowed(Loan from) {
-        return restart(Evidence.PEER, from.deadline(), from);
+    /** Returns the time since the last heartbeat, including the last pause of this server. */
+    private long millisSinceHeartbeat(PauseAwareClock.Reading now) {
+        boolean hasPausedSince = now.pauses() > 0 && lastHeartbeatMillis - now.resumedAt() <= 0;
+        return now.millis() - lastHeartbeatMillis + (hasPausedSince ? now.lastPauseMillis() : 0);
     }
 
-    private Lease with(Evidence newEvidence, long newDeadline, @Nullable Loan newLoan) {
-        return new Lease(newEvidence, timeout, hasRegistered, lastHeartbeat, newDeadline, newLoan, misses, hidden);
+    /** Returns a lease that lasts only as long as the confirmation of a peer. */
+    public Lease borrowed(Confirmation source) {
+        return restart(State.BORROWED, source.deadlineMillis(), source);
     }
 
-    private Lease restart(Evidence newEvidence, long newDeadline, @Nullable Loan newLoan) {
-        return new Lease(newEvidence, timeout, hasRegistered, lastHeartbeat, newDeadline, newLoan, 0, false);
+    private Lease with(State newState, long newDeadline, @Nullable Confirmation newConfirmation) {
+        return new Lease(
+                newState,
+                timeoutMillis,
+                hasRegistered,
+                lastHeartbeatMillis,
+                newDeadline,
+                newConfirmation,
+                braked,
+                misses,
+                hidden);
+    }
+
+    private Lease restart(State newState, long newDeadline, @Nullable Confirmation newConfirmation) {
+        return new Lease(
+                newState,
+                timeoutMillis,
+                hasRegistered,
+                lastHeartbeatMillis,
+                newDeadline,
+                newConfirmation,
+                false,
+                0,
+                false);
     }
 
     // ---- queries
 
-    /** Returns whether the deadline has passed. No lease expires in the grace period after a pause of this server. */
+    /** Returns whether the deadline has passed. */
     public boolean isExpired(PauseAwareClock.Reading now) {
-        return !now.inGrace() && now.millis() - deadline > 0;
+        // After a closed connection, the deadline already contains the time to reconnect. Further pauses add nothing.
+        return state == State.UNCONFIRMED ? now.millis() - deadlineMillis > 0 : hasPassed(deadlineMillis, now);
     }
 
-    /** Returns whether a broker that has registered has been quiet for half of its timeout. */
+    /**
+     * Returns whether a deadline has passed. In the grace period after a pause, it is 30 seconds later, so that brokers
+     * can reconnect. These 30 seconds do not add up, because repeated pauses would otherwise keep a dead broker forever.
+     */
+    public static boolean hasPassed(long deadlineMillis, PauseAwareClock.Reading now) {
+        return now.millis() - deadlineMillis > (now.inGrace() ? RECONNECT_MILLIS : 0);
+    }
+
+    /** Returns whether a registered broker has sent no heartbeat for half of its timeout. */
     public boolean isOverdue(long now) {
-        return !isProvisional() && now - lastHeartbeat > timeout / 2;
+        return !isProvisional() && now - lastHeartbeatMillis > timeoutMillis / 2;
     }
 
-    public boolean restsOnOwnEvidence() {
-        return evidence != Evidence.RESTORED && evidence != Evidence.PEER;
+    /** Returns whether the broker's own requests keep it in the tables, and not the snapshot or a peer. */
+    public boolean isHeardHere() {
+        return state != State.RESTORED && state != State.BORROWED;
     }
 
-    /** Returns whether the other brokers of the group must not see the broker. */
+    /** Returns whether the broker is provisional: clients get its address, but the other brokers of its group do not. */
     public boolean isProvisional() {
-        return evidence != Evidence.REGISTERED && evidence != Evidence.DETACHED;
+        return state != State.REGISTERED && state != State.DETACHED;
     }
 
     public boolean isBorrowed() {
-        return evidence == Evidence.PEER;
+        return state == State.BORROWED;
     }
 
-    /** Returns the time by which every name server has received the last heartbeat that this server has. */
-    public long lastHeartbeatAnywhere() {
-        return lastHeartbeat + timeout / 10;
+    /**
+     * Returns the latest time at which the last heartbeat can have reached a peer. A broker sends each heartbeat to all
+     * name servers, so only a heartbeat after this time is one that this server has missed.
+     */
+    public long lastHeartbeatAtPeersMillis() {
+        return lastHeartbeatMillis + timeoutMillis / 10;
     }
 }

@@ -31,17 +31,17 @@ final class BorrowOperation {
     private final RouteTables tables;
     private final RouteTransaction transaction;
 
-    /** The peer that lends the brokers; null if a starting server restores them. */
-    private final @Nullable String lender;
+    /** The peer from which the brokers are borrowed; null if a starting server restores them. */
+    private final @Nullable String peer;
 
     private final long now;
     private final List<BrokerLiveInfo> added = new ArrayList<>();
     private int skipped;
 
-    BorrowOperation(RouteTables tables, @Nullable String lender, long now) {
+    BorrowOperation(RouteTables tables, @Nullable String peer, long now) {
         this.tables = tables;
         this.transaction = new RouteTransaction(tables);
-        this.lender = lender;
+        this.peer = peer;
         this.now = now;
     }
 
@@ -50,15 +50,23 @@ final class BorrowOperation {
         Broker broker = offer.broker();
         if (!RouteRestore.hasNames(broker)
                 || replacedBy(tables, broker).stream()
-                        .anyMatch(live -> live.lease().restsOnOwnEvidence())) {
+                        .anyMatch(live -> live.lease().isHeardHere() || hasDeposed(live, offer))) {
             return false;
         }
-        long heardAt = offer.heardAt().orElse(now - Lease.LISTING_MILLIS);
+        long heardAt = offer.heardAt().orElse(now - Lease.APACHE_EVICTION_MILLIS);
         OptionalLong removedAt =
                 tables.removed.find(broker).map(BrokerOffer::heardAt).orElse(OptionalLong.empty());
         return tables.live(broker.brokerName(), broker.brokerAddr())
                 .map(live -> includeRestored || live.lease().isBorrowed())
                 .orElse(removedAt.isEmpty() || heardAt - removedAt.getAsLong() > 0);
+    }
+
+    /** Returns whether a member has taken over the ID of a peer's broker. Apache's server reports no state versions. */
+    private static boolean hasDeposed(BrokerLiveInfo member, BrokerOffer offer) {
+        DataVersion offered = offer.member().dataVersion();
+        return !offered.equals(DataVersion.NONE)
+                && !member.brokerAddr().equals(offer.broker().brokerAddr())
+                && member.dataVersion().stateVersion() > offered.stateVersion();
     }
 
     /** Returns the members that cannot be in the group beside this broker, including its own entry. */
@@ -109,13 +117,13 @@ final class BorrowOperation {
                 .orElse(offer.member());
         BrokerLiveInfo live =
                 RouteRestore.entryOf(tables, member, offer.member().remainingMillis(), now);
-        if (lender == null) {
+        if (peer == null) {
             return live;
         }
         BrokerLiveInfo own = previous.orElse(live);
         Lease lease = own.lease().isBorrowed()
                 ? own.lease()
-                : own.lease().borrowed(Lease.Loan.of(lender, offer.heardAt(), live.timeoutMillis(), now));
+                : own.lease().borrowed(Lease.Confirmation.of(peer, offer.heardAt(), live.timeoutMillis(), now));
         return new BrokerLiveInfo(
                 live.broker(), live.dataVersion(), own.connection(), own.registration(), own.registrations(), lease);
     }
@@ -150,7 +158,7 @@ final class BorrowOperation {
             }
         }
         // The topics of a starting server are known topics, as are those of its snapshot.
-        IntPredicate hadRoute = lender == null ? hash -> true : tables.removed.topicsOf(brokerName);
+        IntPredicate hadRoute = peer == null ? hash -> true : tables.removed.topicsOf(brokerName);
         for (Topic topic : rows.topics()) {
             for (TopicQueueEntry queue : topic.queues()) {
                 if (queue.brokerName().equals(brokerName) && !topic.topic().isEmpty()) {

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the transitions of {@link Lease} to the tables. A transition that changes only times and counters affects
@@ -69,6 +70,14 @@ final class LeaseOperations {
                 key, (same, live) -> live.withLease(transition.apply(live.lease()))));
     }
 
+    /** Applies a heartbeat, unless it would change the state of the broker. Returns the entry of the broker. */
+    static Optional<BrokerLiveInfo> extendByHeartbeat(RouteTables tables, @Nullable BrokerLiveInfo sender, long now) {
+        if (sender == null || recoversByHeartbeat(sender.lease())) {
+            return Optional.ofNullable(sender);
+        }
+        return extend(tables, BrokerKey.of(sender), lease -> lease.onHeartbeat(now));
+    }
+
     /** Returns whether a heartbeat changes the state of a broker, and therefore needs the write lock. */
     static boolean recoversByHeartbeat(Lease lease) {
         return lease.misses() > 0 || lease.isBorrowed();
@@ -107,7 +116,7 @@ final class LeaseOperations {
 
     private static List<String> overdueGroups(RouteTables tables, PauseAwareClock.Reading now) {
         return tables.confirmationDeadlines.entrySet().stream()
-                .filter(group -> !now.inGrace() && now.millis() - group.getValue() > 0)
+                .filter(group -> Lease.hasPassed(group.getValue(), now))
                 .map(Map.Entry::getKey)
                 .toList();
     }

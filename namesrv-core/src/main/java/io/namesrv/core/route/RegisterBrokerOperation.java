@@ -259,7 +259,7 @@ final class RegisterBrokerOperation {
     private void writeTopics(RegistrationTopicWriter topics, boolean sameVersion, boolean deleteMissing) {
         RegistrationCache cache = tables.registrationCache;
         List<BrokerLiveInfo> preceding = precedingMembers();
-        if (preceding.stream().anyMatch(live -> live.lease().evidence() == Lease.Evidence.REGISTERED)) {
+        if (preceding.stream().anyMatch(live -> live.lease().state() == Lease.State.REGISTERED)) {
             cache.remove(broker);
         } else if (!broker.isMaster() && broker.actingMaster() == ActingMasterSupport.UNSPECIFIED) {
             // A 4.x slave adds no topics, but consumers can still read the restored topics that it has.

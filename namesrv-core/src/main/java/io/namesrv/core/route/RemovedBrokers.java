@@ -16,15 +16,18 @@ import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 
 /**
- * The brokers that were removed and have not returned, and the topics that removed groups had. A peer can list a dead
- * broker until its timeout, so only a later heartbeat there may bring the broker back. A restarted broker sends its
- * topics in no particular order, so at a limit, those that had a route must be recognized. The oldest records are
- * forgotten first.
+ * Remembers the brokers that were removed and have not returned. The oldest records are forgotten first. The records
+ * have two purposes:
+ *
+ * <ul>
+ *   <li>A peer can list a dead broker until its timeout. The time of the removal prevents that this server borrows it.
+ *   <li>A restarted broker sends its topics in any order. At a limit, the topics that had a route must be stored first.
+ * </ul>
  */
 final class RemovedBrokers {
     private static final int BROKERS_MAX = 2_000;
 
-    /** The time by which a peer can process the last request of a broker later than this server its end. */
+    /** A peer may handle a broker's last request up to this long after this server saw the broker leave. */
     private static final long PEER_DELAY_MILLIS = 1_000;
 
     /** The estimated bytes of a map entry with its broker name. */
@@ -37,7 +40,8 @@ final class RemovedBrokers {
 
     private final Map<BrokerKey, Removal> brokers = new LinkedHashMap<>();
 
-    /** group → the {@linkplain TopicHashSet#hash hashes} of its topics. Stays, because a table can arrive in parts. */
+    /** group → the {@linkplain TopicHashSet#hash hashes} of its topics. An entry stays after the group returns,
+     * because a broker can send its topics in several registrations. */
     private final Map<String, int[]> hashesByGroup = new LinkedHashMap<>();
 
     private final MonotonicClock clock;
@@ -49,15 +53,15 @@ final class RemovedBrokers {
         this.maxBytes = maxBytes;
     }
 
-    /** Records a removal. A broker that is removed before its deadline has just ended. */
+    /** Records a removal. If the lease has not expired, the broker counts as alive until now. */
     void add(BrokerLiveInfo live) {
         Lease lease = live.lease();
         long now = clock.millis();
         OptionalLong expired =
-                lease.hasRegistered() ? OptionalLong.of(lease.lastHeartbeatAnywhere()) : OptionalLong.empty();
+                lease.hasRegistered() ? OptionalLong.of(lease.lastHeartbeatAtPeersMillis()) : OptionalLong.empty();
         add(
                 Member.of(live, List.of()),
-                now - lease.deadline() <= 0 ? OptionalLong.of(now + PEER_DELAY_MILLIS) : expired);
+                now - lease.deadlineMillis() <= 0 ? OptionalLong.of(now + PEER_DELAY_MILLIS) : expired);
     }
 
     /** Records a removal. {@code aliveUntil} is empty if this server has not observed the end of the broker. */

@@ -67,10 +67,10 @@ import org.jspecify.annotations.Nullable;
  * clients read them with {@link #pickupTopicRouteData}. A broker is removed when it unregisters, or when its {@link
  * Lease} ends.
  *
- * <p>Thread-safe. Each method is one atomic operation with an immutable result. Code under the lock only calculates and
- * changes maps; the caller uses the result to log, notify and close connections. An operation makes all decisions
- * before its first change, so a rejected request changes nothing. Every change of a route is a {@link
- * RouteTransaction}, and increases the version of the tables by one.
+ * <p>Thread-safe. Every change of a route is an atomic {@link RouteTransaction}, and increases the version of the
+ * tables by one. Methods that only move the deadlines of leases do so for one broker at a time. Results are immutable.
+ * Code under the lock only calculates and changes maps; the caller uses the result to log, notify and close
+ * connections. An operation makes all decisions before its first change, so a rejected request changes nothing.
  */
 public final class RouteInfoManager {
     /** A broker expires after 120 seconds without a heartbeat, unless it or the server's settings state a timeout. */
@@ -335,13 +335,14 @@ public final class RouteInfoManager {
 
     private HeartbeatResult heartbeat(Supplier<Optional<BrokerLiveInfo>> sender) {
         long now = clock.millis();
-        Optional<BrokerLiveInfo> entry = read(() -> sender.get()
-                .flatMap(live -> LeaseOperations.recoversByHeartbeat(live.lease())
-                        ? Optional.of(live)
-                        : LeaseOperations.extend(tables, BrokerKey.of(live), lease -> lease.onHeartbeat(now))));
-        return entry.filter(live -> LeaseOperations.recoversByHeartbeat(live.lease()))
-                .map(live -> write(() -> LeaseOperations.recover(tables, BrokerKey.of(live), now)))
-                .orElseGet(() -> new HeartbeatResult(entry, noChange(Cause.RECOVERED, Optional.empty()), List.of()));
+        // The usual heartbeat only moves the deadline, and needs no write lock.
+        BrokerLiveInfo live = read(() ->
+                        LeaseOperations.extendByHeartbeat(tables, sender.get().orElse(null), now))
+                .orElse(null);
+        if (live != null && LeaseOperations.recoversByHeartbeat(live.lease())) {
+            return write(() -> LeaseOperations.recover(tables, BrokerKey.of(live), now));
+        }
+        return new HeartbeatResult(Optional.ofNullable(live), noChange(Cause.RECOVERED, Optional.empty()), List.of());
     }
 
     /**
@@ -352,8 +353,8 @@ public final class RouteInfoManager {
         return read(() -> tables.brokersOfConnection.containsKey(connection)
                 ? tables.brokersOn(Set.of(connection))
                 : brokerLiveTable.values().stream()
-                        .filter(live -> live.lease().evidence() != Lease.Evidence.REGISTERED
-                                && live.lease().restsOnOwnEvidence())
+                        .filter(live -> live.lease().state() != Lease.State.REGISTERED
+                                && live.lease().isHeardHere())
                         .filter(live -> host.equals(tables.hostOfBroker.get(BrokerKey.of(live))))
                         .toList());
     }
@@ -365,7 +366,7 @@ public final class RouteInfoManager {
      * written only in part, for example because of a limit, or has lost its connection.
      */
     public boolean isRegistrationIncomplete(BrokerLiveInfo broker) {
-        return broker.lease().evidence() == Lease.Evidence.DETACHED
+        return broker.lease().state() == Lease.State.DETACHED
                 || read(() -> tables.registrationCache.isIncomplete(broker.broker()));
     }
 
@@ -587,13 +588,14 @@ public final class RouteInfoManager {
     public boolean hasLastingBrokers() {
         long now = clock.millis();
         return brokerLiveTable.values().stream()
-                .anyMatch(live -> live.lease().restsOnOwnEvidence()
-                        || live.lease().deadline() - now > (live.lease().deadline() - live.lastSeen()) / 10);
+                .anyMatch(live -> live.lease().isHeardHere()
+                        || live.lease().deadlineMillis() - now
+                                > (live.lease().deadlineMillis() - live.lastSeen()) / 10);
     }
 
     /**
      * Returns whether a broker of a peer may be copied: it is borrowed already, or it is missing and the peer has heard
-     * from it after its removal. An entry that rests on this server's own evidence is never replaced.
+     * from it after its removal. A broker that this server hears from itself is never replaced.
      *
      * @param includeRestored whether to include restored brokers that still have time to register
      */
@@ -635,7 +637,7 @@ public final class RouteInfoManager {
         return new BorrowResult(noChange(Cause.RESTORED, Optional.empty()), List.of(), 0);
     }
 
-    /** Records that the peers have removed a broker. It stays if its lease rests on this server's own evidence. */
+    /** Records that the peers have removed a broker. It stays if this server hears from it itself. */
     public BrokerRemovalResult removeBorrowed(BrokerLiveInfo broker) {
         return removedAtPeer(RouteSnapshot.Member.of(broker, List.of()));
     }
@@ -659,7 +661,8 @@ public final class RouteInfoManager {
         return brokers().stream()
                 .filter(live -> live.lease().isBorrowed())
                 .map(live -> new BorrowedBroker(
-                        live, Objects.requireNonNull(live.lease().loan()).peer()))
+                        live,
+                        Objects.requireNonNull(live.lease().confirmation()).peer()))
                 .toList();
     }
 

@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 
 /**
  * The tables of {@link RouteInfoManager} with their indexes, guarded by its lock. Operations read them directly. Only
- * {@link RouteTransaction} and {@link LeaseOperations} change them. All entries except {@link TopicEntry} are
+ * {@link RouteTransaction} changes what routes contain. {@link LeaseOperations} also moves the deadlines of leases, and
+ * the operations maintain the bookkeeping, such as {@link #registrationCache}. All entries except {@link TopicEntry} are
  * immutable. Because of the indexes, only listings iterate over all topics.
  */
 final class RouteTables {

@@ -130,7 +130,7 @@ final class RouteTransaction {
         tables.removed.returned(live.broker());
         tables.otherBytes += RouteTableSizeEstimator.of(live.broker());
         if (before != null) {
-            if (before.lease().evidence() != live.lease().evidence()) {
+            if (before.lease().state() != live.lease().state()) {
                 tables.registrationCache.invalidate(live.brokerName()); // another member may now write the topics
             }
             release(before);

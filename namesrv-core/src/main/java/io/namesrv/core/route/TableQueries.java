@@ -102,12 +102,12 @@ final class TableQueries {
             Lease lease = live.lease();
             RouteSnapshot.Member member = RouteSnapshot.Member.of(live, List.of());
             boolean isCertain =
-                    now.pauses() == 0 || lease.lastHeartbeat() - now.resumedAt() > PauseAwareClock.GAP_MILLIS;
+                    now.pauses() == 0 || lease.lastHeartbeatMillis() - now.resumedAt() > PauseAwareClock.GAP_MILLIS;
             offers.add(
-                    !lease.isProvisional() && isCertain && live.silentMillis(now.millis()) <= lease.timeout()
-                            ? new BrokerOffer(member, OptionalLong.of(lease.lastHeartbeat()))
+                    !lease.isProvisional() && isCertain && live.silentMillis(now.millis()) <= lease.timeoutMillis()
+                            ? new BrokerOffer(member, OptionalLong.of(lease.lastHeartbeatMillis()))
                             : new BrokerOffer(
-                                    member.withRemainingMillis(Math.max(0, lease.deadline() - now.millis())),
+                                    member.withRemainingMillis(Math.max(0, lease.deadlineMillis() - now.millis())),
                                     OptionalLong.empty()));
         }
         return offers;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.PauseAwareClock.Reading;
 import io.namesrv.core.internal.Lease.Close;
-import io.namesrv.core.internal.Lease.Evidence;
+import io.namesrv.core.internal.Lease.State;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -12,21 +12,24 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests each cell of the table of transitions. Each lease has its last heartbeat at 0 s and a timeout of 120 s. */
 class LeaseTest {
     private static final long TIMEOUT = 120_000;
     private static final long NOW = 50_000;
 
-    private static Lease leaseWith(Evidence evidence) {
-        Lease.Loan loan = evidence == Evidence.PEER ? new Lease.Loan("ns2", 20_000, 140_000) : null;
+    private static Lease leaseWith(State state) {
+        Lease.Confirmation confirmation =
+                state == State.BORROWED ? new Lease.Confirmation("ns2", true, 20_000, 140_000) : null;
         return new Lease(
-                evidence,
+                state,
                 TIMEOUT,
-                evidence != Evidence.RESTORED,
+                state != State.RESTORED,
                 0,
-                loan == null ? TIMEOUT : loan.deadline(),
-                loan,
+                confirmation == null ? TIMEOUT : confirmation.deadlineMillis(),
+                confirmation,
+                false,
                 0,
                 false);
     }
@@ -51,40 +54,41 @@ class LeaseTest {
             case "brake" -> Optional.of(lease.onBrake(100_000).onBrake(100_000));
             case "timeout in a pause" -> lease.onScan(new Reading(NOW, 1, NOW, 90_000), 1);
             case "deadline" -> lease.onScan(at(140_001), 1);
-            case "deadline with loan" -> confirmed(lease).onScan(at(140_001), 1);
+            case "deadline, confirmed" -> confirmed(lease).onScan(at(140_001), 1);
             default -> throw new IllegalArgumentException(event);
         };
     }
 
-    /** Returns the evidence, the deadline in seconds, and a plus sign for a loan. */
+    /** Returns the state, the deadline in seconds, and a plus sign for a confirmation. */
     private static String describe(Optional<Lease> result) {
-        return result.map(lease -> lease.evidence() + " " + lease.deadline() / 1000 + (lease.loan() == null ? "" : "+"))
+        return result.map(lease ->
+                        lease.state() + " " + lease.deadlineMillis() / 1000 + (lease.confirmation() == null ? "" : "+"))
                 .orElse("ends");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             heartbeat            | REGISTERED 170  | DETACHED 170   | UNCONFIRMED 170  | UNCONFIRMED 170 | DETACHED 170
-            broker closes        | ends            | ends           | ends             | RESTORED 120    | PEER 140+
-            closes after waiting | UNCONFIRMED 80  | UNCONFIRMED 80 | UNCONFIRMED 80   | RESTORED 120    | PEER 140+
-            closes after a pause | UNCONFIRMED 70  | UNCONFIRMED 70 | UNCONFIRMED 70   | RESTORED 120    | PEER 140+
-            server closes        | DETACHED 120    | DETACHED 120   | UNCONFIRMED 120  | RESTORED 120    | PEER 140+
-            peer confirms        | REGISTERED 120+ | DETACHED 120+  | UNCONFIRMED 120+ | RESTORED 120+   | PEER 165+
+            broker closes        | ends            | ends           | ends             | RESTORED 120    | BORROWED 140+
+            closes after waiting | UNCONFIRMED 80  | UNCONFIRMED 80 | UNCONFIRMED 80   | RESTORED 120    | BORROWED 140+
+            closes after a pause | UNCONFIRMED 70  | UNCONFIRMED 70 | UNCONFIRMED 70   | RESTORED 120    | BORROWED 140+
+            server closes        | DETACHED 120    | DETACHED 120   | UNCONFIRMED 120  | RESTORED 120    | BORROWED 140+
+            peer confirms        | REGISTERED 120+ | DETACHED 120+  | UNCONFIRMED 120+ | RESTORED 120+   | BORROWED 165+
             peer removes         | REGISTERED 120  | DETACHED 120   | UNCONFIRMED 120  | ends            | ends
-            brake                | REGISTERED 150  | DETACHED 150   | UNCONFIRMED 120  | RESTORED 120    | PEER 140+
-            timeout in a pause   | DETACHED 120    | DETACHED 120   | UNCONFIRMED 120  | RESTORED 120    | PEER 140+
+            brake                | REGISTERED 150  | DETACHED 150   | UNCONFIRMED 120  | RESTORED 120    | BORROWED 140+
+            timeout in a pause   | DETACHED 120    | DETACHED 120   | UNCONFIRMED 120  | RESTORED 120    | BORROWED 140+
             deadline             | ends            | ends           | ends             | ends            | ends
-            deadline with loan   | PEER 165+       | PEER 165+      | PEER 165+        | PEER 165+       | PEER 165+
+            deadline, confirmed  | BORROWED 165+       | BORROWED 165+      | BORROWED 165+        | BORROWED 165+       | BORROWED 165+
             """)
     void event_changes_each_kind_of_lease_as_documented(
             String event, String registered, String detached, String unconfirmed, String restored, String peer) {
-        assertThat(Stream.of(Evidence.values()).map(evidence -> describe(apply(event, leaseWith(evidence)))))
+        assertThat(Stream.of(State.values()).map(state -> describe(apply(event, leaseWith(state)))))
                 .containsExactly(registered, detached, unconfirmed, restored, peer);
     }
 
     @Test
-    void same_heartbeat_at_a_peer_is_no_loan() {
-        Lease lease = leaseWith(Evidence.REGISTERED);
+    void same_heartbeat_at_a_peer_is_no_confirmation() {
+        Lease lease = leaseWith(State.REGISTERED);
 
         assertThat(lease.onPeerConfirmation("ns2", OptionalLong.of(12_000), NOW))
                 .isEqualTo(lease);
@@ -92,18 +96,41 @@ class LeaseTest {
 
     @ParameterizedTest
     @CsvSource({"109000, ", "110000, 120000", "147000, 157000", "147001, 222001"})
-    void listing_without_a_heartbeat_only_bridges_until_it_proves_one(long now, @Nullable Long deadline) {
-        Lease.Loan loan = leaseWith(Evidence.REGISTERED)
+    void apache_peer_extends_by_two_polls_until_it_would_have_evicted_a_dead_broker(long now, @Nullable Long deadline) {
+        Lease.Confirmation confirmation = leaseWith(State.REGISTERED)
                 .onPeerConfirmation("ns2", OptionalLong.empty(), now)
-                .loan();
+                .confirmation();
 
-        assertThat(loan == null ? null : loan.deadline()).isEqualTo(deadline);
+        assertThat(confirmation == null ? null : confirmation.deadlineMillis()).isEqualTo(deadline);
     }
 
     @Test
     void restored_broker_has_its_own_timeout_only_if_it_must_send_heartbeats() {
-        assertThat(Lease.restored(10_000, TIMEOUT, 0).deadline()).isEqualTo(10_000);
-        assertThat(Lease.restored(90_000, 600_000, 0).deadline()).isEqualTo(600_000);
-        assertThat(Lease.restored(600_000, TIMEOUT, 0).deadline()).isEqualTo(TIMEOUT);
+        assertThat(Lease.restored(10_000, TIMEOUT, 0).deadlineMillis()).isEqualTo(10_000);
+        assertThat(Lease.restored(90_000, 600_000, 0).deadlineMillis()).isEqualTo(600_000);
+        assertThat(Lease.restored(600_000, TIMEOUT, 0).deadlineMillis()).isEqualTo(TIMEOUT);
+    }
+
+    @Test
+    void repeated_pauses_leave_a_broker_30_seconds_after_its_connection_has_closed() {
+        Lease closed = leaseWith(State.REGISTERED)
+                .onClose(Close.BY_BROKER, justResumedAt(NOW))
+                .orElseThrow();
+
+        assertThat(closed.onScan(justResumedAt(NOW + 30_000), 1)).contains(closed);
+        assertThat(closed.onScan(justResumedAt(NOW + 30_001), 1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(State.class)
+    void repeated_pauses_extend_no_lease_by_more_than_30_seconds(State state) {
+        Lease lease = leaseWith(state);
+
+        assertThat(lease.onScan(justResumedAt(lease.deadlineMillis() + 30_001), 1))
+                .isEmpty();
+    }
+
+    private static Reading justResumedAt(long millis) {
+        return new Reading(millis, 1, millis, 6_000);
     }
 }

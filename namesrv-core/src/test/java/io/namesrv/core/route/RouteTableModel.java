@@ -58,6 +58,9 @@ final class RouteTableModel {
         /** Whether the broker was restored from a snapshot.  */
         boolean restored;
 
+        /** Whether the broker has sent nothing since it was restored. */
+        boolean unheard;
+
         int misses;
         boolean hidden;
         boolean detached;
@@ -315,6 +318,7 @@ final class RouteTableModel {
             p.markAlive();
             p.provisional = true;
             p.restored = true;
+            p.unheard = true;
             p.deadline = now + Math.min(p.timeout, 120_000);
             p.connection = ConnectionId.NONE;
             p.parts.clear();
@@ -324,7 +328,7 @@ final class RouteTableModel {
 
     private void removeUnconfirmed(long now) {
         for (String name : List.copyOf(confirmBy.keySet())) {
-            if (now - confirmBy.getOrDefault(name, now) <= 0) {
+            if (now - confirmBy.getOrDefault(name, now) <= graceMillis(now)) {
                 continue;
             }
             if (members.stream()
@@ -373,17 +377,16 @@ final class RouteTableModel {
     Removal scan(long now, int evictionMisses) {
         for (Member p : members) {
             long paused = everPaused && p.deadline - p.timeout - pausedAt <= 0 ? pauseMillis : 0;
-            p.detached |= (inGrace(now) || !isExpired(p, now)) && now + paused - p.deadline > 0;
+            p.detached |= !isExpired(p, now) && now + paused - p.deadline > 0;
         }
-        if (inGrace(now)) {
-            return new Removal(Set.of(), Set.of(), Set.of());
-        }
+
         Map<String, SortedMap<Long, String>> before = groups(Member::isAnnounced);
         List<Member> removed = new ArrayList<>();
         for (Member p : members) {
             if (!isExpired(p, now)) {
-                p.markAlive();
-            } else if (p.provisional || p.misses + 1 >= evictionMisses) {
+                continue;
+            }
+            if (p.provisional || p.misses + 1 >= evictionMisses) {
                 removed.add(p);
             } else {
                 p.misses++;
@@ -396,13 +399,15 @@ final class RouteTableModel {
     }
 
     private boolean isExpired(Member p, long now) {
-        return now - p.deadline > 0;
+        return now - p.deadline > (p.provisional && !p.unheard ? 0 : graceMillis(now));
+    }
+
+    private long graceMillis(long now) {
+        return inGrace(now) ? 30_000 : 0;
     }
 
     int countExpired(long now) {
-        return inGrace(now)
-                ? 0
-                : (int) members.stream().filter(p -> isExpired(p, now)).count();
+        return (int) members.stream().filter(p -> isExpired(p, now)).count();
     }
 
     private Removal remove(List<Member> removed) {
@@ -433,6 +438,7 @@ final class RouteTableModel {
     boolean heartbeat(String cluster, String name, String addr, long now) {
         sender(cluster, name, addr).ifPresent(p -> {
             p.deadline = now + p.timeout;
+            p.unheard = false;
             p.markAlive();
         });
         return sender(cluster, name, addr).isPresent();

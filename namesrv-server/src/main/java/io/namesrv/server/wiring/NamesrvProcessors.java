@@ -19,7 +19,7 @@ import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
 import io.namesrv.server.observe.metrics.RequestMetrics;
 import io.namesrv.server.observe.usage.UsageProcessor;
-import io.namesrv.server.peer.repair.TableProcessor;
+import io.namesrv.server.peer.repair.PeerQueryProcessor;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.operation.AdminOperations;
@@ -164,7 +164,7 @@ final class NamesrvProcessors {
                 routeModule.usage());
         var cluster = new ClusterProcessor(state.routes(), routeModule.queryService(), routeModule.responseCache());
         var clusterQueries = UnreliableBrokersQuery.processor(groupStates, cluster::getBrokerClusterInfo);
-        var tables = new TableProcessor(
+        var tables = new PeerQueryProcessor(
                 state.routes(),
                 routeModule.drains(),
                 state.keyTimes(),

@@ -4,15 +4,16 @@ import io.namesrv.remoting.RequestProcessor;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.peer.directory.PeerClient;
+import io.namesrv.server.protocol.PeerQuery;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** The {@linkplain PeerClient#table query} for {@link GroupStates#unreliableBrokers}, which routes do not show. */
+/** The {@linkplain PeerQuery query} for {@link GroupStates#unreliableBrokers}, which routes do not show. */
 public final class UnreliableBrokersQuery {
-    private static final String TABLE = "unreliableBrokers";
+    private static final PeerQuery QUERY = PeerQuery.UNRELIABLE_BROKERS;
 
     record Body(List<String> brokers) {}
 
@@ -21,21 +22,21 @@ public final class UnreliableBrokersQuery {
     /** Returns a processor that passes all other cluster queries to {@code clusterQueries}. */
     public static RequestProcessor processor(Supplier<GroupStates> states, RequestProcessor clusterQueries) {
         return (connection, request) -> {
-            if (!request.fields().optional(PeerClient.TABLE_FIELD).orElse("").equals(TABLE)) {
+            if (!QUERY.matches(request)) {
                 return clusterQueries.process(connection, request);
             }
             Body body = new Body(List.copyOf(states.get().unreliableBrokers()));
-            return RemotingCommand.success(RecordJson.encode(body)).withExtField(PeerClient.TABLE_FIELD, TABLE);
+            return RemotingCommand.success(RecordJson.encode(body)).withExtField(PeerQuery.TABLE_FIELD, QUERY.value());
         };
     }
 
     /** Queries a server. The result is empty if the server does not support the query. */
     public static CompletableFuture<Optional<List<String>>> send(PeerClient server) {
-        return server.table(TABLE).thenApply(UnreliableBrokersQuery::read);
+        return server.query(QUERY.request()).thenApply(UnreliableBrokersQuery::read);
     }
 
     private static Optional<List<String>> read(RemotingCommand response) {
-        if (!response.fields().has(PeerClient.TABLE_FIELD)) {
+        if (!response.fields().has(PeerQuery.TABLE_FIELD)) {
             return Optional.empty();
         }
         String json = new String(response.bodyBytes(), StandardCharsets.UTF_8);

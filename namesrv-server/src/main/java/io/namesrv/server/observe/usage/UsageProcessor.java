@@ -5,6 +5,7 @@ import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.request.usage.AskedTopics;
 import io.namesrv.server.request.usage.TopicUsage;
 import java.util.List;
@@ -15,13 +16,13 @@ import java.util.List;
  */
 public record UsageProcessor(TopicUsage usage) {
     /** The field that selects {@link #CLIENTS} or {@link #TOPICS}. In a response, it contains the ID of the records. */
-    static final String FIELD = "topicUsage";
+    static final String FIELD = PeerQuery.USAGE_FIELD;
 
     /** Requests the first {@link #LIMIT} clients of {@link #TOPIC}. */
-    static final String CLIENTS = "clients";
+    static final String CLIENTS = PeerQuery.CLIENTS_OF_TOPIC.value();
 
     /** Requests the {@link AskedTopics}. */
-    static final String TOPICS = "topics";
+    static final String TOPICS = PeerQuery.USED_TOPICS.value();
 
     static final String TOPIC = "topic";
     static final String LIMIT = "limit";

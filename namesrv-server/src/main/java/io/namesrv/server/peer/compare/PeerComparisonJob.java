@@ -61,8 +61,8 @@ public final class PeerComparisonJob implements AutoCloseable {
 
     private record State(Optional<ComparisonResult> latest, Map<String, PeerResult> peers, Set<String> aliases) {}
 
-    /** The servers of a comparison, this one first, and the account for them. */
-    private record Setup(List<String> addresses, Optional<Credentials> account) {}
+    /** The servers of a comparison with this one first, their IP addresses, and the account for them. */
+    private record Setup(List<String> addresses, List<String> ips, Optional<Credentials> account) {}
 
     private final NamesrvConfig config;
     private final PeerDirectory directory;
@@ -110,8 +110,9 @@ public final class PeerComparisonJob implements AutoCloseable {
     private void compare() {
         List<String> addresses = Stream.concat(Stream.of(directory.localAddress()), peerAddresses().stream())
                 .toList();
+        List<String> ips = directory.current().stream().map(PeerView::ip).toList();
         try {
-            Optional<ServerComparator> current = comparatorFor(new Setup(addresses, directory.account()));
+            Optional<ServerComparator> current = comparatorFor(new Setup(addresses, ips, directory.account()));
             if (current.isPresent()) {
                 recordResult(current.get().compare(ProgressListener.NONE));
             }

@@ -10,7 +10,9 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
@@ -54,10 +56,12 @@ public record PeerAddresses(NamesrvConfig config, IntSupplier port, Resolver res
     }
 
     /**
-     * Returns {@code host:port} for each address of a name, in one IP version, so that no server counts twice. Blocks for
-     * the lookup. A name with only one address stays as it is, because a TLS proxy may select the server by its name.
+     * Looks up a name, and blocks meanwhile. Uses only one IP version, so that no server counts twice.
+     *
+     * @return for each server: the {@code host:port} to connect to → its IP address. A name with only one address stays
+     *     as it is, because a TLS proxy may select the server by its name.
      */
-    List<String> resolve(String name) throws IOException {
+    Map<String, String> resolve(String name) throws IOException {
         InetSocketAddress server = HostPort.parse(name).orElseThrow(() -> new IOException("invalid address"));
         InetAddress[] all = resolver.resolve(server.getHostString());
         List<InetAddress> addresses = Stream.of(all)
@@ -66,13 +70,11 @@ public record PeerAddresses(NamesrvConfig config, IntSupplier port, Resolver res
         if (addresses.size() > ADDRESSES_MAX) {
             throw new IOException("the name has more than " + ADDRESSES_MAX + " addresses");
         }
-        List<String> peers = new ArrayList<>();
+        Map<String, String> peers = new LinkedHashMap<>();
         for (InetAddress address : addresses) {
             if (server.getPort() != port.getAsInt() || !listensOn(address)) {
-                peers.add(
-                        addresses.size() == 1
-                                ? name
-                                : NetUtil.toSocketAddressString(new InetSocketAddress(address, server.getPort())));
+                String literal = NetUtil.toSocketAddressString(new InetSocketAddress(address, server.getPort()));
+                peers.put(addresses.size() == 1 ? name : literal, address.getHostAddress());
             }
         }
         return peers;
@@ -83,7 +85,7 @@ public record PeerAddresses(NamesrvConfig config, IntSupplier port, Resolver res
         List<String> peers = new ArrayList<>();
         for (String name : names().stream().filter(this::isCurrent).toList()) {
             try {
-                peers.addAll(resolve(name));
+                peers.addAll(resolve(name).keySet());
             } catch (IOException ignored) {
                 peers.add(name); // the caller reports it when it cannot connect
             }

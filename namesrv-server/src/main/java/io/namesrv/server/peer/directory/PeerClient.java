@@ -12,6 +12,7 @@ import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.client.ResponseBodyParser;
 import io.namesrv.server.client.wire.QueryFields;
+import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.request.usage.MissingTopicsField;
 import io.namesrv.server.route.snapshot.SnapshotPart;
 import io.namesrv.server.route.view.AddressView;
@@ -24,29 +25,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/**
- * Sends queries to one peer. Queries for its tables are cluster queries (106) with an additional field. Apache's servers
- * ignore the field, whereas those of 4.x would not respond to an unknown request code.
- */
+/** Sends {@linkplain PeerQuery queries} to one peer. */
 public final class PeerClient {
     /** The time in which a peer must respond to each query, including the time to connect. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
-    /** The field that selects a table, with one of the following values. */
-    public static final String TABLE_FIELD = "routeTable";
-
-    public static final String BROKERS = "brokers";
-    public static final String ACTIVITY = "activity";
-    public static final String KEY_VALUE_TIMES = "keyValueTimes";
-
-    /** Requests the names of the topics of the group in the field {@code brokerName}. */
-    public static final String TOPICS_OF_GROUP = "topicsOfGroup";
-
-    /** Requests the topics that the body names, as a JSON array. */
-    public static final String TOPICS = "topics";
-
-    /** Limits {@link #TOPICS} to the queues of some groups, as a JSON array. Earlier releases ignore it. */
+    /** Limits {@link PeerQuery#TOPICS} to the queues of some groups, as a JSON array. Earlier releases ignore it. */
     public static final String GROUPS_FIELD = "brokerNames";
+
+    /** The peer does not admit this server, because of its address lists or accounts. */
+    static final class DeniedException extends IOException {
+        DeniedException(String remark) {
+            super(remark);
+        }
+    }
 
     private final ManagedConnection connection;
     private final Duration timeout;
@@ -60,16 +52,18 @@ public final class PeerClient {
         this.timeout = timeout;
     }
 
-    /** Queries a table. The result fails if the peer rejects the query. */
-    public CompletableFuture<RemotingCommand> table(String table, Map<String, String> fields, byte[] body) {
-        return send(RemotingCommand.request(RequestCode.GET_BROKER_CLUSTER_INFO, fields)
-                        .withExtField(TABLE_FIELD, table)
-                        .withBody(body))
-                .thenApply(PeerClient::requireSuccess);
+    /** Sends a query. The result fails if the peer rejects it. */
+    public CompletableFuture<RemotingCommand> query(RemotingCommand request) {
+        return send(request).thenApply(PeerClient::requireSuccess);
     }
 
-    public CompletableFuture<RemotingCommand> table(String table) {
-        return table(table, Map.of(), new byte[0]);
+    /**
+     * Checks that the peer admits this server. Releases before 1.1 provide their tables to every client, but their
+     * settings only to operators. The result therefore fails if the peer denies a query for its settings.
+     */
+    CompletableFuture<Void> checkAdmission() {
+        return send(RemotingCommand.request(RequestCode.GET_NAMESRV_CONFIG, Map.of()))
+                .thenAccept(PeerClient::requirePermission);
     }
 
     /** Returns the body of the response; empty if the topic or namespace does not exist. */
@@ -88,7 +82,14 @@ public final class PeerClient {
                 .thenApply(TimedResponse::command);
     }
 
+    private static void requirePermission(RemotingCommand response) {
+        if (response.code() == ResponseCode.NO_PERMISSION) {
+            throw new CompletionException(new DeniedException(response.remark().orElse("access denied")));
+        }
+    }
+
     private static RemotingCommand requireSuccess(RemotingCommand response) {
+        requirePermission(response);
         if (response.code() != ResponseCode.SUCCESS) {
             throw new CompletionException(new IOException("rejected with code " + response.code() + ": "
                     + response.remark().orElse("")));
@@ -103,10 +104,10 @@ public final class PeerClient {
      * @param onBrokers called as soon as the peer is known to have registered brokers
      */
     CompletableFuture<PeerBrokers> brokers(long now, long defaultTimeout, Runnable onBrokers) {
-        return table(BROKERS, Map.of(MissingTopicsField.NAME, "true"), new byte[0])
+        return query(PeerQuery.BROKERS.request().withExtField(MissingTopicsField.NAME, "true"))
                 .thenCompose(response -> {
                     List<String> missingTopics = MissingTopicsField.read(response);
-                    boolean providesTables = response.fields().has(TABLE_FIELD);
+                    boolean providesTables = response.fields().has(PeerQuery.TABLE_FIELD);
                     List<Member> members = providesTables
                             ? new SnapshotPart().decode(response.bodyBytes()).members()
                             : listed(response.bodyBytes(), defaultTimeout);
@@ -117,7 +118,7 @@ public final class PeerClient {
                         return CompletableFuture.completedFuture(
                                 PeerBrokers.of(now, false, members, Map.of(), missingTopics));
                     }
-                    return table(ACTIVITY)
+                    return query(PeerQuery.ACTIVITY.request())
                             .thenApply(activity -> PeerBrokers.of(
                                     now, true, members, GroupActivity.decode(activity.bodyBytes()), missingTopics));
                 });

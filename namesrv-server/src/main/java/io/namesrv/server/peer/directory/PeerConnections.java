@@ -64,10 +64,12 @@ final class PeerConnections implements AutoCloseable {
         return peers.computeIfAbsent(address, key -> new PeerClient(open.connection(address)));
     }
 
-    private void closeClient() {
+    /** Closes all connections. The next query opens a new one, and looks up the name of its peer again. */
+    synchronized void closeClient() {
         peers.clear();
         if (client != null) {
             client.close(Duration.ZERO);
+            client = null;
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +66,7 @@ public final class PeerDirectory implements AutoCloseable {
         this.addresses = addresses;
         this.connections = new PeerConnections(config, tls);
         this.clocks = clocks;
-        addresses.names().forEach(name -> setAddresses(name, List.of(name)));
+        addresses.names().forEach(name -> setAddresses(name, Map.of(name, "")));
     }
 
     /** Starts the regular polls, and runs a task after each. */
@@ -194,47 +195,62 @@ public final class PeerDirectory implements AutoCloseable {
     private void poll(String name, CompletableFuture<Boolean> firstWithBrokers) {
         List<CompletableFuture<?>> queries = new ArrayList<>();
         try {
-            long timeout = config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis();
-            for (String address : setAddresses(name, addresses.resolve(name))) {
-                queries.add(client(address)
-                        .brokers(clocks.brokers().millis(), timeout, () -> firstWithBrokers.complete(true))
-                        .handle((brokers, failure) -> update(
-                                address,
-                                view -> brokers == null
-                                        ? view.withFailure(
-                                                describe(failure), clocks.wall().instant())
-                                        : view.withResponse(
-                                                brokers, clocks.wall().instant()))));
+            setAddresses(name, addresses.resolve(name));
+            for (PeerView peer : views(name::equals)) {
+                queries.add(poll(peer, firstWithBrokers));
             }
         } catch (IOException | RuntimeException e) {
-            views(name::equals)
-                    .forEach(peer -> update(
-                            peer.address(),
-                            view -> view.withFailure(describe(e), clocks.wall().instant())));
+            views(name::equals).forEach(peer -> recordFailure(peer.address(), e));
         }
         queries.forEach(CompletableFuture::join);
     }
 
-    private synchronized List<String> setAddresses(String name, List<String> current) {
-        resolved.put(name, current);
-        current.forEach(address -> views.putIfAbsent(
-                address, PeerView.unknown(address, clocks.wall().instant())));
+    private CompletableFuture<?> poll(PeerView peer, CompletableFuture<Boolean> firstWithBrokers) throws IOException {
+        PeerClient client = client(peer.address());
+        long timeoutMillis = config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis();
+        CompletableFuture<Void> admitted =
+                peer.responds() ? CompletableFuture.completedFuture(null) : client.checkAdmission();
+        return admitted.thenCompose(ignored ->
+                        client.brokers(clocks.brokers().millis(), timeoutMillis, () -> firstWithBrokers.complete(true)))
+                .thenAccept(brokers -> update(
+                        peer.address(),
+                        view -> view.withResponse(brokers, clocks.wall().instant())))
+                .exceptionally(failure -> {
+                    recordFailure(peer.address(), failure);
+                    return null;
+                });
+    }
+
+    private synchronized void setAddresses(String name, Map<String, String> ipByAddress) {
+        resolved.put(name, List.copyOf(ipByAddress.keySet()));
+        ipByAddress.forEach((address, ip) -> {
+            PeerView previous = views.get(address);
+            if (previous != null && previous.ip().equals(ip)) {
+                return;
+            }
+            if (previous != null && !previous.ip().isEmpty()) {
+                // The name has moved to another machine. The open connection still leads to the previous one.
+                connections.closeClient();
+            }
+            views.put(address, PeerView.unknown(address, ip, clocks.wall().instant()));
+        });
         views.keySet()
                 .retainAll(resolved.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
-        return current;
     }
 
-    private synchronized boolean update(String address, UnaryOperator<PeerView> change) {
-        return views.computeIfPresent(address, (same, view) -> change.apply(view)) != null;
+    private synchronized void update(String address, UnaryOperator<PeerView> change) {
+        views.computeIfPresent(address, (same, view) -> change.apply(view));
     }
 
-    private static String describe(Throwable thrown) {
+    private void recordFailure(String address, Throwable thrown) {
         Throwable cause =
                 thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
-        return UntrustedText.sanitizeForLog(
+        String reason = UntrustedText.sanitizeForLog(
                 cause instanceof NoResponseException failure
                         ? "no response: " + failure.detail()
-                        : String.valueOf(cause.getMessage()));
+                        : Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+        boolean denied = cause instanceof PeerClient.DeniedException;
+        update(address, view -> view.withFailure(reason, denied, clocks.wall().instant()));
     }
 
     @Override

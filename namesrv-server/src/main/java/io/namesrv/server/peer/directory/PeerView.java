@@ -7,33 +7,51 @@ import java.util.Optional;
  * What the latest polls have shown about a peer.
  *
  * @param address the configured name, or an address of a name that has several
+ * @param ip the IP address at the last lookup; empty before the first one
  * @param since the start of the current series of responses or failures
  * @param failures the number of polls without a response since the last response
  * @param reason why the last poll has failed; empty if the peer has responded
+ * @param denies whether the last poll has failed because the peer does not admit this server
  * @param brokers the latest response, which is outdated if the peer does not respond
  * @param servingSince since when the peer has had registered brokers in every poll, on the broker clock
  */
 public record PeerView(
-        String address, Instant since, int failures, String reason, PeerBrokers brokers, long servingSince) {
+        String address,
+        String ip,
+        Instant since,
+        int failures,
+        String reason,
+        boolean denies,
+        PeerBrokers brokers,
+        long servingSince) {
     /** One failed poll can be caused by a pause of this server, or by a connection that the peer has just closed. */
     private static final int FAILURES_MIN = 2;
 
-    static PeerView unknown(String address, Instant now) {
-        return new PeerView(address, now, 0, "no response in time", PeerBrokers.NONE, 0);
+    static PeerView unknown(String address, String ip, Instant now) {
+        return new PeerView(address, ip, now, 0, "no response in time", false, PeerBrokers.NONE, 0);
     }
 
     PeerView withResponse(PeerBrokers response, Instant now) {
         boolean wasServing = responds() && !brokers.registered().isEmpty();
         return new PeerView(
-                address, responds() ? since : now, 0, "", response, wasServing ? servingSince : response.queriedAt());
+                address,
+                ip,
+                responds() ? since : now,
+                0,
+                "",
+                false,
+                response,
+                wasServing ? servingSince : response.queriedAt());
     }
 
-    PeerView withFailure(String cause, Instant now) {
+    PeerView withFailure(String cause, boolean denied, Instant now) {
         return new PeerView(
                 address,
+                ip,
                 failures == 0 ? now : since,
                 Math.min(failures + 1, FAILURES_MIN),
                 cause,
+                denied,
                 brokers,
                 servingSince);
     }

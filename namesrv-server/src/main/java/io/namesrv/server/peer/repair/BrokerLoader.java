@@ -9,7 +9,7 @@ import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.peer.directory.PeerView;
-import io.namesrv.server.peer.repair.Round.Mode;
+import io.namesrv.server.peer.repair.RepairRound.Mode;
 import io.namesrv.server.route.change.RemovedTopics;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import java.io.IOException;
@@ -61,32 +61,33 @@ public final class BrokerLoader {
         this.removals = removals;
     }
 
-    /** Passes the evidence of the peers to the leases. Quick and thread-safe, so that it never waits for a transfer. */
-    void updateLeases(PeerEvidence evidence, Mode mode) {
+    /** Passes the reports of the peers to the leases. Quick and thread-safe, so that it never waits for a transfer. */
+    void updateLeases(PeerReports reports, Mode mode) {
         List<BrokerLiveInfo> own = routes.brokers();
-        Set<BrokerAddrInfo> lent = own.stream()
-                .filter(live -> live.lease().loan() != null)
+        Set<BrokerAddrInfo> confirmed = own.stream()
+                .filter(live -> live.lease().confirmation() != null)
                 .map(BrokerLiveInfo::key)
                 .collect(Collectors.toSet());
         confirm(
-                evidence,
-                offer -> mode != Mode.RENEW || lent.contains(offer.broker().key()));
-        evidence.lost(own, false).forEach(live -> publisher.brokersRemoved(routes.removeBorrowed(live), "peers"));
+                reports,
+                offer -> mode != Mode.RENEW || confirmed.contains(offer.broker().key()));
+        reports.removedAmong(own, false)
+                .forEach(live -> publisher.brokersRemoved(routes.removeBorrowed(live), "peers"));
     }
 
     /** Records the confirmations of the peers, so that these brokers are borrowed when their own leases expire. */
-    void confirm(PeerEvidence evidence, Predicate<BrokerOffer> filter) {
-        for (PeerView peer : evidence.peers()) {
+    void confirm(PeerReports reports, Predicate<BrokerOffer> filter) {
+        for (PeerView peer : reports.peers()) {
             routes.keepBorrowed(
                     peer.address(),
-                    evidence.offersOf(peer).stream().filter(filter).toList());
+                    reports.offersOf(peer).stream().filter(filter).toList());
         }
     }
 
     /** Corrects the snapshot, and completes it. The changes are not published, because no client has seen the tables. */
-    void start(PeerEvidence evidence, Round round, long timeoutMillis) {
+    void start(PeerReports reports, RepairRound round, long timeoutMillis) {
         List<BrokerLiveInfo> restored = routes.brokers();
-        BiFunction<PeerEvidence, PeerView, List<BrokerOffer>> offers = (current, peer) -> Stream.concat(
+        BiFunction<PeerReports, PeerView, List<BrokerOffer>> offers = (current, peer) -> Stream.concat(
                         restored.isEmpty() ? current.undisputedOf(peer).stream() : Stream.empty(),
                         current.offersOf(peer).stream())
                 .map(offer -> new BrokerOffer(
@@ -96,27 +97,27 @@ public final class BrokerLoader {
                         offer.heardAt()))
                 .toList();
         // The members come first, so that a group keeps its topics if its only broker has a new address.
-        for (PeerView peer : evidence.peers()) {
-            byGroup(offers.apply(evidence, peer)).forEach((group, members) -> {
+        for (PeerView peer : reports.peers()) {
+            byGroup(offers.apply(reports, peer)).forEach((group, members) -> {
                 if (routes.topicCount(group) > 0) {
                     routes.restoreGroup(members, RouteSnapshot.EMPTY, false);
                 }
             });
         }
-        evidence.lost(restored, true).forEach(routes::removeBorrowed);
-        evidence.removed().forEach(routes::removedAtPeer);
-        load(evidence, offers, round);
+        reports.removedAmong(restored, true).forEach(routes::removeBorrowed);
+        reports.removed().forEach(routes::removedAtPeer);
+        load(reports, offers, round);
     }
 
-    void load(PeerEvidence evidence, Round round) {
-        load(evidence, PeerEvidence::offersOf, round);
+    void load(PeerReports reports, RepairRound round) {
+        load(reports, PeerReports::offersOf, round);
     }
 
     /** Loads from all peers. If a transfer fails, the other peers provide what they can instead. */
     private void load(
-            PeerEvidence evidence, BiFunction<PeerEvidence, PeerView, List<BrokerOffer>> offers, Round round) {
-        for (PeerView peer : evidence.peers()) {
-            Map<String, List<BrokerOffer>> groups = byGroup(offers.apply(evidence, peer).stream()
+            PeerReports reports, BiFunction<PeerReports, PeerView, List<BrokerOffer>> offers, RepairRound round) {
+        for (PeerView peer : reports.peers()) {
+            Map<String, List<BrokerOffer>> groups = byGroup(offers.apply(reports, peer).stream()
                     .filter(offer -> isWanted(offer, round))
                     .toList());
             groups.entrySet().removeIf(group -> isCurrent(peer, group.getKey(), group.getValue(), round));
@@ -128,7 +129,7 @@ public final class BrokerLoader {
             } catch (IOException | RuntimeException e) { // no response may prevent the start
                 round.failed(peer, e.getMessage());
                 load(
-                        new PeerEvidence(evidence.peers().stream()
+                        new PeerReports(reports.peers().stream()
                                 .filter(other -> !other.equals(peer))
                                 .toList()),
                         offers,
@@ -137,7 +138,7 @@ public final class BrokerLoader {
             }
         }
         Set<String> borrowed = routes.borrowedBrokers().stream()
-                .map(loan -> loan.broker().brokerName())
+                .map(entry -> entry.broker().brokerName())
                 .collect(Collectors.toSet());
         transfers.keySet().removeIf(key -> !borrowed.contains(key.get(0)));
     }
@@ -158,7 +159,7 @@ public final class BrokerLoader {
         return entryOf(offer.broker()).filter(live -> live.lease().isBorrowed()).isPresent();
     }
 
-    private boolean isWanted(BrokerOffer offer, Round round) {
+    private boolean isWanted(BrokerOffer offer, RepairRound round) {
         Broker broker = offer.broker();
         // At a start, earlier transfers can have taken longer than the timeout. The broker gets a new one.
         boolean lacks = round.mode == Mode.START || routes.lacks(offer, round.mode.isRequested());
@@ -169,7 +170,7 @@ public final class BrokerLoader {
         return lacks && (round.mode != Mode.RENEW || isBorrowed(offer));
     }
 
-    private boolean isCurrent(PeerView peer, String group, List<BrokerOffer> offers, Round round) {
+    private boolean isCurrent(PeerView peer, String group, List<BrokerOffer> offers, RepairRound round) {
         if (offers.stream()
                 .map(BrokerOffer::broker)
                 .allMatch(broker -> round.brokers.stream()
@@ -188,7 +189,7 @@ public final class BrokerLoader {
                 : isRecent;
     }
 
-    private void apply(PeerView peer, String group, List<BrokerOffer> offers, GroupRows rows, Round round) {
+    private void apply(PeerView peer, String group, List<BrokerOffer> offers, GroupRows rows, RepairRound round) {
         Set<String> absent = new HashSet<>(removals.deleted(group).keySet());
         Predicate<String> wasDeleted = deletedHere(peer, group, offers);
         boolean ignoresDrain = drains.isLatest(DrainHistory.Change.ENDED, group, peer);

@@ -46,7 +46,7 @@ final class GroupRows {
         remainingBytes = limits.bytes();
     }
 
-    /** Adds a response of {@link TableProcessor}. */
+    /** Adds a response of {@link PeerQueryProcessor}. */
     void addRows(RouteSnapshot part) throws IOException {
         for (Topic topic : part.topics()) {
             add(topic.topic(), topic.queues());

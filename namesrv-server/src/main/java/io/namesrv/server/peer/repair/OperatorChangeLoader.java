@@ -10,7 +10,7 @@ import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.peer.directory.PeerView;
-import io.namesrv.server.peer.repair.Round.Mode;
+import io.namesrv.server.peer.repair.RepairRound.Mode;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import io.namesrv.server.route.kv.KeyTimes;
 import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
@@ -64,7 +64,7 @@ public final class OperatorChangeLoader {
     }
 
     /** Reads all peers. If several have a missing key, the first one provides its value. */
-    void load(List<PeerView> peers, Round round) {
+    void load(List<PeerView> peers, RepairRound round) {
         Map<QualifiedKey, String> added = new HashMap<>();
         for (PeerView peer : peers) {
             try {
@@ -116,7 +116,7 @@ public final class OperatorChangeLoader {
             Map<QualifiedKey, String> values,
             KeyTimes theirs,
             Map<QualifiedKey, String> added,
-            Round round) {
+            RepairRound round) {
         KeyTimes own = times.current();
         List<QualifiedKey> missed = new ArrayList<>();
         values.forEach((key, value) -> {
@@ -125,7 +125,8 @@ public final class OperatorChangeLoader {
                     && (!own.isRecorded(key) || (theirs.isRecorded(key) && theirs.latestOf(key) > own.latestOf(key)))) {
                 missed.add(key);
             } else if (current.isEmpty()) {
-                round.skipped.add(isDrain(key) ? Round.drainEndedHere(key.name()) : describe(key) + ": deleted here");
+                round.skipped.add(
+                        isDrain(key) ? RepairRound.drainEndedHere(key.name()) : describe(key) + ": deleted here");
             } else if (!isDrain(key) && !current.get().equals(value)) {
                 round.skipped.add(describe(key) + ": has another value here");
             }
@@ -142,7 +143,7 @@ public final class OperatorChangeLoader {
 
     /** Gives keys the values and times of a peer, waits for the disk, and returns the keys that were stored. */
     private List<QualifiedKey> write(
-            List<QualifiedKey> keys, Map<QualifiedKey, String> values, KeyTimes theirs, Round round) {
+            List<QualifiedKey> keys, Map<QualifiedKey, String> values, KeyTimes theirs, RepairRound round) {
         Map<QualifiedKey, CompletionStage<KVUpdateResult>> writes = new LinkedHashMap<>();
         List<QualifiedKey> stored = times.copying(keys, theirs, () -> {
             keys.forEach(key -> writes.put(key, write(key, values.get(key))));
@@ -182,7 +183,7 @@ public final class OperatorChangeLoader {
     }
 
     /** Loads the drains that are not sticky: the groups that are writable here, and read-only at the peer. */
-    private void loadDrains(PeerView peer, Set<QualifiedKey> peerKeys, Round round) throws IOException {
+    private void loadDrains(PeerView peer, Set<QualifiedKey> peerKeys, RepairRound round) throws IOException {
         Set<String> groups = peer.brokers().registered().stream()
                 .filter(offer -> offer.broker().isMaster()) // without a master, a route lacks the permission anyway
                 .map(offer -> offer.broker().brokerName())
@@ -196,7 +197,7 @@ public final class OperatorChangeLoader {
         GroupRows rows = round.reader.rows(peer, groups);
         for (String group : groups.stream().filter(rows::isReadOnly).toList()) {
             if (drains.isLatest(DrainHistory.Change.ENDED, group, peer)) {
-                round.skipped.add(Round.drainEndedHere(group));
+                round.skipped.add(RepairRound.drainEndedHere(group));
                 continue;
             }
             round.drains.add(new SyncReport.SyncedDrain(group, peer.address()));

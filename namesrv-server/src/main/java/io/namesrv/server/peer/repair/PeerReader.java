@@ -13,6 +13,7 @@ import io.namesrv.server.peer.directory.PeerClient;
 import io.namesrv.server.peer.directory.PeerDirectory;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.protocol.KnownNamespaces;
+import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.protocol.RequestHeaders;
 import io.namesrv.server.route.kv.KeyTimes;
 import io.namesrv.server.route.snapshot.SnapshotPart;
@@ -78,7 +79,7 @@ final class PeerReader {
         Set<String> topics = new LinkedHashSet<>();
         for (String group : groups) {
             RemotingCommand names =
-                    await(client.table(PeerClient.TOPICS_OF_GROUP, Map.of("brokerName", group), new byte[0]));
+                    await(client.query(PeerQuery.TOPICS_OF_GROUP.request().withExtField("brokerName", group)));
             topics.addAll(ResponseBodyParser.topicList(names.bodyBytes()));
         }
         return List.copyOf(topics);
@@ -87,13 +88,14 @@ final class PeerReader {
     private void readRows(PeerClient client, List<String> topics, Set<String> groups, GroupRows rows)
             throws IOException {
         String filter = JSON.toJSONString(groups);
-        Map<String, String> fields = filter.length() <= GROUPS_FIELD_MAX && groups.size() <= TableProcessor.TOPICS_MAX
-                ? Map.of(PeerClient.GROUPS_FIELD, filter)
-                : Map.of();
+        RemotingCommand request = PeerQuery.TOPICS.request();
+        if (filter.length() <= GROUPS_FIELD_MAX && groups.size() <= PeerQueryProcessor.TOPICS_MAX) {
+            request = request.withExtField(PeerClient.GROUPS_FIELD, filter);
+        }
         SnapshotPart decoder = new SnapshotPart();
         for (int next = 0; next < topics.size(); ) {
-            List<String> names = topics.subList(next, Math.min(topics.size(), next + TableProcessor.TOPICS_MAX));
-            RouteSnapshot part = decoder.decode(await(client.table(PeerClient.TOPICS, fields, JSON.toJSONBytes(names)))
+            List<String> names = topics.subList(next, Math.min(topics.size(), next + PeerQueryProcessor.TOPICS_MAX));
+            RouteSnapshot part = decoder.decode(await(client.query(request.withBody(JSON.toJSONBytes(names))))
                     .bodyBytes());
             if (part.topics().isEmpty()) {
                 throw new IOException("the response contains no topic");
@@ -153,7 +155,9 @@ final class PeerReader {
         long sent = clock.millis();
         return peer.brokers().providesTables()
                 ? KeyTimes.fromResponse(
-                        await(directory.client(peer.address()).table(PeerClient.KEY_VALUE_TIMES)), sent, clock.millis())
+                        await(directory.client(peer.address()).query(PeerQuery.KEY_VALUE_TIMES.request())),
+                        sent,
+                        clock.millis())
                 : new KeyTimes(sent, Map.of());
     }
 

@@ -10,7 +10,7 @@ import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.peer.directory.PeerDirectory;
 import io.namesrv.server.peer.directory.PeerView;
-import io.namesrv.server.peer.repair.Round.Mode;
+import io.namesrv.server.peer.repair.RepairRound.Mode;
 import io.namesrv.server.process.JobScheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -65,8 +65,8 @@ public final class PeerRepair implements AutoCloseable {
         return peers;
     }
 
-    private Round round(Mode mode, String author) {
-        return new Round(mode, author, new PeerReader(config.current(), peers));
+    private RepairRound round(Mode mode, String author) {
+        return new RepairRound(mode, author, new PeerReader(config.current(), peers));
     }
 
     /**
@@ -78,7 +78,7 @@ public final class PeerRepair implements AutoCloseable {
     public synchronized List<String> start(BooleanSupplier restoreSnapshot) {
         Optional<PeerDirectory.Poll> poll = peers.mayLoad() ? Optional.of(peers.poll()) : Optional.empty();
         boolean hasSnapshot = restoreSnapshot.getAsBoolean(); // the peers respond in the meantime
-        Round round = round(Mode.START, "start");
+        RepairRound round = round(Mode.START, "start");
         if (poll.isPresent()) {
             Duration timeout = config.get(ConfigKeys.BOOTSTRAP_TIMEOUT_SECONDS);
             poll.get()
@@ -86,10 +86,10 @@ public final class PeerRepair implements AutoCloseable {
                             Collections.min(
                                     List.of(timeout, hasSnapshot ? TIMEOUT_WITH_SNAPSHOT : PeerDirectory.TIMEOUT)),
                             timeout.dividedBy(LATE_PEER_DIVISOR));
-            PeerEvidence evidence = evidenceOf(peers.views(name -> true), round);
-            operatorChanges.load(evidence.peers(), round); // first, because registrations restore only routes
+            PeerReports reports = reportsOf(peers.views(name -> true), round);
+            operatorChanges.load(reports.peers(), round); // first, because registrations restore only routes
             brokers.start(
-                    evidence,
+                    reports,
                     round,
                     config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis());
             // It is normal that a peer is down.
@@ -97,7 +97,7 @@ public final class PeerRepair implements AutoCloseable {
                     failure -> log.info("bootstrap peer skipped reason={}", UntrustedText.sanitizeForLog(failure)));
             log.info(
                     "loaded from bootstrap peers peers={} brokers={}",
-                    evidence.peers().size(),
+                    reports.peers().size(),
                     round.brokers.size());
         } else if (config.get(ConfigKeys.REPAIR_FROM_PEERS)) {
             log.warn("repairFromPeers has no effect without peers, set comparePeers or bootstrapPeers");
@@ -109,15 +109,15 @@ public final class PeerRepair implements AutoCloseable {
                 .toList();
     }
 
-    private static PeerEvidence evidenceOf(List<PeerView> views, Round round) {
+    private static PeerReports reportsOf(List<PeerView> views, RepairRound round) {
         views.stream().filter(peer -> !peer.responds()).forEach(peer -> round.failed(peer, peer.reason()));
-        return new PeerEvidence(views.stream().filter(PeerView::responds).toList());
+        return new PeerReports(views.stream().filter(PeerView::responds).toList());
     }
 
     /** Applies the latest poll to the leases, and lets the thread of the repair transfer the missing groups. */
     public void afterPoll() {
         if (peers.mayLoad()) {
-            brokers.updateLeases(new PeerEvidence(peers.responding()), mode());
+            brokers.updateLeases(new PeerReports(peers.responding()), mode());
             if (transferQueued.compareAndSet(false, true)) {
                 scheduler.submit("peer repair", this::transfer);
             }
@@ -131,10 +131,10 @@ public final class PeerRepair implements AutoCloseable {
     /** Transfers the groups that are missing or outdated according to the latest poll. */
     public synchronized void transfer() {
         transferQueued.set(false);
-        Round round = round(mode(), "repair");
-        brokers.load(new PeerEvidence(peers.mayLoad() ? peers.responding() : List.of()), round);
-        if (!round.brokers.isEmpty()) { // a transfer can take longer than the evidence for it lasts
-            brokers.updateLeases(new PeerEvidence(peers.responding()), round.mode);
+        RepairRound round = round(mode(), "repair");
+        brokers.load(new PeerReports(peers.mayLoad() ? peers.responding() : List.of()), round);
+        if (!round.brokers.isEmpty()) { // a transfer can take longer than the confirmation of the broker lasts
+            brokers.updateLeases(new PeerReports(peers.responding()), round.mode);
         }
         round.failures.forEach(failure ->
                 warnings.warn(log, "repair from peers is incomplete reason={}", UntrustedText.sanitizeForLog(failure)));
@@ -189,16 +189,16 @@ public final class PeerRepair implements AutoCloseable {
         return selected;
     }
 
-    private synchronized SyncReport sync(List<PeerView> selected, Round round) throws IOException {
-        PeerEvidence evidence = evidenceOf(selected, round);
-        if (evidence.peers().isEmpty()) {
+    private synchronized SyncReport sync(List<PeerView> selected, RepairRound round) throws IOException {
+        PeerReports reports = reportsOf(selected, round);
+        if (reports.peers().isEmpty()) {
             throw new IOException("no peer responds: " + String.join("; ", round.failures));
         }
-        brokers.load(evidence, round);
-        operatorChanges.load(evidence.peers(), round);
+        brokers.load(reports, round);
+        operatorChanges.load(reports.peers(), round);
         SyncReport report = round.report();
         if (!report.dryRun()) {
-            brokers.confirm(evidence, offer -> true);
+            brokers.confirm(reports, offer -> true);
             log.info(
                     "synchronized with peers brokers={} drains={} keys={} failures={} from={}",
                     report.brokers().size(),

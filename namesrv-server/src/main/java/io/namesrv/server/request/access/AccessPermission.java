@@ -2,6 +2,8 @@ package io.namesrv.server.request.access;
 
 import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.remoting.protocol.RequestHeader;
+import io.namesrv.server.protocol.PeerQuery;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -17,14 +19,23 @@ public enum AccessPermission {
     REGISTER,
     /**
      * The permission to make changes as an operator, and to read the settings of the server (request codes 100, 102,
-     * 205, 216, 318, 319 and 327).
+     * 205, 216, 318, 319 and 327). A peer needs it to load data from this server.
      */
     ADMIN;
 
     private static final String ANY = "ANY";
     private static final String DENY = "DENY";
 
-    /** Returns the permission that a request needs. Unknown request codes need {@link #ADMIN}. */
+    /** Returns the permission that a request needs. */
+    static AccessPermission requiredFor(RequestHeader request) {
+        if (request.code() == RequestCode.GET_BROKER_CLUSTER_INFO
+                && PeerQuery.of(request).filter(PeerQuery::needsAdmin).isPresent()) {
+            return ADMIN;
+        }
+        return requiredFor(request.code());
+    }
+
+    /** Returns the permission that a request code needs. Unknown request codes need {@link #ADMIN}. */
     static AccessPermission requiredFor(int requestCode) {
         return switch (RequestCode.kind(requestCode)) {
             case REGISTRATION -> REGISTER;

@@ -135,8 +135,8 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             if (edit.after().filter(live -> live.lease().isBorrowed()).isPresent()) {
                 namedTopicsMax = edit.before().isEmpty() ? 0 : namedTopicsMax;
                 if (edit.before().filter(live -> live.lease().isBorrowed()).isEmpty()) {
-                    String lender =
-                            Objects.requireNonNull(broker.lease().loan()).peer();
+                    String lender = Objects.requireNonNull(broker.lease().confirmation())
+                            .peer();
                     record(EventDetails.of(EventType.BROKER_BORROWED, "borrowed from peer " + lender)
                             .broker(broker));
                 }
@@ -264,7 +264,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             return EventDetails.of(EventType.BROKER_REGISTERED, "registered");
         }
         if (edit.after().isEmpty()) {
-            if (cause == Cause.EXPIRED && !edit.before().get().lease().restsOnOwnEvidence()) {
+            if (cause == Cause.EXPIRED && !edit.before().get().lease().isHeardHere()) {
                 return EventDetails.of(EventType.BROKER_EVICTED, "neither registered nor confirmed by a peer");
             }
             return switch (cause) {

@@ -194,13 +194,14 @@ public final class SilenceMonitor implements AutoCloseable {
         BrokerProbe probe = watch.probe;
         boolean reconnected = !previous.connection().equals(broker.connection());
         if (probe != null) {
-            probe.onHeartbeat(broker.lease().lastHeartbeat());
+            probe.onHeartbeat(broker.lease().lastHeartbeatMillis());
         }
         Optional<LinkState> link = links.apply(broker.connection().value());
         // Without a connection, only a heartbeat ends the silence.
         watch.linkCut = link.map(LinkState::cut)
                 .orElse(watch.linkCut
-                        && previous.lease().lastHeartbeat() == broker.lease().lastHeartbeat());
+                        && previous.lease().lastHeartbeatMillis()
+                                == broker.lease().lastHeartbeatMillis());
         if (probed && (probe == null || reconnected)) {
             link.flatMap(state -> BrokerProbe.addressOf(broker.brokerAddr(), state.remoteAddress()))
                     .ifPresent(watch::probeAt);

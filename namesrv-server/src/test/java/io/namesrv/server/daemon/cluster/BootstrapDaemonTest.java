@@ -17,6 +17,8 @@ import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.OlderPeer;
@@ -32,11 +34,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the first start of a daemon beside other name servers. */
@@ -63,7 +67,7 @@ final class BootstrapDaemonTest {
     }
 
     private static long remainingMillis(BrokerLiveInfo row) {
-        return row.lease().deadline() - row.lastSeen();
+        return row.lease().deadlineMillis() - row.lastSeen();
     }
 
     private void bootstrapFrom(String... peers) throws Exception {
@@ -303,22 +307,97 @@ final class BootstrapDaemonTest {
         assertThat(reply.remark()).startsWith("topic names: ");
     }
 
-    @Test
-    void account_with_read_permission_loads_over_tls() throws Exception {
+    /** Starts a peer with accounts, a broker and a key. */
+    private void startPeerWithAccounts() throws Exception {
+        put(peer, "LMQ");
         Path accounts = Files.writeString(peer.home().resolve("accounts.yml"), """
                 accounts:
                 - {accessKey: reader, secretKey: made-up-secret}
+                - {accessKey: namesrv, secretKey: made-up-secret, namesrvPerm: READ|ADMIN}
                 - {accessKey: broker, secretKey: made-up-secret, namesrvPerm: READ|REGISTER}
                 """);
         peer.with("aclEnable", true).with("aclFile", accounts).restart();
         peer.request(master().register().signed("broker", "made-up-secret"));
+    }
+
+    private void signAs(String account) throws IOException {
+        Files.writeString(
+                daemon.home().resolve("conf/tools.yml"), "accessKey: " + account + "\nsecretKey: made-up-secret\n");
+    }
+
+    @Test
+    void server_with_the_permission_of_a_client_loads_nothing() throws Exception {
+        startPeerWithAccounts();
+        signAs("reader");
+        daemon.with("repairFromPeers", true);
+
         bootstrapFrom(address(peer));
+        daemon.internals().repairNow();
+
         assertThat(daemon.brokerGroups()).isEmpty();
-        Files.writeString(daemon.home().resolve("conf/tools.yml"), "accessKey: reader\nsecretKey: made-up-secret\n");
+        assertThat(daemon.controller().kvConfig().all()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "brokers, 16",
+        "activity, 16",
+        "keyValueTimes, 16",
+        "topicsOfGroup, 16",
+        "topics, 16",
+        "unreliableBrokers, 0"
+    })
+    void client_can_query_only_the_table_that_commands_need(String table, int code) throws Exception {
+        startPeerWithAccounts();
+
+        Reply reply = peer.request(
+                Request.of(GET_BROKER_CLUSTER_INFO).with("routeTable", table).signed("reader", "made-up-secret"));
+
+        assertThat(reply.code()).isEqualTo(code);
+    }
+
+    @Test
+    void nothing_is_loaded_from_an_earlier_release_that_denies_its_settings() throws Exception {
+        peer.register(master());
+        try (FakeNamesrv earlier = FakeNamesrv.unresponsive()
+                .respondWith(request -> request.code() == RequestCode.GET_NAMESRV_CONFIG
+                        ? CompletableFuture.completedFuture(
+                                RemotingCommand.error(ResponseCode.NO_PERMISSION, "access denied"))
+                        : OlderPeer.EARLIER_RELEASE.respond(peer, request))) {
+            bootstrapFrom(earlier.address());
+        }
+
+        assertThat(daemon.brokerGroups()).isEmpty();
+    }
+
+    @Test
+    void higher_state_version_wins_over_a_later_heartbeat() throws Exception {
+        FakeMonotonicClock clock = new FakeMonotonicClock();
+        peer.with(clock).restart();
+        peer.register(master().addr("10.0.0.9:10911").stateVersion(2));
+        clock.advance(20_000);
+        otherPeer.register(master().stateVersion(1));
+
+        bootstrapFrom(address(peer), address(otherPeer));
+        assertThat(daemon.routes().brokers())
+                .extracting(BrokerLiveInfo::brokerAddr)
+                .containsExactly("10.0.0.9:10911");
+
+        bootstrapFrom(address(otherPeer));
+        assertThat(daemon.routes().brokers())
+                .as("from the snapshot")
+                .extracting(BrokerLiveInfo::brokerAddr)
+                .containsExactly("10.0.0.9:10911");
+    }
+
+    @Test
+    void admitted_server_loads_over_tls() throws Exception {
+        startPeerWithAccounts();
+        signAs("namesrv");
         TlsOptions plain = TlsOptions.DEFAULT;
         daemon.with(new TlsOptions(plain.mode(), true, plain.clientAuth(), plain.server(), true, plain.client()));
 
-        daemon.restart();
+        bootstrapFrom(address(peer));
 
         assertThat(daemon.routes().allTopicList()).containsExactlyInAnyOrder("t1", "t2");
     }

@@ -14,6 +14,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +46,7 @@ final class PeerDirectoryTest {
                 () -> port,
                 host -> addresses("127.0.0.1", "127.0.0.2", "192.0.2.1", "2001:db8::1"));
 
-        assertThat(peers.resolve("namesrv.test:9876")).containsExactly(expected.split(";"));
+        assertThat(peers.resolve("namesrv.test:9876").keySet()).containsExactly(expected.split(";"));
     }
 
     @Test
@@ -74,6 +75,26 @@ final class PeerDirectoryTest {
                     .containsExactly("no response in time");
         } finally {
             lookups.release();
+        }
+    }
+
+    @Test
+    void connection_is_replaced_when_the_name_moves_to_another_machine() throws Exception {
+        NamesrvConfig config = TestConfig.of("bootstrapPeers=127.0.0.1:" + peer.port());
+        AtomicReference<String> machine = new AtomicReference<>("127.0.0.2");
+        PeerAddresses peers = new PeerAddresses(config, () -> 0, host -> addresses(machine.get()));
+        ServerClocks clocks = ServerClocks.withSystemTime(MonotonicClock.system());
+        try (PeerDirectory directory = new PeerDirectory(config, peers, Optional::empty, clocks)) {
+            directory.refresh();
+            PeerClient first = directory.client("127.0.0.1:" + peer.port());
+            directory.refresh();
+            assertThat(first.checkAdmission()).succeedsWithin(Duration.ofSeconds(30));
+
+            machine.set("127.0.0.3");
+            directory.refresh();
+
+            assertThat(first.checkAdmission()).isCompletedExceptionally();
+            assertThat(directory.responding()).extracting(PeerView::ip).containsExactly("127.0.0.3");
         }
     }
 }

@@ -24,6 +24,7 @@ import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.peer.directory.GroupActivity;
 import io.namesrv.server.peer.directory.PeerClient;
+import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import io.namesrv.server.request.operation.TopicProcessor;
 import io.namesrv.server.route.kv.KeyTimesFile;
@@ -44,7 +45,7 @@ import java.util.function.Supplier;
  * Responds to the queries of a {@link PeerClient}: provides the route tables with the data as the brokers registered it,
  * and the permission changes of operators separately.
  */
-public record TableProcessor(
+public record PeerQueryProcessor(
         RouteInfoManager routes,
         DrainHistory drains,
         KeyTimesFile keyTimes,
@@ -60,23 +61,27 @@ public record TableProcessor(
 
     /** Returns a processor that passes ordinary cluster queries to {@code clusterQueries}. */
     public RequestProcessor orElse(RequestProcessor clusterQueries) {
-        return (connection, request) -> switch (request.fields()
-                .optional(PeerClient.TABLE_FIELD)
-                .orElse("")) {
-            case PeerClient.BROKERS -> brokers();
-            case PeerClient.ACTIVITY -> RemotingCommand.success(RecordJson.encode(activity()));
-            case PeerClient.KEY_VALUE_TIMES ->
-                keyTimes.current().toResponse(Clock.systemUTC().millis());
-            case PeerClient.TOPICS_OF_GROUP -> topicsOf(request.fields().required("brokerName"));
-            case PeerClient.TOPICS -> topics(names(request.bodyBytes()), groups(request));
-            default -> clusterQueries.process(connection, request);
+        return (connection, request) -> {
+            PeerQuery query = PeerQuery.of(request).orElse(null);
+            if (query == null) {
+                return clusterQueries.process(connection, request);
+            }
+            return switch (query) {
+                case BROKERS -> brokers();
+                case ACTIVITY -> RemotingCommand.success(RecordJson.encode(activity()));
+                case KEY_VALUE_TIMES ->
+                    keyTimes.current().toResponse(Clock.systemUTC().millis());
+                case TOPICS_OF_GROUP -> topicsOf(request.fields().required("brokerName"));
+                case TOPICS -> topics(names(request.bodyBytes()), groups(request));
+                default -> clusterQueries.process(connection, request);
+            };
         };
     }
 
     private RemotingCommand brokers() {
         List<Member> members = routes.offers().stream().map(BrokerOffer::member).toList();
         return RemotingCommand.success(SnapshotPart.encode(new RouteSnapshot(0, members, List.of(), List.of())))
-                .withExtField(PeerClient.TABLE_FIELD, PeerClient.BROKERS);
+                .withExtField(PeerQuery.TABLE_FIELD, PeerQuery.BROKERS.value());
     }
 
     private Map<String, GroupActivity> activity() {

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One round of loading from peers, with its results so far. Not thread-safe. */
-final class Round {
+final class RepairRound {
     /** What a round may change. */
     enum Mode {
         /** Corrects and completes the snapshot. */
@@ -38,7 +38,7 @@ final class Round {
     final Set<String> skipped = new LinkedHashSet<>();
     final Set<String> failures = new LinkedHashSet<>();
 
-    Round(Mode mode, String author, PeerReader reader) {
+    RepairRound(Mode mode, String author, PeerReader reader) {
         this.mode = mode;
         this.author = author;
         this.reader = reader;
