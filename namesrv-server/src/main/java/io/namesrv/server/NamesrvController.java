@@ -272,6 +272,7 @@ public final class NamesrvController implements AutoCloseable {
         JobScheduler files = lifecycle.add("file watcher", context.schedulers().files());
         lifecycle.add("memory monitor", context.memoryMonitor());
         files.scheduleWithFixedDelay(COLLECTION_INTERVAL, "memory monitor", context.memoryMonitor());
+        files.scheduleWithFixedDelay(RELOAD_INTERVAL, "key times", state.keyTimes()::followSystemClock);
         Duration statusLog = config.get(ConfigKeys.STATUS_LOG_SECONDS);
         if (!statusLog.isZero()) {
             files.scheduleWithFixedDelay(statusLog, "summary line", admin.statusReport()::logTotals);

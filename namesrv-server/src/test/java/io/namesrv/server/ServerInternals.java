@@ -1,7 +1,6 @@
 package io.namesrv.server;
 
 import io.namesrv.remoting.RequestExecutor;
-import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventDetails;
@@ -9,6 +8,7 @@ import io.namesrv.server.event.EventType;
 import io.namesrv.server.observe.doctor.Inspector;
 import io.namesrv.server.observe.status.ReadinessState;
 import io.namesrv.server.peer.compare.PeerComparisonJob;
+import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.usage.TopicUsage;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Gives the tests of other packages access to the components of a running server. */
 public record ServerInternals(NamesrvController controller) {
@@ -61,6 +62,22 @@ public record ServerInternals(NamesrvController controller) {
         controller.routeModule.repair().transfer();
     }
 
+    /** Stops the regular polls and transfers, so that only {@link #repairNow} reads the peers. */
+    public void stopPeerJobs() {
+        for (Object owner : List.of(controller.peers, controller.routeModule.repair())) {
+            field(owner, "scheduler", JobScheduler.class).closeAndWait("peers", Duration.ofMinutes(1));
+        }
+    }
+
+    /** Runs the jobs that write files every second, and then a task during which no snapshot is written. */
+    public <T> T afterRegularWrites(Supplier<T> task) {
+        controller.state.keyTimes().followSystemClock();
+        JobScheduler writer = controller.context.schedulers().snapshots();
+        writer.submit("route snapshot", snapshots());
+        return CompletableFuture.supplyAsync(task, job -> writer.submit("test", job))
+                .join();
+    }
+
     public PeerComparisonJob comparisons() {
         return controller.admin.peerComparison();
     }
@@ -86,15 +103,18 @@ public record ServerInternals(NamesrvController controller) {
                 .join();
     }
 
-    private void onIoThreads(Callable<?> task) {
-        EventLoopGroup threads;
+    private static <T> T field(Object owner, String name, Class<T> type) {
         try {
-            Field workers = RemotingServer.class.getDeclaredField("workers");
-            workers.setAccessible(true);
-            threads = (EventLoopGroup) workers.get(controller.remoting.server());
+            Field field = owner.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            return type.cast(field.get(owner));
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("cannot read the I/O threads", e);
+            throw new LinkageError("cannot read the field " + name, e);
         }
+    }
+
+    private void onIoThreads(Callable<?> task) {
+        EventLoopGroup threads = field(controller.remoting.server(), "workers", EventLoopGroup.class);
         List<Future<?>> results = new ArrayList<>();
         threads.forEach(thread -> results.add(thread.submit(task)));
         results.forEach(Future::syncUninterruptibly);

@@ -98,4 +98,9 @@ public record TopicQueueEntry(QueueData declared, PermOverride permOverride, boo
     public int compareTo(TopicQueueEntry other) {
         return ORDER.compare(this, other);
     }
+
+    /** Returns whether a drain that is not sticky has removed the write bit. */
+    public boolean isDrained() {
+        return permOverride == PermOverride.WIPED || permOverride == PermOverride.ADDED_THEN_WIPED;
+    }
 }

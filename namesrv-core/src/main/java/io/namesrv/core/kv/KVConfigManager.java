@@ -2,24 +2,29 @@ package io.namesrv.core.kv;
 
 import io.namesrv.core.Listeners;
 import io.namesrv.core.data.LimitExceeded;
+import io.namesrv.core.internal.KVChange;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * The key/value configuration: namespace → key → value. Thread-safe.
  *
  * <p>The store persists a change before queries can see it and before the caller receives the result. Changes that
  * arrive during a write are persisted together in the next write. Callers receive a {@link CompletionStage}, so waiting
- * for a change blocks no thread. If a write fails, none of its changes takes effect.
+ * for a change blocks no thread. If a write fails, its changes take no effect, unless they are marked
+ * with {@link KVChange#appliesIfUnsaved}.
  */
 public final class KVConfigManager {
     /** The namespace of order topics: topic → {@code broker:queues;broker:queues}. */
@@ -79,16 +84,22 @@ public final class KVConfigManager {
         default void written(Map<String, Set<String>> keys) {}
     }
 
-    private record Change(
-            String namespace, String key, Optional<String> value, CompletableFuture<KVUpdateResult> completion) {}
+    private record Change(KVChange request, CompletableFuture<KVUpdateResult> completion) {
+        List<String> qualifiedKey() {
+            return List.of(request.namespace(), request.key());
+        }
+    }
 
     private final Store store;
     private final Executor writer;
     private final Limits limits;
     private final Listeners<Listener> listeners = new Listeners<>();
 
-    /** The persisted configuration. Queries read it without a lock. */
+    /** The current configuration. Queries read it without a lock. */
     private volatile KVTable table;
+
+    /** The configuration in the store. Differs from {@link #table} only after a failed write. Confined to the writer. */
+    private KVTable saved;
 
     private final Object queueLock = new Object();
     private List<Change> queue = new ArrayList<>();
@@ -102,6 +113,7 @@ public final class KVConfigManager {
      */
     public KVConfigManager(Map<String, Map<String, String>> loaded, Store store, Executor writer, Limits limits) {
         this.table = KVTable.of(loaded);
+        this.saved = table;
         this.store = store;
         this.writer = writer;
         this.limits = limits;
@@ -132,7 +144,7 @@ public final class KVConfigManager {
      * If the store fails, the stage fails with the {@link IOException} of the store.
      */
     public CompletionStage<KVUpdateResult> putKVConfig(String namespace, String key, String value) {
-        return submit(namespace, key, Optional.of(value));
+        return submit(KVChange.of(namespace, key, Objects.requireNonNull(value)));
     }
 
     /**
@@ -144,7 +156,7 @@ public final class KVConfigManager {
      * missing, brokers of version 4.9 would not clear the order flag of a topic whose key has been removed.
      */
     public CompletionStage<KVUpdateResult> deleteKVConfig(String namespace, String key) {
-        return submit(namespace, key, Optional.empty());
+        return submit(KVChange.of(namespace, key, null));
     }
 
     public Optional<String> getKVConfig(String namespace, String key) {
@@ -164,8 +176,9 @@ public final class KVConfigManager {
         return table.values();
     }
 
-    private CompletionStage<KVUpdateResult> submit(String namespace, String key, Optional<String> value) {
-        Change change = new Change(namespace, key, value, new CompletableFuture<>());
+    /** Like {@link #putKVConfig} and {@link #deleteKVConfig}, with further options. Not part of the public API. */
+    public CompletionStage<KVUpdateResult> submit(KVChange request) {
+        Change change = new Change(request, new CompletableFuture<>());
         synchronized (queueLock) {
             queue.add(change);
             if (writing) {
@@ -190,35 +203,79 @@ public final class KVConfigManager {
         }
     }
 
-    private void write(List<Change> changes) {
-        List<KVUpdateResult> results = new ArrayList<>();
-        Map<String, Set<String>> written = new HashMap<>();
+    private void write(List<Change> queued) {
         try {
-            KVTable.Draft draft = new KVTable.Draft(table, limits);
-            for (Change change : changes) {
-                KVUpdateResult result = draft.apply(change.namespace(), change.key(), change.value());
-                results.add(result);
-                if (result.exceededLimit().isEmpty()) {
-                    written.computeIfAbsent(change.namespace(), namespace -> new HashSet<>())
-                            .add(change.key());
+            List<Change> changes = cancelOutdated(queued);
+            try {
+                List<KVUpdateResult> results = apply(changes, true);
+                for (int i = 0; i < changes.size(); i++) {
+                    changes.get(i).completion().complete(results.get(i));
                 }
+            } catch (IOException e) {
+                applyUnsaved(changes.stream()
+                        .filter(change -> change.request().appliesIfUnsaved())
+                        .toList());
+                throw e;
             }
-            KVTable newTable = draft.build();
-            if (!newTable.values().equals(table.values())) {
-                store.save(newTable.values());
-                Map<String, Map<String, String>> before = table.values();
-                table = newTable;
-                listeners.forEach(listener -> listener.changed(before, newTable.values()));
-            }
-            listeners.forEach(listener -> listener.written(written));
         } catch (IOException | RuntimeException | Error e) {
             // Complete the stages on an Error too, and keep the writer running. Otherwise callers would wait forever.
-            changes.forEach(change -> change.completion().completeExceptionally(e));
-            return;
+            queued.forEach(change -> change.completion().completeExceptionally(e));
         }
+    }
+
+    /** Cancels the changes whose {@linkplain KVChange#condition condition} does not hold, and returns the others. */
+    private static List<Change> cancelOutdated(List<Change> changes) {
+        Set<List<String>> unconditional = changes.stream()
+                .filter(change -> change.request().condition() == null)
+                .map(Change::qualifiedKey)
+                .collect(Collectors.toSet());
+        List<Change> remaining = new ArrayList<>();
+        for (Change change : changes) {
+            BooleanSupplier condition = change.request().condition();
+            if (condition == null || (!unconditional.contains(change.qualifiedKey()) && condition.getAsBoolean())) {
+                remaining.add(change);
+            } else {
+                change.completion().cancel(false);
+            }
+        }
+        return remaining;
+    }
+
+    private void applyUnsaved(List<Change> changes) throws IOException {
+        List<KVUpdateResult> results = changes.isEmpty() ? List.of() : apply(changes, false);
         for (int i = 0; i < changes.size(); i++) {
-            changes.get(i).completion().complete(results.get(i));
+            if (results.get(i).exceededLimit().isPresent()) { // a failure would imply that the change is in effect
+                changes.get(i).completion().complete(results.get(i));
+            }
         }
+    }
+
+    private List<KVUpdateResult> apply(List<Change> changes, boolean save) throws IOException {
+        List<KVUpdateResult> results = new ArrayList<>();
+        Map<String, Set<String>> written = new HashMap<>();
+        KVTable.Draft draft = new KVTable.Draft(table, limits);
+        for (Change change : changes) {
+            KVChange request = change.request();
+            KVUpdateResult result =
+                    draft.apply(request.namespace(), request.key(), Optional.ofNullable(request.value()));
+            results.add(result);
+            if (result.exceededLimit().isEmpty()) {
+                written.computeIfAbsent(request.namespace(), namespace -> new HashSet<>())
+                        .add(request.key());
+            }
+        }
+        KVTable newTable = draft.build();
+        if (save && !newTable.values().equals(saved.values())) {
+            store.save(newTable.values());
+            saved = newTable;
+        }
+        Map<String, Map<String, String>> before = table.values();
+        if (!newTable.values().equals(before)) {
+            table = newTable;
+            listeners.forEach(listener -> listener.changed(before, newTable.values()));
+        }
+        listeners.forEach(listener -> listener.written(written));
+        return results;
     }
 
     /** Empties the queue. If it is already empty, the next change starts a new writing task. */

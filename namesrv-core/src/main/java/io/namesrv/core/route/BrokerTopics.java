@@ -39,6 +39,14 @@ final class BrokerTopics {
         return changes;
     }
 
+    /** Returns the number of topics that a drain has made read-only. */
+    int drainedTopics() {
+        return queues.values().stream()
+                .filter(shared -> shared.queue.isDrained())
+                .mapToInt(shared -> shared.topics)
+                .sum();
+    }
+
     /** Returns the number of different queue entries. */
     int differentQueues() {
         return queues.size();

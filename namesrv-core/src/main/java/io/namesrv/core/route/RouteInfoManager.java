@@ -416,6 +416,17 @@ public final class RouteInfoManager {
         return changePerm(brokerName, TopicQueueEntry::withWritePermWiped, Cause.PERM_WIPED, connection);
     }
 
+    /** Like {@link #wipeWritePermOfBroker}, but only for the given topics. */
+    public WritePermResult wipeWritePermOfTopics(String brokerName, Set<String> topics) {
+        return write(() -> TopicOperations.changePerm(
+                tables,
+                brokerName,
+                topics::contains,
+                TopicQueueEntry::withWritePermWiped,
+                Cause.PERM_WIPED,
+                ConnectionId.NONE));
+    }
+
     /** Ends a drain (code 327). Topics that were not drained get the read and write bits. */
     public WritePermResult addWritePermOfBroker(String brokerName, ConnectionId connection) {
         return changePerm(brokerName, TopicQueueEntry::withWritePermAdded, Cause.PERM_ADDED, connection);
@@ -428,7 +439,7 @@ public final class RouteInfoManager {
 
     private WritePermResult changePerm(
             String brokerName, UnaryOperator<TopicQueueEntry> change, Cause cause, ConnectionId connection) {
-        return write(() -> TopicOperations.changePerm(tables, brokerName, change, cause, connection));
+        return write(() -> TopicOperations.changePerm(tables, brokerName, topic -> true, change, cause, connection));
     }
 
     /**
@@ -477,6 +488,14 @@ public final class RouteInfoManager {
     /** Returns the number of topics of a broker group. */
     public int topicCount(String brokerName) {
         return read(() -> topicQueueTable.topicCount(brokerName));
+    }
+
+    /** Returns the number of a group's topics that are drained. Does not count a sticky drain. */
+    public int drainedTopicCount(String brokerName) {
+        return read(() -> {
+            BrokerTopics topics = topicQueueTable.topicsOf(brokerName);
+            return topics == null ? 0 : topics.drainedTopics();
+        });
     }
 
     public RouteTableSizes sizes() {

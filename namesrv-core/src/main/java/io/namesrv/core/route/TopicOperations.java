@@ -24,34 +24,36 @@ import java.util.function.UnaryOperator;
 final class TopicOperations {
     private TopicOperations() {}
 
-    /** Changes the permission of all topics of a broker (codes 205 and 327). */
+    /** Changes the permission of the selected topics of a broker (codes 205 and 327). */
     static WritePermResult changePerm(
             RouteTables tables,
             String brokerName,
+            Predicate<String> selected,
             UnaryOperator<TopicQueueEntry> change,
             Cause cause,
             ConnectionId connection) {
         RouteTransaction transaction = new RouteTransaction(tables);
-        int topics = changePerm(tables, transaction, brokerName, change);
+        int topics = changePerm(tables, transaction, brokerName, selected, change);
         tables.restoredPermOverrides.remove(brokerName);
         return new WritePermResult(topics, transaction.commit(cause, Optional.of(connection)));
     }
 
     /** Discards the permission changes of operators for all topics of a broker. */
     static void resetPerm(RouteTables tables, RouteTransaction transaction, String brokerName) {
-        changePerm(tables, transaction, brokerName, TopicQueueEntry::asDeclared);
+        changePerm(tables, transaction, brokerName, topic -> true, TopicQueueEntry::asDeclared);
     }
 
     private static int changePerm(
             RouteTables tables,
             RouteTransaction transaction,
             String brokerName,
+            Predicate<String> selected,
             UnaryOperator<TopicQueueEntry> change) {
         List<TopicEntry> entries = tables.topicQueueTable.entriesOf(brokerName);
         BrokerTopics.Finder finder = new BrokerTopics.Finder(brokerName);
         for (TopicEntry entry : entries) {
             TopicQueueEntry current = finder.in(entry);
-            if (current != null) {
+            if (current != null && selected.test(entry.topic())) {
                 transaction.putQueue(entry, current, change.apply(current));
             }
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.namesrv.core.data.LimitExceeded;
+import io.namesrv.core.internal.KVChange;
 import io.namesrv.core.kv.KVConfigManager.Limits;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -39,6 +40,37 @@ class KVConfigManagerTest {
         assertThat(visibleBefore).isEmpty();
         assertThat(put.acknowledged()).isTrue();
         assertThat(kvConfig.getKVConfig("NS", "key")).contains("value");
+        assertThat(store.saved).containsExactly(Map.of("NS", Map.of("key", "value")));
+    }
+
+    @Test
+    void conditional_change_never_replaces_a_change_in_the_same_write() {
+        put("NS", "key", "operator");
+        var sameKey = kvConfig.submit(KVChange.of("NS", "key", "peer").onlyIf(() -> true));
+        var outdated = kvConfig.submit(KVChange.of("NS", "outdated", "peer").onlyIf(() -> false));
+        kvConfig.submit(KVChange.of("NS", "other", "peer").onlyIf(() -> true));
+
+        writer.runAll();
+
+        assertThat(sameKey).isCancelled();
+        assertThat(outdated).isCancelled();
+        assertThat(store.saved).containsExactly(Map.of("NS", Map.of("key", "operator", "other", "peer")));
+    }
+
+    @Test
+    void unsaved_change_takes_effect_and_is_saved_when_it_is_repeated() {
+        KVChange change = KVChange.of("NS", "key", "value").evenIfUnsaved();
+        store.failure = new IOException("disk full");
+        put("NS", "ordinary", "value");
+        var first = kvConfig.submit(change);
+        writer.runAll();
+        assertThat(first).isCompletedExceptionally();
+        assertThat(kvConfig.getKVListByNamespace("NS")).contains(Map.of("key", "value"));
+
+        store.failure = null;
+        kvConfig.submit(change);
+        writer.runAll();
+
         assertThat(store.saved).containsExactly(Map.of("NS", Map.of("key", "value")));
     }
 

@@ -2,6 +2,8 @@ package io.namesrv.remoting.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Field;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,5 +38,12 @@ class RequestCodeTest {
     })
     void constant_has_the_number_that_rocketmq_uses(String name, int code) throws ReflectiveOperationException {
         assertThat(RequestCode.class.getField(name).getInt(null)).isEqualTo(code);
+    }
+
+    @Test
+    void every_code_has_the_name_of_its_constant() throws IllegalAccessException {
+        for (Field constant : RequestCode.class.getFields()) {
+            assertThat(RequestCode.name(constant.getInt(null))).isEqualTo(constant.getName());
+        }
     }
 }

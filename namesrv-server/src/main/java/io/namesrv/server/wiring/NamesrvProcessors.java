@@ -83,8 +83,8 @@ final class NamesrvProcessors {
         addBrokerRequests(inboundQuota);
         addRouteQueries(startupGate, groupStates);
         addTopicRequests();
-        this.operations =
-                new AdminOperations(addWritePermRequests(addKeyValueRequests()), addSettingsRequests(), changes);
+        addKeyValueRequests();
+        this.operations = new AdminOperations(addWritePermRequests(), addSettingsRequests(), changes);
     }
 
     ProcessorTable table() {
@@ -170,7 +170,7 @@ final class NamesrvProcessors {
                 state.keyTimes(),
                 routeModule.silence()::observations,
                 context.dynamicConfig(),
-                context.clock());
+                context.clocks());
         table.async(RequestCode.GET_ROUTEINFO_BY_TOPIC, route::getRouteInfoByTopic, executors.routes())
                 .fastPath(RequestCode.GET_ROUTEINFO_BY_TOPIC, route::findCached)
                 .register(
@@ -207,7 +207,7 @@ final class NamesrvProcessors {
                         bulk);
     }
 
-    private KVConfigProcessor addKeyValueRequests() {
+    private void addKeyValueRequests() {
         RequestExecutors executors = context.executors();
         var kv = new KVConfigProcessor(
                 state.kvConfig(),
@@ -219,14 +219,13 @@ final class NamesrvProcessors {
                 .register(RequestCode.GET_KVLIST_BY_NAMESPACE, kv::getKVListByNamespace, executors.routes())
                 .async(RequestCode.PUT_KV_CONFIG, changes.audited(kv::putKVConfig), executors.bulk())
                 .async(RequestCode.DELETE_KV_CONFIG, changes.audited(kv::deleteKVConfig), executors.bulk());
-        return kv;
     }
 
-    private WritePermProcessor addWritePermRequests(KVConfigProcessor keyValues) {
+    private WritePermProcessor addWritePermRequests() {
         RequestExecutor bulk = context.executors().bulk();
         var writePerm = new WritePermProcessor(
                 state.routes(),
-                keyValues,
+                state.kvConfig(),
                 rules,
                 context.dynamicConfig(),
                 routeModule.changePublisher(),

@@ -59,7 +59,8 @@ public record PersistentState(
         KVConfigFile file = new KVConfigFile(config.get(ConfigKeys.KV_CONFIG_PATH), dataFileLock);
         Map<String, Map<String, String>> configTable = file.load();
         KVConfigManager kvConfig = new KVConfigManager(configTable, file, fileWriter, config.kvLimits());
-        KeyTimesFile keyTimes = new KeyTimesFile(file, context.wallClock());
+        KeyTimesFile keyTimes = new KeyTimesFile(file, context.clocks());
+        lifecycle.add("key times", keyTimes::followSystemClock);
         kvConfig.addListener(keyTimes);
         KVConfigManager.exceededLimits(configTable, config.kvLimits())
                 .forEach(limit -> log.warn(

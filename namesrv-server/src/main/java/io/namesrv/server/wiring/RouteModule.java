@@ -8,7 +8,8 @@ import io.namesrv.server.observe.metrics.RouteChangeMetrics;
 import io.namesrv.server.peer.directory.PeerDirectory;
 import io.namesrv.server.peer.repair.BrokerLoader;
 import io.namesrv.server.peer.repair.DrainHistory;
-import io.namesrv.server.peer.repair.OperatorChangeLoader;
+import io.namesrv.server.peer.repair.DrainLoader;
+import io.namesrv.server.peer.repair.KeyLoader;
 import io.namesrv.server.peer.repair.PeerRepair;
 import io.namesrv.server.request.query.RouteEpoch;
 import io.namesrv.server.request.query.RouteQueryService;
@@ -63,7 +64,7 @@ public record RouteModule(
         VersionTimestamps timestamps = new VersionTimestamps(context.wallClock());
         RemovalHistory removals =
                 new RemovalHistory(routes, context.eventLog(), context.wallClock(), heapMax / HEAP_PER_REMOVED_TOPIC);
-        DrainHistory drains = new DrainHistory(context.clock());
+        DrainHistory drains = new DrainHistory(routes, context.clocks().steady());
         RouteChangePublisher changePublisher = new RouteChangePublisher(
                 new MinBrokerIdNotifier(routes, sender, context.dynamicConfig()),
                 List.of(
@@ -97,7 +98,8 @@ public record RouteModule(
                         context.dynamicConfig(),
                         peers,
                         new BrokerLoader(routes, changePublisher, drains, removals.topics()),
-                        new OperatorChangeLoader(routes, kvConfig, state.keyTimes(), changePublisher, drains),
+                        new KeyLoader(kvConfig, state.keyTimes(), context.eventLog()),
+                        new DrainLoader(routes, changePublisher, drains),
                         context.eventLog()));
     }
 }

@@ -1,13 +1,14 @@
 package io.namesrv.server.simulation;
 
 import io.namesrv.server.simulation.ClusterSettings.Feature;
-import io.namesrv.server.simulation.ClusterSettings.Peers;
 import io.namesrv.server.simulation.SimulatedGroup.Kind;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,7 +20,10 @@ final class ClusterCheck {
     private final Map<List<Object>, ServerCheck> checks = new HashMap<>();
     private final Map<Key, KeyHistory> keys = Stream.concat(
                     Stream.of(Key.ORDER), Stream.of(Kind.values()).map(Key::drainOf))
-            .collect(Collectors.toMap(key -> key, KeyHistory::new));
+            .collect(Collectors.toMap(key -> key, key -> new KeyHistory()));
+
+    /** The peers that each server has reached since its start. */
+    private final Map<SimulatedServer, Set<SimulatedServer>> reached = new HashMap<>();
 
     ClusterCheck(SimulatedCluster cluster, ClusterSettings settings) {
         this.cluster = cluster;
@@ -27,29 +31,54 @@ final class ClusterCheck {
     }
 
     ServerCheck of(SimulatedServer server, Kind group) {
-        return checks.computeIfAbsent(List.of(server, group), key -> new ServerCheck(server, cluster.group(group)));
+        return checks.computeIfAbsent(
+                List.of(server, group),
+                key -> new ServerCheck(server, cluster.group(group), historyOf(Key.drainOf(group))));
     }
 
     KeyHistory historyOf(Key key) {
         return Objects.requireNonNull(keys.get(key));
     }
 
+    void stopped(SimulatedServer server) {
+        reached.remove(server);
+        Stream.of(Kind.values()).forEach(group -> of(server, group).stopped());
+    }
+
     /** Records that a stopped server is about to start. */
     void starts(SimulatedServer server, boolean withDisk) {
-        Stream.of(Kind.values()).forEach(group -> of(server, group).restarted());
-        for (KeyHistory history : keys.values()) {
-            if (!withDisk) {
-                history.diskLost(server);
+        keys.forEach((key, history) -> {
+            if (!withDisk || !isStored(key)) {
+                history.forgottenBy(server);
             }
-            if (settings.peers() != Peers.NONE && !server.isApache()) {
-                history.started(server, cluster.running());
+        });
+    }
+
+    private boolean isStored(Key key) {
+        return key.equals(Key.ORDER) || settings.has(Feature.STICKY_DRAINS);
+    }
+
+    /** Records a poll. A server merges the keys and drains of each peer when it first reaches that peer. */
+    void polled(SimulatedServer server) {
+        for (SimulatedServer peer : cluster.reachableFrom(server)) {
+            boolean isFirst =
+                    reached.computeIfAbsent(server, key -> new HashSet<>()).add(peer);
+            if (isFirst) {
+                historyOf(Key.ORDER).mustMerge(server, peer);
+            }
+            for (Kind group : Kind.values()) {
+                boolean isDrainedElsewhere = cluster.servers().stream()
+                        .filter(other -> !other.equals(server) && !other.isApache())
+                        .allMatch(other -> of(other, group).hasUndisturbedDrain());
+                of(server, group).polled(peer, isFirst, isDrainedElsewhere);
             }
         }
     }
 
     void secondPassed() {
         for (SimulatedServer server : cluster.running()) {
-            Stream.of(Kind.values()).forEach(group -> of(server, group).secondPassed());
+            List<SimulatedServer> peers = cluster.reachableFrom(server);
+            Stream.of(Kind.values()).forEach(group -> of(server, group).secondPassed(peers));
         }
     }
 
@@ -58,12 +87,9 @@ final class ClusterCheck {
         if (!settings.has(Feature.REPAIR)) {
             return;
         }
-        List<SimulatedServer> running = cluster.running();
-        for (SimulatedServer server : running) {
-            for (SimulatedServer peer : running) {
-                if (!peer.equals(server)) {
-                    cluster.brokers().forEach(broker -> server.loanOf(broker).observe(peer, now));
-                }
+        for (SimulatedServer server : cluster.running()) {
+            for (SimulatedServer peer : cluster.reachableFrom(server)) {
+                cluster.brokers().forEach(broker -> server.borrowingOf(broker).observe(peer, now));
             }
         }
     }
@@ -84,8 +110,12 @@ final class ClusterCheck {
             }
             Responses actual = new Responses(server.client());
             try {
-                keys.forEach(
-                        (key, history) -> history.verify(server, actual.valueOf(key), settings.peers() != Peers.NONE));
+                keys.forEach((key, history) -> {
+                    if (isStored(key) && !history.valuesAt(server).contains(actual.valueOf(key))) {
+                        throw new AssertionError("the key %s is wrong: found %s, expected one of %s"
+                                .formatted(key, actual.valueOf(key), history.valuesAt(server)));
+                    }
+                });
                 groups.forEach(group -> rule.accept(of(server, group), actual));
             } catch (AssertionError e) {
                 throw new AssertionError(server + " after " + cluster.seconds() + " s: " + e.getMessage(), e);

@@ -9,13 +9,17 @@ import static io.namesrv.server.simulation.Step.ALL_SERVERS;
 import io.namesrv.server.simulation.ClusterSettings.Peers;
 import io.namesrv.server.simulation.SimulatedBroker.Stop;
 import io.namesrv.server.simulation.Step.Broker;
+import io.namesrv.server.simulation.Step.CrashServer;
 import io.namesrv.server.simulation.Step.Cut;
+import io.namesrv.server.simulation.Step.CutServers;
 import io.namesrv.server.simulation.Step.Delay;
 import io.namesrv.server.simulation.Step.DeleteKey;
 import io.namesrv.server.simulation.Step.Drain;
 import io.namesrv.server.simulation.Step.FreezeBroker;
 import io.namesrv.server.simulation.Step.PutKey;
 import io.namesrv.server.simulation.Step.RepairNetwork;
+import io.namesrv.server.simulation.Step.SetClock;
+import io.namesrv.server.simulation.Step.StartBesideSlowPeers;
 import io.namesrv.server.simulation.Step.StartServer;
 import io.namesrv.server.simulation.Step.StopBroker;
 import io.namesrv.server.simulation.Step.StopServer;
@@ -25,6 +29,8 @@ import io.namesrv.server.simulation.Step.UpdateTopic;
 import io.namesrv.server.simulation.Step.Wait;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Short sequences in which a server can easily be worse than Apache's. {@link ServerCheck} has the assertions. */
 final class ClusterScenarioTest {
@@ -104,5 +110,57 @@ final class ClusterScenarioTest {
                 new Wait(6),
                 new UpdateTopic(ACTING_MASTER, "payments", 3, 6),
                 new StopBroker(MASTER_WITH_HEARTBEATS, Stop.KILL));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replaced_server_gets_the_drain_and_the_key_when_it_first_reaches_its_peers(boolean sticky) throws Exception {
+        run(
+                sticky ? ClusterSettings.of(Peers.NAMESRV, STICKY_DRAINS) : ClusterSettings.of(Peers.NAMESRV, REPAIR),
+                new Drain(VERSION_4, ALL_SERVERS),
+                new PutKey(1, ALL_SERVERS),
+                new CrashServer(0),
+                new CutServers(0, ALL_SERVERS),
+                new StartServer(0, false),
+                new Wait(33));
+    }
+
+    @Test
+    void missed_undo_arrives_from_peers_that_were_slow_during_the_start() throws Exception {
+        run(
+                ClusterSettings.of(Peers.NAMESRV, STICKY_DRAINS),
+                new Drain(VERSION_4, ALL_SERVERS),
+                new StopServer(0),
+                new UndoDrain(VERSION_4, ALL_SERVERS),
+                new StartBesideSlowPeers(0));
+    }
+
+    @Test
+    void borrowed_master_gets_the_sticky_drain_of_its_peers() throws Exception {
+        run(
+                ClusterSettings.of(Peers.NAMESRV, REPAIR, STICKY_DRAINS),
+                new Cut(MASTER, 0, false),
+                new Drain(VERSION_4, List.of(1, 2)));
+    }
+
+    @Test
+    void value_from_a_clock_that_was_ahead_does_not_replace_a_later_one() throws Exception {
+        run(
+                ClusterSettings.of(Peers.NAMESRV),
+                new SetClock(1, 20),
+                new PutKey(1, ALL_SERVERS),
+                new SetClock(1, 0),
+                new PutKey(2, List.of(0)),
+                new StopServer(0),
+                new CrashServer(1),
+                new Wait(24),
+                new StartServer(1, true));
+    }
+
+    @Test
+    void repeated_pauses_do_not_keep_a_killed_broker() throws Exception {
+        run(
+                ClusterSettings.of(Peers.NONE),
+                RandomSteps.repeatedPauses(0, new StopBroker(MASTER, Stop.KILL)).toArray(Step[]::new));
     }
 }

@@ -8,6 +8,7 @@ import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.observe.doctor.Inspector;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -31,7 +32,7 @@ final class Daemon {
     private final ClusterSettings settings;
 
     /** Starts a server. */
-    Daemon(ClusterSettings settings, String peers, MonotonicClock clock) throws Exception {
+    Daemon(ClusterSettings settings, String peers, MonotonicClock clock, Clock wallClock) throws Exception {
         this.settings = settings;
         settings.ofServer().forEach(daemon::with);
         daemon.with("comparePeers", peers)
@@ -39,15 +40,21 @@ final class Daemon {
                 .with("defaultThreadPoolNums", 3) // one thread for closed connections, as awaitClosed requires
                 .with(WITHOUT_TLS)
                 .with(clock)
+                .with(wallClock)
                 .beforeEach(null);
+        daemon.internals().stopPeerJobs();
     }
 
     int port() {
         return daemon.port();
     }
 
-    void stop() throws IOException {
-        daemon.stop();
+    void stop(boolean crash) throws IOException {
+        if (crash) {
+            daemon.crash();
+        } else {
+            daemon.stop();
+        }
     }
 
     void start(boolean withDisk) throws Exception {
@@ -56,6 +63,7 @@ final class Daemon {
         } else {
             daemon.restartWithoutFiles();
         }
+        daemon.internals().stopPeerJobs();
     }
 
     /** Shows the server that its process runs. */

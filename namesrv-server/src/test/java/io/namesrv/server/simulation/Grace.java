@@ -8,7 +8,8 @@ import io.namesrv.server.simulation.ClusterSettings.Peers;
 /**
  * The only reasons for which a server may list a dead broker that Apache NameServer does not list. Each reason has a
  * deadline, and the first scan after it must remove the broker. A pause of the server postpones a deadline by its own
- * length and 30 seconds, and {@code evictionBrake} postpones it by 30 seconds. {@code docs/failures.md} has the same list.
+ * length. Any number of pauses add 30 seconds to that, and so does {@code evictionBrake}.
+ * {@code docs/failures.md} has the same list.
  */
 enum Grace {
     /** The broker's own timeout has not passed. Apache NameServer ignores heartbeats after it has evicted a broker. */
@@ -52,7 +53,9 @@ enum Grace {
     BORROWED(false) {
         @Override
         long deadline(SimulatedServer server, SimulatedBroker broker) {
-            return server.settings().has(Feature.REPAIR) ? server.loanOf(broker).deadline() : NEVER;
+            return server.settings().has(Feature.REPAIR)
+                    ? server.borrowingOf(broker).deadline()
+                    : NEVER;
         }
     };
 

@@ -1,7 +1,6 @@
 package io.namesrv.server.simulation;
 
 import io.namesrv.remoting.protocol.RequestCode;
-import io.namesrv.server.simulation.ClusterSettings.Feature;
 import io.namesrv.server.simulation.SimulatedGroup.Kind;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker.Topic;
@@ -11,20 +10,16 @@ import java.util.Optional;
 
 /** Makes the changes of an operator with the requests of mqadmin, and records what the servers have confirmed. */
 final class Operator {
-    /** Servers compare the times of stored changes on the wall clock, so two changes must be apart in real time. */
-    private static final long REAL_MILLIS_BETWEEN_CHANGES = 15;
 
     private final SimulatedCluster cluster;
     private final ClusterCheck check;
-    private final boolean stickyDrains;
 
-    Operator(SimulatedCluster cluster, ClusterCheck check, ClusterSettings settings) {
+    Operator(SimulatedCluster cluster, ClusterCheck check) {
         this.cluster = cluster;
         this.check = check;
-        this.stickyDrains = settings.has(Feature.STICKY_DRAINS);
     }
 
-    void apply(Step.OfOperator step) throws IOException, InterruptedException {
+    void apply(Step.OfOperator step) throws IOException {
         if (step instanceof Step.UpdateTopic update) {
             updateTopic(
                     update.group(),
@@ -81,7 +76,7 @@ final class Operator {
         }
     }
 
-    private void drain(Kind group, List<SimulatedServer> servers) throws IOException, InterruptedException {
+    private void drain(Kind group, List<SimulatedServer> servers) throws IOException {
         for (SimulatedServer server : servers) {
             server.execute(Request.of(RequestCode.WIPE_WRITE_PERM_OF_BROKER).with("brokerName", group.name()));
             server.model().drain(group);
@@ -91,28 +86,24 @@ final class Operator {
     }
 
     /** Restores the declared permissions. Without a drain before it, the request would make every topic writable. */
-    private void undoDrain(Kind group, List<SimulatedServer> servers) throws IOException, InterruptedException {
+    private void undoDrain(Kind group, List<SimulatedServer> servers) throws IOException {
         drain(group, servers);
         for (SimulatedServer server : servers) {
             server.execute(Request.of(RequestCode.ADD_WRITE_PERM_OF_BROKER).with("brokerName", group.name()));
             server.model().undoDrain(group);
-            check.of(server, group).drainUndone();
         }
         recordDrain(group, Optional.empty(), servers);
     }
 
-    private void recordDrain(Kind group, Optional<String> value, List<SimulatedServer> servers)
-            throws InterruptedException {
-        if (stickyDrains) {
-            record(
-                    Key.drainOf(group),
-                    value,
-                    servers.stream().filter(server -> !server.isApache()).toList());
-        }
+    private void recordDrain(Kind group, Optional<String> value, List<SimulatedServer> servers) {
+
+        record(
+                Key.drainOf(group),
+                value,
+                servers.stream().filter(server -> !server.isApache()).toList());
     }
 
-    private void setKey(Optional<String> value, List<SimulatedServer> servers)
-            throws IOException, InterruptedException {
+    private void setKey(Optional<String> value, List<SimulatedServer> servers) throws IOException {
         Request request = value.map(
                         text -> Request.of(RequestCode.PUT_KV_CONFIG).with("value", text))
                 .orElse(Request.of(RequestCode.DELETE_KV_CONFIG));
@@ -122,10 +113,9 @@ final class Operator {
         record(Key.ORDER, value, servers);
     }
 
-    private void record(Key key, Optional<String> value, List<SimulatedServer> servers) throws InterruptedException {
+    private void record(Key key, Optional<String> value, List<SimulatedServer> servers) {
         if (!servers.isEmpty()) {
             check.historyOf(key).confirmed(value, servers);
-            Thread.sleep(REAL_MILLIS_BETWEEN_CHANGES);
         }
     }
 }

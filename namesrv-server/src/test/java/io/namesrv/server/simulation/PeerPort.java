@@ -7,15 +7,20 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * The address at which its peers reach a server. It forwards the bytes while the server runs. Otherwise it closes each
+ * The address at which one peer reaches a server. It forwards the bytes while the server runs and the link is not cut.
+ * Otherwise it closes each
  * connection, so that the queries of peers fail without a timeout in real time. Thread-safe.
  */
 final class PeerPort implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 128, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new ArrayList<>();
     private OptionalInt target = OptionalInt.empty();
+
+    private boolean cut;
+    private volatile CompletableFuture<Boolean> endOfDelay = CompletableFuture.completedFuture(true);
 
     PeerPort() throws IOException {
         runInBackground(this::acceptAll);
@@ -31,6 +36,28 @@ final class PeerPort implements AutoCloseable {
 
     synchronized void block() throws IOException {
         target = OptionalInt.empty();
+        closeConnections();
+    }
+
+    synchronized void cut() throws IOException {
+        cut = true;
+        closeConnections();
+    }
+
+    synchronized void repair() {
+        cut = false;
+    }
+
+    synchronized boolean isOpen() {
+        return target.isPresent() && !cut;
+    }
+
+    /** Delays the requests on new connections. */
+    void delayUntil(CompletableFuture<Boolean> end) {
+        endOfDelay = end;
+    }
+
+    private void closeConnections() throws IOException {
         for (Socket socket : sockets) {
             socket.close();
         }
@@ -49,14 +76,17 @@ final class PeerPort implements AutoCloseable {
 
     private synchronized void forward(Socket peer) throws IOException {
         peer.setSoLinger(true, 0); // many seeds would otherwise leave all ports in TIME_WAIT
-        if (target.isEmpty()) {
+        if (!isOpen()) {
             peer.close();
             return;
         }
         sockets.add(peer);
         Socket server = new Socket(InetAddress.getLoopbackAddress(), target.getAsInt());
         sockets.add(server);
-        runInBackground(() -> copy(peer, server));
+        runInBackground(() -> {
+            endOfDelay.join();
+            copy(peer, server);
+        });
         runInBackground(() -> copy(server, peer));
     }
 

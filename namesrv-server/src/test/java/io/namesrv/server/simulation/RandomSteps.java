@@ -3,15 +3,21 @@ package io.namesrv.server.simulation;
 import io.namesrv.server.simulation.SimulatedBroker.Stop;
 import io.namesrv.server.simulation.SimulatedGroup.Kind;
 import io.namesrv.server.simulation.Step.Broker;
+import io.namesrv.server.simulation.Step.ConnectServers;
+import io.namesrv.server.simulation.Step.CrashServer;
 import io.namesrv.server.simulation.Step.Cut;
+import io.namesrv.server.simulation.Step.CutServers;
 import io.namesrv.server.simulation.Step.Delay;
 import io.namesrv.server.simulation.Step.DeleteKey;
 import io.namesrv.server.simulation.Step.DeleteTopic;
 import io.namesrv.server.simulation.Step.Drain;
 import io.namesrv.server.simulation.Step.Elect;
 import io.namesrv.server.simulation.Step.FreezeBroker;
+import io.namesrv.server.simulation.Step.MoveBroker;
 import io.namesrv.server.simulation.Step.PutKey;
 import io.namesrv.server.simulation.Step.RepairNetwork;
+import io.namesrv.server.simulation.Step.SetClock;
+import io.namesrv.server.simulation.Step.StartBesideSlowPeers;
 import io.namesrv.server.simulation.Step.StartBroker;
 import io.namesrv.server.simulation.Step.StartServer;
 import io.namesrv.server.simulation.Step.StopBroker;
@@ -51,16 +57,21 @@ final class RandomSteps {
                 ? new FreezeBroker(broker)
                 : new StopBroker(broker, pick(List.of(Stop.values())));
         Step startBroker = new StartBroker(broker);
-        Step stopServer = new StopServer(server);
-        Step startServer = new StartServer(server, random.nextInt(4) > 0);
+        Step stopServer = random.nextInt(3) == 0 ? new CrashServer(server) : new StopServer(server);
+        Step startServer = random.nextInt(20) == 0
+                ? new StartBesideSlowPeers(server)
+                : new StartServer(server, random.nextInt(4) > 0);
         Step pause = new Suspend(server, pick(List.of(7, 20, 45, 130)));
         Step drain = new Drain(group, servers());
         Step undo = new UndoDrain(group, servers());
+        Step put = new PutKey(1 + random.nextInt(8), servers());
+        Step isolate = new CutServers(server, servers());
+        Step connect = new ConnectServers();
         String topic = pick(Step.TOPICS);
         if (random.nextInt(250) == 0) { // rare, because a stall takes real time
             return List.of(new Suspend(server, 4), stopBroker, new Wait(5));
         }
-        return switch (random.nextInt(36)) {
+        return switch (random.nextInt(44)) {
             case 0, 1, 2, 3 -> List.of(update(group, topic));
             case 4 -> List.of(update(group, topic), new DeleteTopic(topic, servers()));
             case 5, 6 -> List.of(stopBroker, time());
@@ -70,8 +81,8 @@ final class RandomSteps {
             case 12 -> List.of(drain);
             case 13 -> List.of(undo);
             case 14 -> List.of(drain, undo, stopServer, startServer);
-            case 15 -> List.of(new PutKey(1 + random.nextInt(8), servers()));
-            case 16 -> List.of(new PutKey(1 + random.nextInt(8), servers()), new DeleteKey(servers()));
+            case 15 -> List.of(put);
+            case 16 -> List.of(put, new DeleteKey(servers()));
             case 17 -> List.of(stopServer);
             case 18 -> List.of(startServer);
             case 19 -> List.of(stopServer, startServer);
@@ -85,8 +96,25 @@ final class RandomSteps {
             case 28 -> List.of(pause, time());
             case 29 -> List.of(stopBroker, pause, time());
             case 30 -> List.of(new FreezeBroker(broker), time(), startBroker);
+            case 31 -> List.of(isolate);
+            case 32 -> List.of(connect);
+            case 33, 34 ->
+                List.of(stopServer, pick(List.of(drain, undo, put)), isolate, startServer, time(), connect, time());
+            case 35 -> List.of(new SetClock(pick(Step.ALL_SERVERS), pick(List.of(-600, 20, 86_400))), put);
+            case 36 -> List.of(new MoveBroker(broker), time());
+            case 37 -> repeatedPauses(server, stopBroker);
+            case 38 -> List.of(new Cut(new Broker(group, 0), server, false), pick(List.of(drain, undo)), new Wait(60));
             default -> List.of(time());
         };
+    }
+
+    static List<Step> repeatedPauses(int server, Step stopBroker) {
+        List<Step> steps = new ArrayList<>();
+        for (int pause = 0; pause < 5; pause++) {
+            steps.addAll(List.of(new Suspend(server, 6), new Wait(24)));
+        }
+        steps.add(1, stopBroker);
+        return steps;
     }
 
     private Step time() {

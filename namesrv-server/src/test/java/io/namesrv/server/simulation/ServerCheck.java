@@ -20,20 +20,17 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>A live broker that the model lists is listed. Its topics have the queues and the permission that it declares,
  *       unless an operator or the write stop has removed the write permission.
+ *   <li>With {@code repairFromPeers}, a live master that registers only at a peer is listed too, with its drain there.
  *   <li>A dead broker that the model does not list is gone, unless a {@link Grace} applies.
- *   <li>What an operator has confirmed stays until a later change. {@link KeyHistory} checks this for stored values.
+ *   <li>What an operator has confirmed stays until a later change. It also reaches a server that starts later.
  * </ol>
  */
 final class ServerCheck {
     /** A write stop ends at most this long after the master responds again. */
     private static final int WRITE_STOP_SECONDS = 35;
 
-    private enum Drain {
-        NONE,
-        /** The next registration can end the drain, because the server lacked the current topics of the master. */
-        TEMPORARY,
-        UNTIL_CHANGE
-    }
+    /** A broker that registers only at a peer is borrowed within this time: one registration and some polls. */
+    private static final int BORROWING_SECONDS = 45;
 
     private final SimulatedServer server;
     private final SimulatedGroup group;
@@ -48,13 +45,25 @@ final class ServerCheck {
     /** The deleted topics that some server can still have. */
     private final Set<String> partlyDeletedTopics = new HashSet<>();
 
-    /** The drain if drains are not sticky. */
-    private Drain drain = Drain.NONE;
+    private final KeyHistory drains;
+
+    /** Whether an operator has drained the group here, and no registration can have ended that drain. */
+    private boolean hasOwnDrain;
+
+    /** Whether the peers had a drain that is not sticky when this server first reached them, and still have it. */
+    private boolean hasMissedDrain;
+
+    /** Whether the last poll must have left the group drained. Applies only to the next check. */
+    private boolean mustHaveCopiedDrain;
+
+    /** For how long the master has registered at a reachable peer, but not here. */
+    private int secondsOnlyAtPeer;
 
     private Optional<SimulatedBroker> lastMaster;
     private int secondsWithMaster = WRITE_STOP_SECONDS;
 
-    ServerCheck(SimulatedServer server, SimulatedGroup group) {
+    ServerCheck(SimulatedServer server, SimulatedGroup group, KeyHistory drains) {
+        this.drains = drains;
         this.server = server;
         this.group = group;
         this.kind = group.kind();
@@ -63,11 +72,59 @@ final class ServerCheck {
     }
 
     void drained() {
-        drain = group.master().filter(this::isCurrent).isPresent() ? Drain.UNTIL_CHANGE : Drain.TEMPORARY;
+        hasOwnDrain = group.master().filter(this::isCurrent).isPresent();
     }
 
-    void drainUndone() {
-        drain = Drain.NONE;
+    /** Returns whether the group must be drained here even if drains are not sticky. */
+    boolean hasUndisturbedDrain() {
+        return hasOwnDrain
+                && isUnchangedSinceDrain()
+                && drains.valuesAt(server).stream().allMatch(Optional::isPresent);
+    }
+
+    private boolean isUnchangedSinceDrain() {
+        return model.isDrained(kind) && group.master().filter(this::isCurrent).isPresent();
+    }
+
+    /**
+     * Records a poll of a peer.
+     *
+     * @param isFirst whether the server has reached this peer for the first time since its start
+     * @param isDrainedElsewhere whether all other servers {@linkplain #hasUndisturbedDrain have a drain}
+     */
+    void polled(SimulatedServer peer, boolean isFirst, boolean isDrainedElsewhere) {
+        if (peer.isApache()) {
+            return;
+        }
+        boolean mustMerge = isFirst || mustBorrow();
+        boolean isSticky = server.settings().has(Feature.STICKY_DRAINS);
+        if (mustMerge && (isSticky || !peer.model().members(kind).isEmpty())) {
+            drains.mustMerge(server, peer);
+        } else if (!isSticky || server.settings().has(Feature.REPAIR)) {
+            drains.mayMerge(server, peer);
+        }
+        hasMissedDrain = (hasMissedDrain || mustMerge) && isDrainedElsewhere;
+        mustHaveCopiedDrain = hasMissedDrain && server.settings().limit() == Limit.NONE;
+        // The first registration must not end the drain. Later ones can, for example after a lost connection.
+        hasMissedDrain &= group.members().stream()
+                .noneMatch(member -> member.id() == MASTER_ID && server.traceOf(member).registered);
+    }
+
+    private boolean mustBorrow() {
+        return server.settings().has(Feature.REPAIR)
+                && server.settings().limit() == Limit.NONE
+                && secondsOnlyAtPeer >= BORROWING_SECONDS
+                && isMasterMissingHere();
+    }
+
+    /** Returns whether the master is alive, and the server has no reason of its own to list it or a predecessor. */
+    private boolean isMasterMissingHere() {
+        return group.master().isPresent()
+                && !model.members(kind).containsKey(MASTER_ID)
+                && group.allAddresses().stream()
+                        .filter(member -> member.id() == MASTER_ID || !isListedByModel(member))
+                        .noneMatch(member -> Stream.of(Grace.TIMEOUT, Grace.RESTORED, Grace.GAVE_UP)
+                                .anyMatch(grace -> grace.applies(server, member)));
     }
 
     void topicDeleted(String topic, boolean here, boolean everywhere) {
@@ -84,17 +141,35 @@ final class ServerCheck {
         deletedTopics.remove(topic);
     }
 
-    /** Records a restart. The server loads the topics of a peer, also those whose deletion the peer has missed. */
-    void restarted() {
-        drain = Drain.NONE;
+    /** Records a stop. The next start loads the topics of a peer, also those whose deletion the peer has missed. */
+    void stopped() {
+        hasOwnDrain = false;
+        hasMissedDrain = false;
+        secondsOnlyAtPeer = 0;
         knownTopics.clear();
         deletedTopics.removeAll(partlyDeletedTopics);
     }
 
     /** Records that the server has run for a second. */
-    void secondPassed() {
+    void secondPassed(List<SimulatedServer> peers) {
+        boolean isOnlyAtPeer = isMasterMissingHere() && peers.stream().anyMatch(this::hearsMaster);
+        secondsOnlyAtPeer = isOnlyAtPeer ? secondsOnlyAtPeer + 1 : 0;
         observeMaster();
         secondsWithMaster++;
+    }
+
+    private boolean hearsMaster(SimulatedServer peer) {
+        SimulatedBroker master = group.master().orElseThrow();
+        BrokerLink link = master.linkTo(peer);
+        return !peer.isApache()
+                && !link.isCut()
+                && !link.hasPacketsInTransit()
+                && master.address().equals(peer.model().members(kind).get(MASTER_ID));
+    }
+
+    /** Records a step that affects a broker of the group. The peers need time to notice it. */
+    void brokerDisturbed() {
+        secondsOnlyAtPeer = 0;
     }
 
     private void observeMaster() {
@@ -108,9 +183,16 @@ final class ServerCheck {
     void verify(Responses actual) {
         observeMaster();
         Map<String, Route> expected = model.routes(kind);
-        for (SimulatedBroker broker : group.members()) {
+        for (SimulatedBroker broker : group.allAddresses()) {
             if (broker.isLive() && isListedByModel(broker)) {
                 verifyListed(broker, expected, actual);
+            } else if (group.master().equals(Optional.of(broker)) && mustBorrow()) {
+                Route route = actual.routes(kind).get("TBW102");
+                require(
+                        route != null && route.addresses().containsValue(broker.address()),
+                        "the server has not borrowed",
+                        broker,
+                        route);
             } else if (!broker.isLive() && !model.lists(broker.address())) {
                 verifyGone(broker, actual);
             }
@@ -143,7 +225,6 @@ final class ServerCheck {
                     verifyQueues(
                             topic,
                             route,
-                            actual,
                             server.settings().has(Feature.WRITE_STOP) && secondsWithMaster < WRITE_STOP_SECONDS);
                 }
             }
@@ -157,11 +238,8 @@ final class ServerCheck {
         }
     }
 
-    private void verifyQueues(Topic declared, Route route, Responses actual, boolean mayBeStopped) {
-        boolean mayBeReadOnly = (server.settings().has(Feature.STICKY_DRAINS)
-                        ? actual.valueOf(Key.drainOf(kind)).isPresent()
-                        : drain != Drain.NONE)
-                || mayBeStopped;
+    private void verifyQueues(Topic declared, Route route, boolean mayBeStopped) {
+        boolean mayBeReadOnly = drains.valuesAt(server).stream().anyMatch(Optional::isPresent) || mayBeStopped;
         Route expected = new Route(declared.write(), declared.perm(), route.addresses());
         require(
                 route.equals(expected) || (mayBeReadOnly && route.equals(expected.readOnly())),
@@ -190,14 +268,14 @@ final class ServerCheck {
     }
 
     private void verifyOperatorChanges(Responses actual) {
-        if (drain == Drain.UNTIL_CHANGE
-                && !(model.isDrained(kind)
-                        && group.master().filter(this::isCurrent).isPresent())) {
-            drain = Drain.TEMPORARY;
+        hasOwnDrain &= isUnchangedSinceDrain();
+        boolean isRequested = drains.valuesAt(server).stream().allMatch(Optional::isPresent);
+        boolean isDrained = isRequested && (server.settings().has(Feature.STICKY_DRAINS) || hasOwnDrain);
+        Route own = actual.routes(kind).get(kind.name());
+        if (isRequested && mustHaveCopiedDrain && own != null) {
+            require(!own.isWritable(), "the drain of the peers is missing for", kind, own);
         }
-        boolean isDrained = server.settings().has(Feature.STICKY_DRAINS)
-                ? actual.valueOf(Key.drainOf(kind)).isPresent()
-                : drain == Drain.UNTIL_CHANGE;
+        mustHaveCopiedDrain = false;
         actual.routes(kind).forEach((topic, route) -> {
             require(!isDrained || !route.isWritable(), "the drain has ended for", topic, route);
             require(!deletedTopics.contains(topic), "a route exists for the deleted topic", topic, route);
@@ -263,7 +341,7 @@ final class ServerCheck {
             if (hasAlternative) {
                 require(!route.isWritable(), "the silent master gets the writes of", topic, route);
             } else if (declared != null) {
-                verifyQueues(declared, route, actual, false);
+                verifyQueues(declared, route, false);
             }
         });
     }

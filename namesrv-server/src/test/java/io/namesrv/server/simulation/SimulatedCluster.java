@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
@@ -37,7 +38,7 @@ final class SimulatedCluster implements AutoCloseable {
     SimulatedCluster(ClusterSettings settings) {
         this.settings = settings;
         this.check = new ClusterCheck(this, settings);
-        this.operator = new Operator(this, check, settings);
+        this.operator = new Operator(this, check);
     }
 
     /** Starts the cluster, applies the steps, ends all failures, and waits until the servers agree with the model. */
@@ -49,6 +50,7 @@ final class SimulatedCluster implements AutoCloseable {
         for (int server : Step.ALL_SERVERS) {
             apply(new Step.StartServer(server, true));
         }
+        apply(new Step.ConnectServers());
         while (running().size() < servers.size()
                 || brokers.stream()
                         .anyMatch(broker -> broker.links().stream().anyMatch(BrokerLink::hasPacketsInTransit))) {
@@ -89,11 +91,12 @@ final class SimulatedCluster implements AutoCloseable {
         }
         for (SimulatedServer server : servers) {
             if (settings.peers() == Peers.WITH_APACHE && servers.indexOf(server) == servers.size() - 1) {
-                server.startAsApache(() -> check.historyOf(Key.ORDER).valueAt(server));
+                server.startAsApache(
+                        () -> check.historyOf(Key.ORDER).valuesAt(server).get(0));
             } else {
                 server.startAsNamesrv(servers.stream()
                         .filter(peer -> settings.peers() != Peers.NONE && !peer.equals(server))
-                        .map(SimulatedServer::peerAddress)
+                        .map(peer -> peer.portFor(server).address())
                         .collect(Collectors.joining(";")));
             }
         }
@@ -101,28 +104,23 @@ final class SimulatedCluster implements AutoCloseable {
             for (int index = 0; index < kind.size; index++) {
                 brokers.add(new SimulatedBroker(new Step.Broker(kind, index), brokers.size(), servers, millis::get));
             }
-            groups.put(
-                    kind,
-                    new SimulatedGroup(kind, List.copyOf(brokers.subList(brokers.size() - kind.size, brokers.size()))));
+            groups.put(kind, new SimulatedGroup(kind, brokers.subList(brokers.size() - kind.size, brokers.size())));
         }
+        servers.forEach(this::pollPeers);
         verify();
     }
 
     private void apply(Step step) throws Exception {
-        millis.incrementAndGet(); // so that the times show the order of the steps
+        millis.addAndGet(3); // so that the times show the order of the steps
         if (step instanceof Step.OfOperator change) {
             operator.apply(change);
         } else if (step instanceof Step.OfBroker event) {
             apply(event, group(event.broker().group()));
-        } else if (step instanceof Step.StopServer stop) {
-            stop(servers.get(stop.server()));
-        } else if (step instanceof Step.StartServer start
-                && servers.get(start.server()).isStopped()) {
-            check.starts(servers.get(start.server()), start.withDisk());
-            servers.get(start.server()).restart(start.withDisk());
-        } else if (step instanceof Step.Suspend suspend
-                && servers.get(suspend.server()).isRunning()) {
-            servers.get(suspend.server()).suspend(after(suspend.seconds()));
+        } else if (step instanceof Step.OfServer event) {
+            apply(event, servers.get(event.server()));
+        } else if (step instanceof Step.ConnectServers) {
+            servers.forEach(
+                    server -> servers.forEach(peer -> server.portFor(peer).repair()));
         } else if (step instanceof Step.RepairNetwork) {
             brokers.forEach(broker -> broker.links().forEach(BrokerLink::repair));
         } else if (step instanceof Step.Wait wait) {
@@ -135,12 +133,17 @@ final class SimulatedCluster implements AutoCloseable {
 
     private void apply(Step.OfBroker step, SimulatedGroup group) throws IOException {
         SimulatedBroker broker = group.members().get(step.broker().index());
+        servers.forEach(server -> check.of(server, group.kind()).brokerDisturbed());
         if (step instanceof Step.StopBroker stop && (broker.isLive() || broker.isFrozen())) {
             broker.stop(stop.how());
         } else if (step instanceof Step.FreezeBroker && broker.isLive()) {
             broker.freeze();
         } else if (step instanceof Step.StartBroker && !broker.isLive()) {
             group.start(broker);
+        } else if (step instanceof Step.MoveBroker) {
+            SimulatedBroker moved = new SimulatedBroker(step.broker(), brokers.size(), servers, millis::get);
+            brokers.add(moved);
+            group.replace(broker, moved);
         } else if (step instanceof Step.Elect) {
             group.elect(broker);
         } else if (step instanceof Step.Cut cut) {
@@ -150,9 +153,51 @@ final class SimulatedCluster implements AutoCloseable {
         }
     }
 
-    private void stop(SimulatedServer server) throws IOException {
+    private void apply(Step.OfServer step, SimulatedServer server) throws Exception {
+        if (step instanceof Step.StopServer || step instanceof Step.CrashServer) {
+            stop(server, step instanceof Step.CrashServer);
+        } else if (step instanceof Step.StartServer start && server.isStopped()) {
+            check.starts(server, start.withDisk());
+            server.restart(start.withDisk());
+            pollPeers(server);
+        } else if (step instanceof Step.StartBesideSlowPeers && server.isStopped()) {
+            CompletableFuture<Boolean> started = new CompletableFuture<>();
+            servers.forEach(peer -> peer.portFor(server).delayUntil(started));
+            check.starts(server, true);
+            server.restart(true);
+            started.complete(true);
+        } else if (step instanceof Step.Suspend suspend && server.isRunning()) {
+            server.suspend(after(suspend.seconds()));
+        } else if (step instanceof Step.SetClock clock && server.isRunning()) {
+            server.setClock(clock.offsetSeconds() * 1_000L);
+        } else if (step instanceof Step.CutServers cut) {
+            for (int peer : cut.peers()) {
+                server.portFor(servers.get(peer)).cut();
+                servers.get(peer).portFor(server).cut();
+            }
+        }
+    }
+
+    private void pollPeers(SimulatedServer server) {
+        server.daemon().ifPresent(daemon -> {
+            daemon.pollPeers();
+            check.polled(server);
+        });
+    }
+
+    /** Returns the peers that a server can reach now. */
+    List<SimulatedServer> reachableFrom(SimulatedServer server) {
+        return servers.stream()
+                .filter(peer -> settings.peers() != Peers.NONE
+                        && !peer.equals(server)
+                        && peer.portFor(server).isOpen())
+                .toList();
+    }
+
+    private void stop(SimulatedServer server, boolean crash) throws IOException {
         if (server.isRunning()) {
-            server.stop();
+            server.stop(crash);
+            check.stopped(server);
             for (SimulatedBroker broker : brokers) {
                 broker.linkTo(server).reset();
             }
@@ -179,7 +224,7 @@ final class SimulatedCluster implements AutoCloseable {
         check.secondPassed();
         check.observePeers(millis.get());
         if (millis.get() % POLL_MILLIS == 0) {
-            running().forEach(server -> server.daemon().ifPresent(Daemon::pollPeers));
+            running().forEach(this::pollPeers);
             running().forEach(SimulatedServer::scan);
             verify();
         }

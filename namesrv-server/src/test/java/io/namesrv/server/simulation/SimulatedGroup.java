@@ -2,8 +2,10 @@ package io.namesrv.server.simulation;
 
 import io.namesrv.core.data.DataVersion;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The brokers of one group, with their roles and the replication of their topics. */
 final class SimulatedGroup {
@@ -36,6 +38,9 @@ final class SimulatedGroup {
     private final Kind kind;
     private final List<SimulatedBroker> members;
 
+    /** The members before they moved to a new address. */
+    private final List<SimulatedBroker> replaced = new ArrayList<>();
+
     /** The member that was master last. */
     private SimulatedBroker leader;
 
@@ -45,7 +50,7 @@ final class SimulatedGroup {
     /** Starts the members, the first one as master. */
     SimulatedGroup(Kind kind, List<SimulatedBroker> members) throws IOException {
         this.kind = kind;
-        this.members = members;
+        this.members = new ArrayList<>(members);
         leader = members.get(0);
         latestVersion = leader.version();
         for (SimulatedBroker member : members) {
@@ -61,6 +66,11 @@ final class SimulatedGroup {
         return members;
     }
 
+    /** Returns the members at their current and their previous addresses. */
+    List<SimulatedBroker> allAddresses() {
+        return Stream.concat(members.stream(), replaced.stream()).toList();
+    }
+
     List<SimulatedBroker> live() {
         return members.stream().filter(SimulatedBroker::isLive).toList();
     }
@@ -72,10 +82,9 @@ final class SimulatedGroup {
     /** Returns whether all members run and have a role, one is the master, and none has a request in transit. */
     boolean isComplete() {
         return master().isPresent()
-                && members.stream()
-                        .allMatch(member -> member.isLive()
-                                && member.id() != SimulatedBroker.NO_ROLE_ID
-                                && member.links().stream().noneMatch(BrokerLink::hasPacketsInTransit));
+                && members.stream().allMatch(member -> member.isLive() && member.id() != SimulatedBroker.NO_ROLE_ID)
+                && allAddresses().stream()
+                        .allMatch(member -> member.links().stream().noneMatch(BrokerLink::hasPacketsInTransit));
     }
 
     private long slaveId(SimulatedBroker member) {
@@ -93,6 +102,18 @@ final class SimulatedGroup {
             member.thaw();
         }
         replicate();
+    }
+
+    /** Cuts the power of a member, and starts its successor with the same data. */
+    void replace(SimulatedBroker member, SimulatedBroker successor) throws IOException {
+        member.stop(SimulatedBroker.Stop.POWER_FAILURE);
+        successor.replicate(member);
+        members.set(members.indexOf(member), successor);
+        replaced.add(member);
+        if (leader.equals(member)) {
+            leader = successor;
+        }
+        start(successor);
     }
 
     /** Makes a member the master if it can be elected, and all other live members its slaves. */

@@ -7,6 +7,9 @@ import io.namesrv.server.simulation.ClusterSettings.Feature;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Request;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,15 +34,20 @@ final class SimulatedServer implements AutoCloseable {
     private final ClusterSettings settings;
     private final MonotonicClock time;
     private final ApacheModel model = new ApacheModel();
-    private final PeerPort peerPort = new PeerPort();
+    private final Instant epoch = Instant.now();
+
+    /** The port at which each other server reaches this one, by the number of that server. */
+    private final List<PeerPort> peerPorts = List.of(new PeerPort(), new PeerPort(), new PeerPort());
+
     private final Map<String, BrokerTrace> traces = new HashMap<>();
-    private final Map<SimulatedBroker, Loan> loans = new HashMap<>();
+    private final Map<SimulatedBroker, Borrowing> borrowings = new HashMap<>();
     private final List<Pause> pauses = new ArrayList<>();
     private Optional<Daemon> daemon = Optional.empty();
     private Optional<ApachePeer> apache = Optional.empty();
     private Optional<DaemonConnection> client = Optional.empty();
     private volatile State state = State.STOPPED;
     private volatile long suspendedAt;
+    private volatile long clockOffsetMillis;
     private long resumesAt;
     private long startedAt;
     private long scannedAt;
@@ -52,7 +60,9 @@ final class SimulatedServer implements AutoCloseable {
 
     void startAsNamesrv(String peers) throws Exception {
         // The threads of a suspended server keep running, but they must not see the time pass.
-        daemon = Optional.of(new Daemon(settings, peers, () -> state == State.SUSPENDED ? suspendedAt : time.millis()));
+        MonotonicClock monotonic = () -> state == State.SUSPENDED ? suspendedAt : time.millis();
+        InstantSource wall = () -> epoch.plusMillis(monotonic.millis() + clockOffsetMillis);
+        daemon = Optional.of(new Daemon(settings, peers, monotonic, wall.withZone(ZoneOffset.UTC)));
         onStarted();
     }
 
@@ -80,20 +90,30 @@ final class SimulatedServer implements AutoCloseable {
     private void run() {
         state = State.RUNNING;
         daemon.ifPresent(Daemon::tick);
-        peerPort.forwardTo(
-                daemon.map(Daemon::port).orElseGet(() -> apache.orElseThrow().port()));
+        int port = daemon.map(Daemon::port).orElseGet(() -> apache.orElseThrow().port());
+        peerPorts.forEach(peerPort -> peerPort.forwardTo(port));
     }
 
-    void stop() throws IOException {
+    private void blockPeers() throws IOException {
+        for (PeerPort peerPort : peerPorts) {
+            peerPort.block();
+        }
+    }
+
+    void setClock(long offsetMillis) {
+        clockOffsetMillis = offsetMillis;
+    }
+
+    void stop(boolean crash) throws IOException {
         state = State.STOPPED;
-        peerPort.block();
+        blockPeers();
         if (client.isPresent()) {
             client.get().close();
-            daemon.orElseThrow().stop();
+            daemon.orElseThrow().stop(crash);
         }
         model.restart();
         traces.clear();
-        loans.clear();
+        borrowings.clear();
         pauses.clear();
     }
 
@@ -103,7 +123,7 @@ final class SimulatedServer implements AutoCloseable {
         suspendedAt = time.millis();
         resumesAt = until;
         state = State.SUSPENDED;
-        peerPort.block();
+        blockPeers();
     }
 
     void resumeIfDue() {
@@ -170,12 +190,14 @@ final class SimulatedServer implements AutoCloseable {
         }
     }
 
-    /** Returns the end of a period, with the delays that pauses and {@code evictionBrake} may add. */
+    /** Returns the end of a period, with the delays that pauses and {@code evictionBrake} may add. The grace after a pause counts once. */
     long postpone(long start, long millis) {
         long end = start + millis + (settings.has(Feature.BRAKE) ? Grace.MILLIS + SimulatedCluster.POLL_MILLIS : 0);
+        long grace = Grace.MILLIS;
         for (Pause pause : pauses) {
             if (pause.start() <= end + SimulatedCluster.POLL_MILLIS && start <= pause.end() + Grace.MILLIS) {
-                end += pause.end() - pause.start() + Grace.MILLIS;
+                end += pause.end() - pause.start() + grace;
+                grace = 0;
             }
         }
         return end;
@@ -189,8 +211,8 @@ final class SimulatedServer implements AutoCloseable {
         return traces.computeIfAbsent(address, key -> new BrokerTrace());
     }
 
-    Loan loanOf(SimulatedBroker broker) {
-        return loans.computeIfAbsent(broker, key -> new Loan(this, broker));
+    Borrowing borrowingOf(SimulatedBroker broker) {
+        return borrowings.computeIfAbsent(broker, key -> new Borrowing(this, broker));
     }
 
     boolean isRunning() {
@@ -213,8 +235,8 @@ final class SimulatedServer implements AutoCloseable {
         return scannedAt;
     }
 
-    String peerAddress() {
-        return peerPort.address();
+    PeerPort portFor(SimulatedServer peer) {
+        return peerPorts.get(peer.number);
     }
 
     ClusterSettings settings() {
@@ -235,7 +257,9 @@ final class SimulatedServer implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        peerPort.close();
+        for (PeerPort peerPort : peerPorts) {
+            peerPort.close();
+        }
         apache.ifPresent(ApachePeer::close);
         if (client.isPresent()) {
             client.get().close();

@@ -30,6 +30,9 @@ sealed interface Step {
     /** Starts a stopped broker, or thaws a frozen one. */
     record StartBroker(Broker broker) implements OfBroker {}
 
+    /** The machine of a broker fails, and the broker starts with its data at a new address. */
+    record MoveBroker(Broker broker) implements OfBroker {}
+
     record Elect(Broker broker) implements OfBroker {}
 
     record Cut(Broker broker, int server, boolean silently) implements OfBroker {}
@@ -51,13 +54,33 @@ sealed interface Step {
 
     record DeleteKey(List<Integer> servers) implements OfOperator {}
 
-    record StopServer(int server) implements Step {}
+    sealed interface OfServer extends Step {
+        int server();
+    }
 
-    record StartServer(int server, boolean withDisk) implements Step {}
+    record StopServer(int server) implements OfServer {}
+
+    /** A server ends without writing any further file. */
+    record CrashServer(int server) implements OfServer {}
+
+    record StartServer(int server, boolean withDisk) implements OfServer {}
+
+    /** A server starts with its disk. Its peers respond only after it has stopped waiting for them. */
+    record StartBesideSlowPeers(int server) implements OfServer {}
 
     /** A server stands still during the next steps: a stall if it lasts at most 5 seconds, and otherwise a pause. */
-    record Suspend(int server, int seconds) implements Step {}
+    record Suspend(int server, int seconds) implements OfServer {}
 
+    /** Sets the system clock of a running server to this offset from the true time. */
+    record SetClock(int server, int offsetSeconds) implements OfServer {}
+
+    /** Cuts the links between a server and some others. */
+    record CutServers(int server, List<Integer> peers) implements OfServer {}
+
+    /** Repairs the links between the servers. */
+    record ConnectServers() implements Step {}
+
+    /** Repairs the links of the brokers. */
     record RepairNetwork() implements Step {}
 
     record Wait(int seconds) implements Step {}

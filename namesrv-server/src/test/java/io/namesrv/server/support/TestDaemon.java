@@ -21,6 +21,7 @@ import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.process.ServerClocks;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -146,6 +147,29 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     public void stop() throws IOException {
         controller.close();
         connection.close();
+    }
+
+    /** Stops the server, and leaves its files as they were before the shutdown. */
+    public void crash() throws IOException {
+        Map<Path, byte[]> files = internals().afterRegularWrites(this::readHome);
+        stop();
+        deleteHome();
+        for (Map.Entry<Path, byte[]> file : files.entrySet()) {
+            Files.createDirectories(file.getKey().getParent());
+            Files.write(file.getKey(), file.getValue());
+        }
+    }
+
+    private Map<Path, byte[]> readHome() {
+        Map<Path, byte[]> contents = new HashMap<>();
+        try (Stream<Path> files = Files.walk(home)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                contents.put(file, Files.readAllBytes(file));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return contents;
     }
 
     /** Shuts the server down and starts a new one with the same home directory. */

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param kind the kind of data that differs
  * @param subject the data that differs, for example {@code address of broker-a/0}; the name of a setting; or the
- *     brokers whose topics or queues are missing
+ *     brokers whose topics or queues are missing, or whose permission differs
  * @param valuesByServer a description of the value at each server, by server address; servers that did not respond are
  *     missing
  * @param failure why a server did not return the subject; empty if the servers returned different data
@@ -100,6 +100,7 @@ public record Difference(
     private String what() {
         return switch (kind) {
             case SETTING -> "setting " + subject;
+            case PERM, INHERIT_FLAG -> "permission of " + subject;
             case TOPIC_QUEUES -> subject + " in routes";
             default -> subject;
         };

@@ -155,9 +155,7 @@ final class RouteComparator {
                                 "queues of " + broker,
                                 valuesOf(queues, RouteComparator::queueCounts)),
                         Difference.ifDifferent(
-                                permissionKind(queues.values()),
-                                "permission of " + broker,
-                                valuesOf(queues, RouteComparator::perm)),
+                                permissionKind(queues.values()), broker, valuesOf(queues, RouteComparator::perm)),
                         Difference.ifDifferent(
                                 DifferenceKind.SYS_FLAG,
                                 "topicSysFlag of " + broker,

@@ -12,6 +12,7 @@ import java.util.Map;
  *
  * @param queueChanges a number that changes with the topics of the group
  * @param drainAgeMillis the time since a drain has begun or ended; {@link Long#MAX_VALUE} if unknown
+ * @param drainChange the name of that {@link DrainChange.Kind}
  * @param silentMillis the last heartbeat of each registered member
  * @param removedMillis the end of each removed member, if the server has observed it
  * @param probedMillis the last response to a probe, if the server probes the master
@@ -20,12 +21,14 @@ import java.util.Map;
 public record GroupActivity(
         long queueChanges,
         long drainAgeMillis,
+        String drainChange,
         Map<String, Long> silentMillis,
         Map<String, Long> removedMillis,
         Map<String, Long> probedMillis,
         List<String> unresponsive) {
 
-    static final GroupActivity UNKNOWN = new GroupActivity(0, Long.MAX_VALUE, Map.of(), Map.of(), Map.of(), List.of());
+    static final GroupActivity UNKNOWN =
+            new GroupActivity(0, Long.MAX_VALUE, "", Map.of(), Map.of(), Map.of(), List.of());
 
     /** Decodes the activity by group. Returns no groups for the cluster list that earlier releases respond with. */
     static Map<String, GroupActivity> decode(byte[] body) {

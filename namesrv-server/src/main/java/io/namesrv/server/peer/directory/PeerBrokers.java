@@ -4,6 +4,7 @@ import io.namesrv.core.data.BrokerOffer;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.internal.Lease;
+import io.namesrv.server.route.kv.ChangeTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +13,15 @@ import java.util.OptionalLong;
 /**
  * The brokers of a peer at one time. Times are on the broker clock of this server.
  *
+ * @param steadyQueriedAt the time of the query on the steady clock, which dates drains
  * @param providesTables whether the peer reports its tables and removals. Other servers, such as Apache's, provide only
- *     the responses that clients get, which is weak evidence.
+ *     the responses that clients get.
  * @param offers the registered, provisional and removed brokers
  * @param missingTopics the names without a route that clients of the peer keep querying
  */
 public record PeerBrokers(
         long queriedAt,
+        long steadyQueriedAt,
         boolean providesTables,
         List<BrokerOffer> offers,
         Map<String, GroupActivity> activity,
@@ -27,10 +30,11 @@ public record PeerBrokers(
     /** A peer dates a removal this far ahead, because other servers can process the last request later. */
     private static final long REMOVAL_AHEAD_MILLIS = 1_000;
 
-    static final PeerBrokers NONE = new PeerBrokers(0, false, List.of(), Map.of(), List.of());
+    static final PeerBrokers NONE = new PeerBrokers(0, 0, false, List.of(), Map.of(), List.of());
 
     static PeerBrokers of(
             long now,
+            long steadyNow,
             boolean providesTables,
             List<Member> members,
             Map<String, GroupActivity> activity,
@@ -38,17 +42,24 @@ public record PeerBrokers(
         List<BrokerOffer> offers = new ArrayList<>();
         for (Member member : members) {
             GroupActivity group = activity.getOrDefault(member.broker().brokerName(), GroupActivity.UNKNOWN);
-            Long age = (member.remainingMillis() > 0 ? group.silentMillis() : group.removedMillis())
-                    .get(member.broker().brokerAddr());
-            boolean isUncertain = age == null && !activity.isEmpty() && member.remainingMillis() == Member.UNLIMITED;
-            offers.add(new BrokerOffer(
-                    isUncertain ? member.withRemainingMillis(Lease.RECONNECT_MILLIS) : member,
-                    age == null
-                            ? OptionalLong.empty()
-                            : OptionalLong.of(
-                                    now - Math.max(age, member.remainingMillis() > 0 ? 0 : -REMOVAL_AHEAD_MILLIS))));
+            offers.add(
+                    activity.isEmpty() ? new BrokerOffer(member, OptionalLong.empty()) : withTime(member, group, now));
         }
-        return new PeerBrokers(now, providesTables, List.copyOf(offers), activity, missingTopics);
+        return new PeerBrokers(now, steadyNow, providesTables, List.copyOf(offers), activity, missingTopics);
+    }
+
+    private static BrokerOffer withTime(Member member, GroupActivity group, long now) {
+        boolean isRemoved = member.remainingMillis() <= 0;
+        Long age = (isRemoved ? group.removedMillis() : group.silentMillis())
+                .get(member.broker().brokerAddr());
+        if (age != null) {
+            return new BrokerOffer(member, OptionalLong.of(now - Math.max(age, isRemoved ? -REMOVAL_AHEAD_MILLIS : 0)));
+        }
+        // A registered broker without a heartbeat has changed between the two queries of the poll. It counts as
+        // provisional.
+        boolean isRegistered = member.remainingMillis() == Member.UNLIMITED;
+        return new BrokerOffer(
+                isRegistered ? member.withRemainingMillis(Lease.RECONNECT_MILLIS) : member, OptionalLong.empty());
     }
 
     /** Returns the brokers that have registered at the peer. */
@@ -59,6 +70,23 @@ public record PeerBrokers(
     /** Returns the brokers in the tables of the peer, including provisional ones. */
     public List<BrokerOffer> listed() {
         return offers.stream().filter(offer -> !offer.isRemoved()).toList();
+    }
+
+    public boolean listsMasterOf(String group) {
+        return offers.stream()
+                .anyMatch(offer -> !offer.isRemoved()
+                        && offer.broker().isMaster()
+                        && offer.broker().brokerName().equals(group));
+    }
+
+    /** Returns the last change of a group's drain at the peer. */
+    public DrainChange drainOf(String group) {
+        GroupActivity reported = of(group);
+        return reported.drainAgeMillis() == Long.MAX_VALUE
+                ? DrainChange.NONE
+                : new DrainChange(
+                        DrainChange.Kind.of(reported.drainChange()),
+                        ChangeTime.at(steadyQueriedAt - Math.max(0, reported.drainAgeMillis())));
     }
 
     public GroupActivity of(String group) {

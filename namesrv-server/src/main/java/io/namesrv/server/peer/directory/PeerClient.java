@@ -12,6 +12,7 @@ import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.client.ResponseBodyParser;
 import io.namesrv.server.client.wire.QueryFields;
+import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.request.usage.MissingTopicsField;
 import io.namesrv.server.route.snapshot.SnapshotPart;
@@ -100,10 +101,12 @@ public final class PeerClient {
     /**
      * Queries the brokers of the peer.
      *
-     * @param now the time before the query, so that no heartbeat seems too recent
      * @param onBrokers called as soon as the peer is known to have registered brokers
      */
-    CompletableFuture<PeerBrokers> brokers(long now, long defaultTimeout, Runnable onBrokers) {
+    CompletableFuture<PeerBrokers> brokers(ServerClocks clocks, long defaultTimeout, Runnable onBrokers) {
+        // The clocks are read before the query, so that no heartbeat or drain seems more recent than it is.
+        long now = clocks.brokers().millis();
+        long steadyNow = clocks.steady().millis();
         return query(PeerQuery.BROKERS.request().withExtField(MissingTopicsField.NAME, "true"))
                 .thenCompose(response -> {
                     List<String> missingTopics = MissingTopicsField.read(response);
@@ -116,11 +119,16 @@ public final class PeerClient {
                     }
                     if (!providesTables) {
                         return CompletableFuture.completedFuture(
-                                PeerBrokers.of(now, false, members, Map.of(), missingTopics));
+                                PeerBrokers.of(now, steadyNow, false, members, Map.of(), missingTopics));
                     }
                     return query(PeerQuery.ACTIVITY.request())
                             .thenApply(activity -> PeerBrokers.of(
-                                    now, true, members, GroupActivity.decode(activity.bodyBytes()), missingTopics));
+                                    now,
+                                    steadyNow,
+                                    true,
+                                    members,
+                                    GroupActivity.decode(activity.bodyBytes()),
+                                    missingTopics));
                 });
     }
 

@@ -85,6 +85,10 @@ public final class PeerDirectory implements AutoCloseable {
         }
     }
 
+    public ServerClocks clocks() {
+        return clocks;
+    }
+
     /** Returns the configured names of the peers. They can include this server. */
     public List<String> names() {
         return addresses.names();
@@ -210,8 +214,8 @@ public final class PeerDirectory implements AutoCloseable {
         long timeoutMillis = config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis();
         CompletableFuture<Void> admitted =
                 peer.responds() ? CompletableFuture.completedFuture(null) : client.checkAdmission();
-        return admitted.thenCompose(ignored ->
-                        client.brokers(clocks.brokers().millis(), timeoutMillis, () -> firstWithBrokers.complete(true)))
+        return admitted.thenCompose(
+                        ignored -> client.brokers(clocks, timeoutMillis, () -> firstWithBrokers.complete(true)))
                 .thenAccept(brokers -> update(
                         peer.address(),
                         view -> view.withResponse(brokers, clocks.wall().instant())))

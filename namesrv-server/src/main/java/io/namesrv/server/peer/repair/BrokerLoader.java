@@ -8,6 +8,7 @@ import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.peer.directory.DrainChange;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.peer.repair.RepairRound.Mode;
 import io.namesrv.server.route.change.RemovedTopics;
@@ -137,10 +138,24 @@ public final class BrokerLoader {
                 return;
             }
         }
-        Set<String> borrowed = routes.borrowedBrokers().stream()
+        Set<String> borrowed = borrowedGroups();
+        transfers.keySet().removeIf(key -> !borrowed.contains(key.get(0)));
+    }
+
+    /** Returns the groups with a borrowed member. */
+    private Set<String> borrowedGroups() {
+        return routes.borrowedBrokers().stream()
                 .map(entry -> entry.broker().brokerName())
                 .collect(Collectors.toSet());
-        transfers.keySet().removeIf(key -> !borrowed.contains(key.get(0)));
+    }
+
+    /** Returns the groups whose master is borrowed. */
+    Set<String> groupsWithBorrowedMaster() {
+        return routes.borrowedBrokers().stream()
+                .map(entry -> entry.broker().broker())
+                .filter(Broker::isMaster)
+                .map(Broker::brokerName)
+                .collect(Collectors.toSet());
     }
 
     private static Map<String, List<BrokerOffer>> byGroup(List<BrokerOffer> offers) {
@@ -192,7 +207,7 @@ public final class BrokerLoader {
     private void apply(PeerView peer, String group, List<BrokerOffer> offers, GroupRows rows, RepairRound round) {
         Set<String> absent = new HashSet<>(removals.deleted(group).keySet());
         Predicate<String> wasDeleted = deletedHere(peer, group, offers);
-        boolean ignoresDrain = drains.isLatest(DrainHistory.Change.ENDED, group, peer);
+        boolean ignoresDrain = drains.isLatest(DrainChange.Kind.UNDONE, group, peer);
         RouteSnapshot admitted = rows.of(
                 group,
                 topic -> {
@@ -210,7 +225,7 @@ public final class BrokerLoader {
                     offers.stream().map(rows::withFilterServers).toList();
             boolean replaceOverrides = peer.brokers().providesTables()
                     && !ignoresDrain
-                    && !drains.isLatest(DrainHistory.Change.BEGAN, group, peer);
+                    && !drains.isLatest(DrainChange.Kind.DRAINED, group, peer);
             BorrowResult result;
             if (round.mode == Mode.START) {
                 result = routes.restoreGroup(members, admitted, replaceOverrides);

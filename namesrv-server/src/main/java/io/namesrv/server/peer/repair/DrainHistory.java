@@ -2,82 +2,109 @@ package io.namesrv.server.peer.repair;
 
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.RouteChange;
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.peer.directory.DrainChange;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.route.change.ChangeOrigin;
 import io.namesrv.server.route.change.RouteChangePublisher;
+import io.namesrv.server.route.kv.ChangeTime;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** Records the last change of each drain without {@code permWipeSticky}, so that the later change of two servers wins. Thread-safe. */
+/** Records the last change of each drain that is not sticky, so that it can be compared with a peer's. Thread-safe. */
 public final class DrainHistory implements RouteChangePublisher.Listener {
     private static final int GROUPS_MAX = 2_000;
 
-    enum Change {
-        BEGAN,
-        /** An operator has ended the drain. */
-        ENDED,
-        /** A registration or a removal has ended the drain. It can still be valid at the peers. */
-        LOST
-    }
+    private record Entry(DrainChange change, boolean isCopy) {}
 
-    private record TimedChange(Change change, long at) {}
+    private final RouteInfoManager routes;
+    private final MonotonicClock steadyClock;
 
-    private final MonotonicClock clock;
+    /** group → its last change, the oldest first. */
+    private final Map<String, Entry> entries = new LinkedHashMap<>();
 
-    /** The oldest first. */
-    private final Map<String, TimedChange> changes = new LinkedHashMap<>();
-
-    public DrainHistory(MonotonicClock clock) {
-        this.clock = clock;
+    public DrainHistory(RouteInfoManager routes, MonotonicClock steadyClock) {
+        this.routes = routes;
+        this.steadyClock = steadyClock;
     }
 
     @Override
     public synchronized void permissionRequested(String group, boolean drained) {
-        record(group, drained ? Change.BEGAN : Change.ENDED);
+        if (!drained) {
+            recordNow(group, DrainChange.Kind.UNDONE);
+        } else if (routes.topicCount(group) > 0) { // the drain of an unknown group has no effect
+            recordNow(group, DrainChange.Kind.DRAINED);
+        }
     }
 
     @Override
     public synchronized void changed(RouteChange change, ChangeOrigin origin) {
-        for (RouteChange.Edit edit : changes.isEmpty() ? List.<RouteChange.Edit>of() : change.edits()) {
-            if (edit instanceof RouteChange.GroupEdit group && group.after().isEmpty()) {
-                lose(group.before().orElseThrow().brokerName());
-            } else if (edit instanceof RouteChange.QueueEdit queue && change.cause() == RouteChange.Cause.REGISTER) {
-                queue.before()
-                        .filter(before -> queue.after()
-                                .filter(after -> after.permOverride() != before.permOverride())
-                                .isPresent())
-                        .ifPresent(before -> lose(before.brokerName()));
+        if (entries.isEmpty()) {
+            return;
+        }
+        Set<String> groups = new HashSet<>();
+        for (RouteChange.Edit edit : change.edits()) {
+            if (edit instanceof RouteChange.GroupEdit group) {
+                group.before().ifPresent(before -> groups.add(before.brokerName()));
+            } else if (edit instanceof RouteChange.QueueEdit queue) {
+                queue.before().filter(TopicQueueEntry::isDrained).ifPresent(before -> groups.add(before.brokerName()));
+            }
+        }
+        for (String group : groups) {
+            if (lastOf(group).kind() == DrainChange.Kind.DRAINED && DrainExtent.of(routes, group) == DrainExtent.NONE) {
+                recordNow(group, DrainChange.Kind.RESET);
             }
         }
     }
 
-    private void lose(String group) {
-        TimedChange last = changes.get(group);
-        if (last != null && last.change() == Change.BEGAN) {
-            record(group, Change.LOST);
+    /**
+     * Records the change of a peer with its time there.
+     *
+     * @param expected the last change here when the caller decided to copy
+     * @return false, without recording anything, if the drain has changed since
+     */
+    synchronized boolean recordCopy(String group, DrainChange expected, DrainChange atPeer) {
+        if (!lastOf(group).equals(expected)) {
+            return false;
+        }
+        record(group, new Entry(atPeer, true));
+        return true;
+    }
+
+    private void recordNow(String group, DrainChange.Kind kind) {
+        record(group, new Entry(new DrainChange(kind, ChangeTime.at(steadyClock.millis())), false));
+    }
+
+    private void record(String group, Entry entry) {
+        entries.remove(group);
+        entries.put(group, entry);
+        if (entries.size() > GROUPS_MAX) {
+            entries.remove(entries.keySet().iterator().next());
         }
     }
 
-    private void record(String group, Change change) {
-        changes.remove(group);
-        changes.put(group, new TimedChange(change, clock.millis()));
-        if (changes.size() > GROUPS_MAX) {
-            changes.remove(changes.keySet().iterator().next());
-        }
+    synchronized DrainChange lastOf(String group) {
+        Entry entry = entries.get(group);
+        return entry == null ? DrainChange.NONE : entry.change();
     }
 
-    synchronized long ageMillis(String group) {
-        TimedChange last = changes.get(group);
-        return last == null ? Long.MAX_VALUE : clock.millis() - last.at();
+    /** Returns the groups whose current drain comes from a peer. */
+    synchronized Set<String> copiedDrains() {
+        Set<String> groups = new HashSet<>();
+        entries.forEach((group, entry) -> {
+            if (entry.isCopy() && entry.change().kind() == DrainChange.Kind.DRAINED) {
+                groups.add(group);
+            }
+        });
+        return groups;
     }
 
-    /** Returns whether this is the last change of the group's drain, both here and at the peer. */
-    synchronized boolean isLatest(Change change, String group, PeerView peer) {
-        TimedChange last = changes.get(group);
-        return last != null
-                && last.change() == change
-                && peer.brokers().queriedAt() - last.at()
-                        <= peer.brokers().of(group).drainAgeMillis();
+    /** Returns whether the last change here is of this kind, and the peer has no later one. */
+    boolean isLatest(DrainChange.Kind kind, String group, PeerView peer) {
+        DrainChange own = lastOf(group);
+        return own.kind() == kind && !peer.brokers().drainOf(group).isAfter(own);
     }
 }

@@ -1,7 +1,6 @@
 package io.namesrv.server.peer.repair;
 
 import io.namesrv.core.data.BrokerOffer;
-import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteSnapshot.Member;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Collects the topics of some broker groups from the responses of a peer, with 8 bytes per queue entry. Not thread-safe. */
@@ -106,10 +106,13 @@ final class GroupRows {
         return new RouteSnapshot(0, List.of(), result, rows.mappings());
     }
 
-    /** Returns whether a group has topics, and none of them is writable. */
-    boolean isReadOnly(String group) {
-        List<TopicQueueEntry> queues = Objects.requireNonNull(groups.get(group)).queues();
-        return !queues.isEmpty() && queues.stream().allMatch(queue -> (queue.perm() & PermName.WRITE) == 0);
+    /** Returns the names of a group's topics whose queues pass a test. */
+    Set<String> topics(String group, Predicate<TopicQueueEntry> test) {
+        Rows rows = Objects.requireNonNull(groups.get(group));
+        return IntStream.range(0, rows.topics().size())
+                .filter(index -> test.test(rows.queues().get(index)))
+                .mapToObj(rows.topics()::get)
+                .collect(Collectors.toSet());
     }
 
     BrokerOffer withFilterServers(BrokerOffer offer) {

@@ -1,7 +1,6 @@
 package io.namesrv.server.peer.repair;
 
 import com.alibaba.fastjson2.JSON;
-import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerOffer;
@@ -22,8 +21,10 @@ import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.peer.directory.DrainChange;
 import io.namesrv.server.peer.directory.GroupActivity;
 import io.namesrv.server.peer.directory.PeerClient;
+import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import io.namesrv.server.request.operation.TopicProcessor;
@@ -31,7 +32,6 @@ import io.namesrv.server.route.kv.KeyTimesFile;
 import io.namesrv.server.route.liveness.SilenceMonitor;
 import io.namesrv.server.route.snapshot.SnapshotPart;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +51,7 @@ public record PeerQueryProcessor(
         KeyTimesFile keyTimes,
         Supplier<SilenceMonitor.Observations> silence,
         DynamicConfig config,
-        MonotonicClock clock) {
+        ServerClocks clocks) {
 
     /** The maximum number of names that one request processes. */
     static final int TOPICS_MAX = 1_000;
@@ -70,7 +70,7 @@ public record PeerQueryProcessor(
                 case BROKERS -> brokers();
                 case ACTIVITY -> RemotingCommand.success(RecordJson.encode(activity()));
                 case KEY_VALUE_TIMES ->
-                    keyTimes.current().toResponse(Clock.systemUTC().millis());
+                    keyTimes.current().toResponse(clocks.steady().millis());
                 case TOPICS_OF_GROUP -> topicsOf(request.fields().required("brokerName"));
                 case TOPICS -> topics(names(request.bodyBytes()), groups(request));
                 default -> clusterQueries.process(connection, request);
@@ -87,18 +87,10 @@ public record PeerQueryProcessor(
     private Map<String, GroupActivity> activity() {
         Map<String, GroupActivity> groups = new HashMap<>();
         SilenceMonitor.Observations observed = silence.get();
-        long now = clock.millis();
+        long now = clocks.brokers().millis();
         for (BrokerOffer offer : routes.offers()) {
             Registration.Broker broker = offer.broker();
-            GroupActivity group = groups.computeIfAbsent(
-                    broker.brokerName(),
-                    name -> new GroupActivity(
-                            routes.queueChanges(name),
-                            drains.ageMillis(name),
-                            new HashMap<>(),
-                            new HashMap<>(),
-                            new HashMap<>(),
-                            new ArrayList<>()));
+            GroupActivity group = groups.computeIfAbsent(broker.brokerName(), this::withoutMembers);
             offer.heardAt()
                     .ifPresent(time -> (offer.isRemoved() ? group.removedMillis() : group.silentMillis())
                             .put(broker.brokerAddr(), now - time));
@@ -110,6 +102,21 @@ public record PeerQueryProcessor(
             }
         }
         return groups;
+    }
+
+    private GroupActivity withoutMembers(String group) {
+        DrainChange drain = drains.lastOf(group);
+        long drainAgeMillis = drain.kind() == DrainChange.Kind.NONE
+                ? Long.MAX_VALUE
+                : clocks.steady().millis() - drain.time().latestMillis();
+        return new GroupActivity(
+                routes.queueChanges(group),
+                drainAgeMillis,
+                drain.kind().name(),
+                new HashMap<>(),
+                new HashMap<>(),
+                new HashMap<>(),
+                new ArrayList<>());
     }
 
     private RemotingCommand topicsOf(String group) throws RemotingCommandException {

@@ -1,6 +1,7 @@
 package io.namesrv.server.peer.repair;
 
 import com.alibaba.fastjson2.JSON;
+import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.remoting.netty.ClientOptions;
@@ -18,7 +19,7 @@ import io.namesrv.server.protocol.RequestHeaders;
 import io.namesrv.server.route.kv.KeyTimes;
 import io.namesrv.server.route.snapshot.SnapshotPart;
 import java.io.IOException;
-import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -48,18 +49,17 @@ final class PeerReader {
     private final PeerDirectory directory;
     private final long deadline;
 
-    PeerReader(NamesrvConfig config, PeerDirectory directory) {
+    PeerReader(NamesrvConfig config, PeerDirectory directory, Duration timeout) {
         this.config = config;
         this.directory = directory;
-        this.deadline = System.nanoTime()
-                + config.get(ConfigKeys.BOOTSTRAP_TIMEOUT_SECONDS).toNanos();
+        this.deadline = System.nanoTime() + timeout.toNanos();
     }
 
     /** Reads the topics of some groups. */
     GroupRows rows(PeerView peer, Set<String> groups) throws IOException {
         PeerClient client = directory.client(peer.address());
         GroupRows rows = new GroupRows(groups, config.routeTableLimits());
-        List<String> topics = topics(peer, groups);
+        List<String> topics = groups.isEmpty() ? List.of() : topics(peer, groups);
         if (peer.brokers().providesTables()) {
             readRows(client, topics, groups, rows);
         } else {
@@ -122,10 +122,17 @@ final class PeerReader {
         }
     }
 
-    /** Returns the key/value settings, sorted by namespace and key. */
-    SortedMap<KeyTimes.QualifiedKey, String> keyValues(PeerView peer) throws IOException {
+    /**
+     * Reads the key/value settings with their times.
+     *
+     * @param ownNamespaces the namespaces of this server. They are queried too, because Apache's server cannot list its own.
+     */
+    KeyValues keyValues(PeerView peer, Set<String> ownNamespaces) throws IOException {
+        // The times come first. In the other order, a key that is created in between would look like a deletion.
+        KeyTimes times = keyTimes(peer);
         PeerClient client = directory.client(peer.address());
         Set<String> namespaces = new TreeSet<>(config.get(ConfigKeys.BOOTSTRAP_NAMESPACES));
+        namespaces.addAll(ownNamespaces);
         namespaces.addAll(KnownNamespaces.OF_APACHE);
         namespaces.add(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED);
         namespaces.addAll(kvList(client, Map.of("namespace", "*", RequestHeaders.LIST_NAMESPACES, "true"))
@@ -142,7 +149,13 @@ final class PeerReader {
                 throw new IOException("the key/value settings exceed kvTotalMax");
             }
         }
-        return values;
+        return new KeyValues(values, times);
+    }
+
+    /** Returns the groups with a sticky drain. */
+    Set<String> stickyDrains(PeerView peer) throws IOException {
+        return kvList(directory.client(peer.address()), Map.of("namespace", KVConfigManager.NAMESPACE_WRITE_PERM_WIPED))
+                .keySet();
     }
 
     private Map<String, String> kvList(PeerClient client, Map<String, String> fields) throws IOException {
@@ -150,8 +163,8 @@ final class PeerReader {
         return body.isEmpty() ? Map.of() : ResponseBodyParser.kvTable(body.get());
     }
 
-    /** Returns when the key/value settings of a peer changed.  */
-    KeyTimes keyTimes(PeerView peer, Clock clock) throws IOException {
+    private KeyTimes keyTimes(PeerView peer) throws IOException {
+        MonotonicClock clock = directory.clocks().steady();
         long sent = clock.millis();
         return peer.brokers().providesTables()
                 ? KeyTimes.fromResponse(

@@ -12,11 +12,14 @@ import io.namesrv.server.peer.directory.PeerDirectory;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.peer.repair.RepairRound.Mode;
 import io.namesrv.server.process.JobScheduler;
+import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -25,8 +28,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads what this server lacks from its peers: at the start, for {@code mqnamesrv sync}, and after each poll for {@code
- * repairFromPeers}. A failed peer never prevents the start. Thread-safe.
+ * Decides when this server loads from its peers. Thread-safe.
+ *
+ * <ul>
+ *   <li>The start corrects the snapshot from the peers that respond in time. A failed peer never prevents the start.
+ *   <li>The keys and drains of each peer are merged once: at the start, or when the peer first responds.
+ *   <li>After each poll, borrowed brokers and their drains are updated. {@code repairFromPeers} also borrows new ones.
+ *   <li>{@code mqnamesrv sync} adds what is missing.
+ * </ul>
  */
 public final class PeerRepair implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PeerRepair.class);
@@ -44,20 +53,26 @@ public final class PeerRepair implements AutoCloseable {
     private final DynamicConfig config;
     private final PeerDirectory peers;
     private final BrokerLoader brokers;
-    private final OperatorChangeLoader operatorChanges;
+    private final KeyLoader keys;
+    private final DrainLoader drains;
     private final EventLog eventLog;
     private volatile boolean started;
+
+    /** The addresses of the peers whose keys and drains have been merged. Guarded by {@code this}. */
+    private final Set<String> mergedPeers = new HashSet<>();
 
     public PeerRepair(
             DynamicConfig config,
             PeerDirectory peers,
             BrokerLoader brokers,
-            OperatorChangeLoader operatorChanges,
+            KeyLoader keys,
+            DrainLoader drains,
             EventLog eventLog) {
         this.config = config;
         this.peers = peers;
         this.brokers = brokers;
-        this.operatorChanges = operatorChanges;
+        this.keys = keys;
+        this.drains = drains;
         this.eventLog = eventLog;
     }
 
@@ -66,7 +81,10 @@ public final class PeerRepair implements AutoCloseable {
     }
 
     private RepairRound round(Mode mode, String author) {
-        return new RepairRound(mode, author, new PeerReader(config.current(), peers));
+        return new RepairRound(
+                mode,
+                author,
+                new PeerReader(config.current(), peers, config.get(ConfigKeys.BOOTSTRAP_TIMEOUT_SECONDS)));
     }
 
     /**
@@ -87,11 +105,12 @@ public final class PeerRepair implements AutoCloseable {
                                     List.of(timeout, hasSnapshot ? TIMEOUT_WITH_SNAPSHOT : PeerDirectory.TIMEOUT)),
                             timeout.dividedBy(LATE_PEER_DIVISOR));
             PeerReports reports = reportsOf(peers.views(name -> true), round);
-            operatorChanges.load(reports.peers(), round); // first, because registrations restore only routes
+            mergeOnce(reports.peers(), round); // first, because registrations restore only routes
             brokers.start(
                     reports,
                     round,
                     config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis());
+            drains.merge(reports.peers(), round);
             // It is normal that a peer is down.
             round.failures.forEach(
                     failure -> log.info("bootstrap peer skipped reason={}", UntrustedText.sanitizeForLog(failure)));
@@ -128,16 +147,45 @@ public final class PeerRepair implements AutoCloseable {
         return config.get(ConfigKeys.REPAIR_FROM_PEERS) ? Mode.AUTOMATIC : Mode.RENEW;
     }
 
-    /** Transfers the groups that are missing or outdated according to the latest poll. */
+    /** Transfers the groups, keys and drains that are missing or outdated according to the latest poll. */
     public synchronized void transfer() {
         transferQueued.set(false);
         RepairRound round = round(mode(), "repair");
-        brokers.load(new PeerReports(peers.mayLoad() ? peers.responding() : List.of()), round);
+        PeerReports reports = new PeerReports(peers.mayLoad() ? peers.responding() : List.of());
+        mergeOnce(reports.peers(), round);
+        brokers.load(reports, round);
         if (!round.brokers.isEmpty()) { // a transfer can take longer than the confirmation of the broker lasts
             brokers.updateLeases(new PeerReports(peers.responding()), round.mode);
         }
+        followDrainsOfBorrowedGroups(reports.peers(), round);
+        drains.merge(reports.peers(), round);
         round.failures.forEach(failure ->
                 warnings.warn(log, "repair from peers is incomplete reason={}", UntrustedText.sanitizeForLog(failure)));
+    }
+
+    private void mergeOnce(List<PeerView> responding, RepairRound round) {
+        mergedPeers.retainAll(
+                peers.views(name -> true).stream().map(PeerView::address).toList());
+        for (PeerView peer : responding) {
+            if (!mergedPeers.contains(peer.address())) {
+                round.attempt(peer, () -> {
+                    drains.addPending(peer, peer.brokers().activity().keySet());
+                    keys.merge(peer, key -> true, round);
+                    mergedPeers.add(peer.address());
+                    log.info("merged keys and drains of peer peer={}", peer.address());
+                });
+            }
+        }
+    }
+
+    private void followDrainsOfBorrowedGroups(List<PeerView> responding, RepairRound round) {
+        Set<String> groups = brokers.groupsWithBorrowedMaster();
+        for (PeerView peer : responding) {
+            if (!groups.isEmpty() && peer.brokers().providesTables()) {
+                drains.addPending(peer, groups);
+                round.attempt(peer, () -> keys.mergeStickyDrains(peer, groups, round));
+            }
+        }
     }
 
     /**
@@ -195,7 +243,16 @@ public final class PeerRepair implements AutoCloseable {
             throw new IOException("no peer responds: " + String.join("; ", round.failures));
         }
         brokers.load(reports, round);
-        operatorChanges.load(reports.peers(), round);
+        for (PeerView peer : reports.peers()) {
+            round.attempt(peer, () -> {
+                KeyValues atPeer = keys.read(peer, round.reader);
+                keys.addMissing(peer, atPeer, round);
+                drains.addMissing(
+                        peer,
+                        group -> keys.hasStickyDrain(group) || atPeer.values().containsKey(QualifiedKey.ofDrain(group)),
+                        round);
+            });
+        }
         SyncReport report = round.report();
         if (!report.dryRun()) {
             brokers.confirm(reports, offer -> true);

@@ -4,9 +4,13 @@ import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.peer.repair.SyncReport.SyncedBroker;
 import io.namesrv.server.peer.repair.SyncReport.SyncedDrain;
 import io.namesrv.server.peer.repair.SyncReport.SyncedKey;
+import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,13 +22,21 @@ final class RepairRound {
         START,
         /** Only keeps the borrowed brokers up to date. */
         RENEW,
+        /** Also borrows missing brokers, for {@code repairFromPeers}. */
         AUTOMATIC,
+        /** Changes nothing, and reports what {@link #COMMAND} would do. */
         DRY_RUN,
+        /** Adds missing brokers, drains and keys, for {@code mqnamesrv sync}. */
         COMMAND;
 
         boolean isRequested() {
             return this == DRY_RUN || this == COMMAND;
         }
+    }
+
+    /** Work that reads from a peer. */
+    interface Transfer {
+        void run() throws IOException;
     }
 
     private static final int NOTES_MAX = 100;
@@ -38,14 +50,31 @@ final class RepairRound {
     final Set<String> skipped = new LinkedHashSet<>();
     final Set<String> failures = new LinkedHashSet<>();
 
+    /** The values that earlier peers have provided in this round. A dry run does not store them. */
+    final Map<QualifiedKey, String> addedValues = new HashMap<>();
+
     RepairRound(Mode mode, String author, PeerReader reader) {
         this.mode = mode;
         this.author = author;
         this.reader = reader;
     }
 
+    /** Runs a transfer, and records its failure. An invalid response of one peer must not end the round. */
+    void attempt(PeerView peer, Transfer transfer) {
+        try {
+            transfer.run();
+        } catch (IOException | RuntimeException e) {
+            failed(peer, e.getMessage());
+        }
+    }
+
     void failed(PeerView peer, @Nullable String reason) {
         failures.add("peer " + peer.address() + ": " + reason);
+    }
+
+    /** Returns the author in the events of the changes that are copied from a peer. */
+    static String authorOf(PeerView peer) {
+        return "peer " + peer.address();
     }
 
     static String drainEndedHere(String group) {

@@ -1,7 +1,7 @@
 package io.namesrv.server.request.operation;
 
+import io.namesrv.core.internal.KVChange;
 import io.namesrv.core.kv.KVConfigManager;
-import io.namesrv.core.kv.KVUpdateResult;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.internal.Utf8;
@@ -27,10 +27,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,7 +82,7 @@ public final class KVConfigProcessor {
         orderTopicPolicy.checkLoaded(kvConfig);
     }
 
-    void requireWritable() throws RemotingCommandException {
+    private void requireWritable() throws RemotingCommandException {
         if (readOnlyReason.isPresent()) {
             throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, readOnlyReason.get());
         }
@@ -126,57 +124,46 @@ public final class KVConfigProcessor {
     }
 
     private CompletionStage<RemotingCommand> change(KVKey key, Optional<String> value, String caller) {
-        return write(key, value, caller, previous -> {
-            String description = describe(key, value) + " before=" + forLog(previous) + " after=" + forLog(value);
-            log.info("key/value configuration changed operation={} from={}", description, caller);
-            boolean changesDrain = key.namespace().equals(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED)
-                    && previous.isPresent() != value.isPresent();
-            EventDetails event = changesDrain
-                    ? WritePermProcessor.stickyDrainEvent(value.isPresent(), key.key())
-                    : EventDetails.of(EventType.KV_CHANGED, description);
-            eventLog.record(event.by(caller));
-            return RemotingCommand.success();
-        });
+        return kvConfig.submit(KVChange.of(key.namespace(), key.key(), value.orElse(null)))
+                .handle((result, failure) -> {
+                    if (result == null) {
+                        failures.error(
+                                log,
+                                "cannot write key/value configuration operation={} from={}",
+                                describe(key, value),
+                                caller,
+                                failure);
+                        String reason = failure instanceof IOException ? ": " + failure.getMessage() : "";
+                        return RemotingCommand.error(
+                                ResponseCode.SYSTEM_ERROR,
+                                "cannot write the key/value configuration, nothing was changed" + reason);
+                    }
+                    if (result.exceededLimit().isPresent()) {
+                        return RemotingCommand.error(
+                                ResponseCode.SYSTEM_ERROR,
+                                result.exceededLimit().get().toString());
+                    }
+                    log.info(
+                            "key/value configuration changed operation={} from={}",
+                            describe(key, result.previousValue(), value),
+                            caller);
+                    eventLog.record(
+                            changeEvent(key, result.previousValue(), value).by(caller));
+                    return RemotingCommand.success();
+                });
     }
 
-    /**
-     * Puts a value, or deletes the key if the value is empty.
-     *
-     * @param onWritten receives the previous value after a successful write, and returns the response
-     */
-    CompletionStage<RemotingCommand> write(
-            KVKey key, Optional<String> value, String caller, Function<Optional<String>, RemotingCommand> onWritten) {
-        CompletionStage<KVUpdateResult> written = value.isPresent()
-                ? kvConfig.putKVConfig(key.namespace(), key.key(), value.get())
-                : kvConfig.deleteKVConfig(key.namespace(), key.key());
-        return written.handle((result, failure) -> {
-            if (result != null) {
-                return result.exceededLimit()
-                        .map(limit -> RemotingCommand.error(ResponseCode.SYSTEM_ERROR, limit.toString()))
-                        .orElseGet(() -> onWritten.apply(result.previousValue()));
-            }
-            failures.error(
-                    log,
-                    "cannot write key/value configuration operation={} from={}",
-                    describe(key, value),
-                    caller,
-                    failure);
-            String reason = failure instanceof IOException ? ": " + failure.getMessage() : "";
-            return RemotingCommand.error(
-                    ResponseCode.SYSTEM_ERROR,
-                    "cannot write the key/value configuration, nothing was changed" + reason);
-        });
+    /** Describes the change of a key. An empty value means that the key does not exist. */
+    public static EventDetails changeEvent(KVKey key, Optional<String> previous, Optional<String> value) {
+        boolean changesDrain = key.namespace().equals(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED)
+                && previous.isPresent() != value.isPresent();
+        return changesDrain
+                ? WritePermProcessor.stickyDrainEvent(value.isPresent(), key.key())
+                : EventDetails.of(EventType.KV_CHANGED, describe(key, previous, value));
     }
 
-    /** Records the deletion of a key that this server does not have, so that no peer brings it back. */
-    CompletionStage<?> deleteMissing(KVKey key) {
-        return readOnlyReason.isPresent()
-                ? CompletableFuture.completedFuture(key)
-                : kvConfig.deleteKVConfig(key.namespace(), key.key());
-    }
-
-    boolean contains(KVKey key) {
-        return kvConfig.getKVConfig(key.namespace(), key.key()).isPresent();
+    private static String describe(KVKey key, Optional<String> previous, Optional<String> value) {
+        return describe(key, value) + " before=" + forLog(previous) + " after=" + forLog(value);
     }
 
     private static String describe(KVKey key, Optional<String> value) {

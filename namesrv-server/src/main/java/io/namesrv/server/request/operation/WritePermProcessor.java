@@ -3,7 +3,9 @@ package io.namesrv.server.request.operation;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.WritePermResult;
+import io.namesrv.core.internal.KVChange;
 import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.core.kv.KVUpdateResult;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.protocol.RemotingCommand;
@@ -16,13 +18,15 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.protocol.NameValidator;
-import io.namesrv.server.protocol.RequestHeaders.KVKey;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.route.change.RouteChangePublisher;
+import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,10 +37,13 @@ import org.slf4j.LoggerFactory;
  * route tables. The response is then sent after the change has been written to disk. Otherwise, the drain affects only
  * the current topics of the broker, and ends when the broker sends a changed registration. Request 327 restores the
  * permission even if {@code permWipeSticky} was changed during the drain.
+ *
+ * <p>If a sticky drain or its end cannot be saved, the routes change anyway. The response is then an error that says so,
+ * because a success would promise that the change survives a restart.
  */
 public record WritePermProcessor(
         RouteInfoManager routes,
-        KVConfigProcessor keyValues,
+        KVConfigManager kvConfig,
         NameValidator validator,
         DynamicConfig config,
         RouteChangePublisher publisher,
@@ -74,7 +81,7 @@ public record WritePermProcessor(
                     .thenApply(response -> response.withExtField(
                             "masterConfirmed", Boolean.toString(hasConfirmedMaster(restored.get()))));
         }
-        return keyValues.contains(stickyKey(brokerName))
+        return hasStickyDrain(brokerName)
                 ? setStickyDrain(false, brokerName, peer)
                 : respondApplied(false, brokerName, routes.addWritePermOfBroker(brokerName, connectionId), peer);
     }
@@ -82,7 +89,7 @@ public record WritePermProcessor(
     /** Ends a drain. Unlike the plain request 327, never opens a read-only topic. */
     CompletionStage<RemotingCommand> restore(String brokerName, ConnectionId connection, String peer)
             throws RemotingCommandException {
-        if (keyValues.contains(stickyKey(brokerName))) {
+        if (hasStickyDrain(brokerName)) {
             return setStickyDrain(false, brokerName, peer);
         }
         WritePermResult result = routes.restoreWritePermOfBroker(brokerName, connection);
@@ -102,32 +109,58 @@ public record WritePermProcessor(
         return !drained
                         && config.get(ConfigKeys.PERM_WIPE_STICKY)
                         && validator.checkBroker(brokerName).isEmpty()
-                ? keyValues.deleteMissing(stickyKey(brokerName)).thenApply(recorded -> response)
+                ? recordUndo(brokerName, response)
                 : CompletableFuture.completedFuture(response);
     }
 
-    private CompletionStage<RemotingCommand> setStickyDrain(boolean drained, String brokerName, String peer)
-            throws RemotingCommandException {
-        keyValues.requireWritable();
-        String mark = "by=" + peer + " at=" + eventLog.now().truncatedTo(ChronoUnit.SECONDS);
-        return keyValues.write(
-                stickyKey(brokerName), drained ? Optional.of(mark) : Optional.empty(), peer, previous -> {
-                    String loggedName = UntrustedText.sanitizeForLog(brokerName);
-                    int topics = routes.topicCount(brokerName);
-                    if (drained && topics == 0) {
-                        log.warn(
-                                "write permission removed for a broker without topics, restore it if the name is wrong broker={}",
-                                loggedName);
-                    }
-                    EventDetails event = stickyDrainEvent(drained, brokerName);
-                    log.info("{} broker={} topics={} from={}", event.text(), loggedName, topics, peer);
-                    eventLog.record(event.by(peer));
-                    return success(drained, topics);
-                });
+    /** Deletes a key that this server does not have. The time of the deletion prevents that a peer's older drain is copied. */
+    private CompletionStage<RemotingCommand> recordUndo(String brokerName, RemotingCommand response) {
+        return write(brokerName, null)
+                .handle((result, failure) ->
+                        result == null ? notSaved(false, brokerName, failure.getMessage()) : response);
     }
 
-    private static KVKey stickyKey(String brokerName) {
-        return new KVKey(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED, brokerName);
+    private CompletionStage<RemotingCommand> setStickyDrain(boolean drained, String brokerName, String peer) {
+        String mark = "by=" + peer + " at=" + eventLog.now().truncatedTo(ChronoUnit.SECONDS);
+        return write(brokerName, drained ? mark : null).handle((result, failure) -> {
+            if (result == null && !(failure instanceof IOException)) {
+                throw new CompletionException(failure);
+            }
+            if (result != null && result.exceededLimit().isPresent()) {
+                publisher.permissionChanged(
+                        brokerName, routes.wipeWritePermOfBroker(brokerName, ConnectionId.NONE), peer);
+                return notSaved(true, brokerName, result.exceededLimit().get().toString());
+            }
+            String loggedName = UntrustedText.sanitizeForLog(brokerName);
+            int topics = routes.topicCount(brokerName);
+            if (drained && topics == 0) {
+                log.warn(
+                        "write permission removed for a broker without topics, restore it if the name is wrong broker={}",
+                        loggedName);
+            }
+            EventDetails event = stickyDrainEvent(drained, brokerName);
+            log.info("{} broker={} topics={} from={}", event.text(), loggedName, topics, peer);
+            eventLog.record(event.by(peer));
+            return result == null ? notSaved(drained, brokerName, failure.getMessage()) : success(drained, topics);
+        });
+    }
+
+    private CompletionStage<KVUpdateResult> write(String brokerName, @Nullable String mark) {
+        return kvConfig.submit(KVChange.of(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED, brokerName, mark)
+                .evenIfUnsaved());
+    }
+
+    private static RemotingCommand notSaved(boolean drained, String brokerName, @Nullable String reason) {
+        return RemotingCommand.error(
+                ResponseCode.SYSTEM_ERROR,
+                "the write permission of " + UntrustedText.sanitizeForLog(brokerName)
+                        + (drained ? " is removed" : " is restored")
+                        + ", but the change is not saved and a restart can revert it: " + reason);
+    }
+
+    private boolean hasStickyDrain(String brokerName) {
+        return kvConfig.getKVConfig(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED, brokerName)
+                .isPresent();
     }
 
     /** Describes the beginning or the end of a persisted drain. */

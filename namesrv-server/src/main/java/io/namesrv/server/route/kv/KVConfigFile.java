@@ -41,6 +41,9 @@ public final class KVConfigFile implements KVConfigManager.Store {
     /** The checksum of the content that this server most recently read or wrote. */
     private volatile String currentChecksum = "";
 
+    private volatile boolean fallback;
+    private volatile boolean failedToSave;
+
     /** Creates an accessor that is only used to read the file. */
     public KVConfigFile(Path path) {
         this(path, DataFileLock.none());
@@ -71,7 +74,8 @@ public final class KVConfigFile implements KVConfigManager.Store {
             return Map.of();
         }
         currentChecksum = loaded.get().value().checksum();
-        if (!loaded.get().fallback()) {
+        fallback = loaded.get().fallback();
+        if (!fallback) {
             compareChecksum();
         }
         return loaded.get().value().configTable();
@@ -127,6 +131,7 @@ public final class KVConfigFile implements KVConfigManager.Store {
 
     @Override
     public void save(Map<String, Map<String, String>> configTable) throws IOException {
+        failedToSave = true;
         lock.requireWritable();
         byte[] content = KVConfigJson.encode(configTable);
         String newChecksum = checksum(content);
@@ -136,6 +141,7 @@ public final class KVConfigFile implements KVConfigManager.Store {
         }
         file.write(content);
         currentChecksum = newChecksum;
+        failedToSave = false;
     }
 
     /** Writes the checksums, unless their file has other content. The settings can be saved without them. */
@@ -168,6 +174,16 @@ public final class KVConfigFile implements KVConfigManager.Store {
         if (!file.isDevice()) {
             sibling(suffix).write(content);
         }
+    }
+
+    /** Returns whether {@link #load} has found the file damaged, and has loaded an earlier version. */
+    boolean isFallback() {
+        return fallback;
+    }
+
+    /** Returns whether the last call of {@link #save} has failed or is still running. */
+    boolean hasFailedToSave() {
+        return failedToSave;
     }
 
     String checksum() {

@@ -1,8 +1,10 @@
 package io.namesrv.server.route.kv;
 
 import com.alibaba.fastjson2.JSON;
+import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,11 +17,29 @@ import java.util.function.LongUnaryOperator;
  * @param recorded the time of each later change, also for deleted keys
  */
 public record KeyTimes(long unknownUntil, Map<QualifiedKey, Long> recorded) {
+    /** Replaces a time that cannot be right. Such a change loses against every change with a known time. */
+    static final long LONG_AGO = 1;
+
+    /** A clock that is off by less than this counts as correct. */
+    static final long CLOCK_TOLERANCE_MILLIS = 1_000;
+
+    /** Converting {@link #LONG_AGO} to another clock shifts it. Times before 1980 therefore count as that value. */
+    private static final long EARLIEST_MILLIS = Duration.ofDays(3_652).toMillis();
+
     private static final String AGE_FIELD = "ageMillis";
     private static final String NOW_FIELD = "nowMillis";
 
     /** A key with its namespace. */
     public record QualifiedKey(String namespace, String name) implements Comparable<QualifiedKey> {
+        /** Returns the key that stores the sticky drain of a group. */
+        public static QualifiedKey ofDrain(String group) {
+            return new QualifiedKey(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED, group);
+        }
+
+        public boolean isDrain() {
+            return namespace.equals(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED);
+        }
+
         @Override
         public int compareTo(QualifiedKey other) {
             return Comparator.comparing(QualifiedKey::namespace)
@@ -28,13 +48,15 @@ public record KeyTimes(long unknownUntil, Map<QualifiedKey, Long> recorded) {
         }
     }
 
-    public boolean isRecorded(QualifiedKey key) {
-        return recorded.containsKey(key);
+    /** Returns when a key was last put or deleted. */
+    public ChangeTime timeOf(QualifiedKey key) {
+        Long time = recorded.get(key);
+        return time == null ? ChangeTime.notAfter(unknownUntil) : ChangeTime.at(time);
     }
 
-    /** Returns the latest time at which a key can have changed. */
-    public long latestOf(QualifiedKey key) {
-        return recorded.getOrDefault(key, unknownUntil);
+    /** Returns the time, or {@link #LONG_AGO} if it cannot be right. A time in the future comes from a wrong clock. */
+    static long plausible(long time, long now) {
+        return time < EARLIEST_MILLIS || time > now + CLOCK_TOLERANCE_MILLIS ? LONG_AGO : time;
     }
 
     /** Returns the response to a peer. It contains ages, so that the clocks of the servers need not agree. */
@@ -49,7 +71,10 @@ public record KeyTimes(long unknownUntil, Map<QualifiedKey, Long> recorded) {
         long now = Math.max(
                 sent,
                 Math.min(received, response.fields().optionalLong(NOW_FIELD).orElse(sent)));
-        return new KeyTimes(now, read(new JsonReader(response.bodyBytes(), 2), age -> now - age));
+        long unknownUntil =
+                now - Math.max(0, response.fields().optionalLong(AGE_FIELD).orElse(0));
+        return new KeyTimes(
+                unknownUntil, read(new JsonReader(response.bodyBytes(), 2), age -> plausible(now - age, now)));
     }
 
     Map<String, Map<String, Long>> toTree(LongUnaryOperator convert) {

@@ -11,9 +11,13 @@ import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventType;
 import io.namesrv.server.peer.repair.PeerRepair;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.LogLines;
@@ -25,7 +29,10 @@ import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +110,14 @@ final class PeerRestartDaemonTest {
                 .with("namespace", "n")
                 .with("key", key)
                 .with("value", value);
-        assertThat(server.request(put)).isEqualTo(Reply.SUCCESS);
+        change(server, put);
+    }
+
+    /** Sends a request, and waits until a later change at any server has a later time. */
+    private static void change(TestDaemon server, Request request) throws IOException {
+        assertThat(server.request(request).code()).isZero();
+        long end = System.nanoTime() + Duration.ofMillis(3).toNanos();
+        await().until(() -> System.nanoTime() - end > 0);
     }
 
     /** Promotes a slave, removes a group and drains another one at the peer. Returns the live brokers. */
@@ -140,16 +154,18 @@ final class PeerRestartDaemonTest {
     }
 
     @Test
-    void drain_that_is_not_sticky_ends_with_the_first_registration() throws Exception {
+    void copied_drain_ends_if_the_broker_restarts_before_it_registers_here() throws Exception {
         disableStickyDrains();
         registerAtBoth(master());
-        peer.request(DRAIN);
+        change(peer, DRAIN);
         restartBeside(address(peer));
         assertThat(perm()).isEqualTo(4);
 
         peer.request(master().unregister());
 
         registerAtBoth(master());
+        daemon.internals().repairNow();
+
         assertThat(routes(daemon)).isEqualTo(routes(peer));
         assertThat(perm()).isEqualTo(6);
     }
@@ -159,11 +175,11 @@ final class PeerRestartDaemonTest {
         disableStickyDrains();
         TestBroker drained = master().topics(new Topic("t1"), new Topic("readOnly").perm(4));
         registerAtBoth(drained);
-        peer.request(DRAIN);
+        change(peer, DRAIN);
         restartBeside(address(peer));
 
-        peer.request(UNDO);
-        daemon.request(UNDO);
+        change(daemon, UNDO);
+        change(peer, UNDO);
 
         assertRoutesEqualThoseOfThePeer(drained);
     }
@@ -204,9 +220,9 @@ final class PeerRestartDaemonTest {
             disableStickyDrains();
         }
         registerAtBoth(master());
-        peer.request(DRAIN);
-        daemon.request(DRAIN);
-        peer.request(UNDO);
+        change(peer, DRAIN);
+        change(daemon, DRAIN);
+        change(peer, UNDO);
 
         restartBeside(address(peer));
 
@@ -219,7 +235,7 @@ final class PeerRestartDaemonTest {
     @EnumSource
     void sticky_drain_stays_if_the_peer_never_had_it(OlderPeer version) throws Exception {
         registerAtBoth(master());
-        daemon.request(DRAIN);
+        change(daemon, DRAIN);
         put(peer, "unrelated", "1");
 
         try (FakeNamesrv older = version == null ? null : version.relaying(peer)) {
@@ -237,11 +253,11 @@ final class PeerRestartDaemonTest {
         for (TestDaemon server : List.of(daemon, peer)) {
             put(server, "changed", "old");
             put(server, "deleted", "old");
-            server.request(DRAIN);
+            change(server, DRAIN);
         }
         put(daemon, "changed", "new");
-        daemon.request(delete("deleted"));
-        daemon.request(UNDO);
+        change(daemon, delete("deleted"));
+        change(daemon, UNDO);
         put(daemon, "own", "1");
         put(peer, "unrelated", "1");
         daemon.with("bootstrapNamespaces", "n");
@@ -264,9 +280,9 @@ final class PeerRestartDaemonTest {
     void deletion_of_what_this_server_never_had_survives_a_restart() throws Exception {
         registerAtBoth(master());
         put(peer, "deleted", "old");
-        peer.request(DRAIN);
-        daemon.request(delete("deleted"));
-        daemon.request(UNDO);
+        change(peer, DRAIN);
+        change(daemon, delete("deleted"));
+        change(daemon, UNDO);
 
         restartBeside(address(peer));
 
@@ -277,7 +293,7 @@ final class PeerRestartDaemonTest {
     void deletion_at_a_peer_is_loaded_even_after_that_peer_has_restarted() throws Exception {
         put(daemon, "deleted", "old");
         put(peer, "deleted", "old");
-        peer.request(delete("deleted"));
+        change(peer, delete("deleted"));
         peer.restart();
 
         restartBeside(address(peer));
@@ -320,7 +336,7 @@ final class PeerRestartDaemonTest {
     void drain_is_loaded_from_a_peer_whose_brokers_have_all_stopped() throws Exception {
         registerAtBoth(master());
         peer.request(master().unregister());
-        peer.request(DRAIN);
+        change(peer, DRAIN);
 
         restartBeside(address(peer));
         daemon.register(master());
@@ -359,7 +375,7 @@ final class PeerRestartDaemonTest {
         peer.restart();
         daemon.register(master());
         put(daemon, "changed", "new");
-        daemon.request(DRAIN);
+        change(daemon, DRAIN);
         Map<String, Reply> expected = routes(daemon);
 
         restartBeside(address(peer));
@@ -453,5 +469,111 @@ final class PeerRestartDaemonTest {
                     .contains("INFO bootstrap peer skipped reason=peer " + silent.address() + ": no response in time");
         }
         assertThat(daemon.brokerGroups()).containsExactly("b1");
+    }
+
+    @Test
+    void copied_drain_outlasts_the_first_registration_and_omits_topics_that_were_created_since() throws Exception {
+        disableStickyDrains();
+        peer.register(master());
+        change(peer, DRAIN);
+        peer.register(master().counter(2).topics(new Topic("new")));
+
+        restartBeside(address(peer));
+
+        assertRoutesEqualThoseOfThePeer(master().counter(2).topics(new Topic("t1"), new Topic("t2"), new Topic("new")));
+        assertThat(perm()).isEqualTo(4);
+    }
+
+    @Test
+    void late_peer_is_merged_once_and_each_replaced_value_is_an_event() throws Exception {
+        peer.with("listenPort", FreePorts.forServer()).restart();
+        put(daemon, "changed", "old");
+        put(peer, "changed", "new");
+        put(peer, "own", "old");
+        peer.stop();
+        restartBeside(address(peer));
+        put(daemon, "own", "new");
+
+        peer.restart();
+        daemon.internals().repairNow();
+        put(peer, "changed", "later");
+        daemon.internals().repairNow();
+
+        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("n", Map.of("changed", "new", "own", "new")));
+        assertThat(daemon.internals().events(EventType.KV_CHANGED))
+                .filteredOn(event -> ("peer " + address(peer)).equals(event.peer()))
+                .extracting(EventDetails::text)
+                .containsExactly("put namespace=n key=changed before=\"old\" after=\"new\"");
+    }
+
+    @Test
+    void time_in_the_future_loses_even_after_that_time_has_come() throws Exception {
+        peer.with(Clock.offset(Clock.systemUTC(), Duration.ofDays(1))).restart();
+        put(peer, "changed", "old");
+        put(peer, "added", "1");
+        peer.with(Clock.systemUTC()).restart();
+        put(daemon, "changed", "new");
+
+        Clock later = Clock.offset(Clock.systemUTC(), Duration.ofDays(2));
+        peer.with(later).restart();
+        daemon.with(later);
+        restartBeside(address(peer));
+
+        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("n", Map.of("changed", "new", "added", "1")));
+    }
+
+    @Test
+    void undone_drain_does_not_return_with_the_previous_version_of_a_damaged_file() throws Exception {
+        for (TestDaemon server : List.of(peer, daemon)) {
+            change(server, DRAIN);
+            change(server, UNDO);
+        }
+        Files.writeString(daemon.dataFile("kvConfig.json"), "{\"configTable\":{,");
+        daemon.restart();
+        assertThat(daemon.controller().kvConfig().all()).containsOnlyKeys("WRITE_PERM_WIPED");
+
+        restartBeside(address(peer));
+
+        assertThat(daemon.controller().kvConfig().all()).isEmpty();
+    }
+
+    @Test
+    void apache_peer_does_not_undo_an_edit_of_the_file() throws Exception {
+        peer.register(master());
+        put(peer, "changed", "old");
+        put(peer, "deleted", "old");
+        put(daemon, "changed", "old");
+        Files.writeString(daemon.dataFile("kvConfig.json"), "{\"configTable\":{\"n\":{\"changed\":\"edited\"}}}");
+
+        try (FakeNamesrv apache = OlderPeer.APACHE_5.relaying(peer)) {
+            restartBeside(apache.address());
+        }
+
+        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("n", Map.of("changed", "edited")));
+    }
+
+    @Test
+    void sticky_drain_and_its_undo_change_the_routes_although_they_cannot_be_saved() throws Exception {
+        registerAtBoth(master());
+        change(daemon, DRAIN);
+        // A file in the place of the data directory makes each write fail, even for root.
+        Path data = daemon.dataFile("");
+        Path moved = Files.move(data, daemon.home().resolve("moved"));
+        Files.createFile(data);
+
+        Reply undo = daemon.request(UNDO);
+        Reply drain = daemon.request(DRAIN.with("brokerName", "b5"));
+        daemon.register(numbered(5));
+
+        assertThat(undo.remark()).startsWith("the write permission of b1 is restored, but the change is not saved");
+        assertThat(drain.remark()).startsWith("the write permission of b5 is removed, but the change is not saved");
+        assertThat(perm()).isEqualTo(6);
+        assertThat(routes(daemon).get("t5a").body()).contains("\"perm\":4");
+
+        Files.delete(data);
+        Files.move(moved, data);
+        change(daemon, UNDO);
+        daemon.restart();
+        assertThat(daemon.controller().kvConfig().all().get("WRITE_PERM_WIPED")).containsOnlyKeys("b5");
     }
 }

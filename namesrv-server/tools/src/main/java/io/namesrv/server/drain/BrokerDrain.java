@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -177,6 +178,20 @@ public final class BrokerDrain implements AutoCloseable {
                             Comparator.comparing(each -> each.touched().orElse(-1L))));
         }
         return new DrainResult(broker, undo, List.copyOf(outcomes.values()), aliases, lastSuccess);
+    }
+
+    /** Returns the topics in whose routes a broker is writable, by server address. Omits servers without such topics. */
+    public Map<String, TruncatedNames> writableTopics(String broker, ProgressListener progress)
+            throws InterruptedException {
+        servers.forEach(ServerProbe::reset);
+        Map<String, TruncatedNames> writable = new TreeMap<>();
+        for (DrainState state :
+                DrainState.query(servers, options, broker, progress).values()) {
+            if (!state.permissions().writable().isEmpty()) {
+                writable.put(state.firstAddress(), sample(state.permissions().writable().stream()));
+            }
+        }
+        return writable;
     }
 
     private static TruncatedNames sample(Stream<String> topics) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -70,6 +71,9 @@ public final class DrainCommand extends ClusterCommand {
             terminal().flush();
             if (wait && result.known() && result.lastSuccess().isPresent()) {
                 waitUntil(result.lastSuccess().get().plus(DrainResultPrinter.ROUTE_REFRESH_TIME));
+                if (!undo && result.isSuccessful()) {
+                    return checkAgain(drain);
+                }
             }
             return ExitCode.of(result.reached(), result.isSuccessful());
         }
@@ -110,6 +114,15 @@ public final class DrainCommand extends ClusterCommand {
         } catch (IOException e) {
             warnAndConfirm("cannot calculate the impact: " + e.getMessage());
         }
+    }
+
+    /** Checks that the drain has lasted while the command was waiting, and returns the exit code. */
+    private int checkAgain(BrokerDrain drain) throws InterruptedException {
+        Map<String, TruncatedNames> writable = drain.writableTopics(broker, progress());
+        writable.forEach((server, topics) -> terminal()
+                .error(server + ": the drain has ended early for " + Plurals.count(topics.total(), "topic") + ": "
+                        + topics.examples() + ". Repeat the command."));
+        return writable.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }
 
     private void warnAndConfirm(String warning) throws CliException {

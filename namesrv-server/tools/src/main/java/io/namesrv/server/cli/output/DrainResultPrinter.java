@@ -34,7 +34,7 @@ public final class DrainResultPrinter {
     private static final String DRAIN_NOTE =
             "Note: At Apache NameServer, and at namesrv without permWipeSticky, the broker becomes"
                     + " writable again when it registers a new or changed topic, and when it registers after a restart"
-                    + " or a lost connection. If that happens, repeat the command.";
+                    + " or a lost connection. A restarted name server keeps the drain only if a peer has it. In these cases, repeat the command.";
     private static final String UNDO_NOTE =
             "Note: Apache NameServer makes all topics of a broker readable and writable (permission 6), even"
                     + " read-only topics. Restart the broker to correct this if one of these servers is Apache NameServer: ";
@@ -69,9 +69,16 @@ public final class DrainResultPrinter {
             long successful = result.servers().stream()
                     .filter(server -> server.touched().isPresent())
                     .count();
-            lines.add("PARTIAL: " + successful + " of " + result.servers().size()
-                    + " name servers; clients of the others "
-                    + (result.undo() ? "do not write to " : "continue to write to ") + broker
+            // A server that cannot save a sticky drain responds with an error, but changes its routes.
+            boolean isInEffect = result.servers().stream()
+                    .allMatch(server -> server.reached()
+                            && server.unverified().isEmpty()
+                            && (server.writable() > 0) == result.undo());
+            String consequence = isInEffect
+                    ? "the routes of the others are as requested, but a restart can revert them"
+                    : "clients of the others " + (result.undo() ? "do not write to " : "continue to write to ")
+                            + broker;
+            lines.add("PARTIAL: " + successful + " of " + result.servers().size() + " name servers; " + consequence
                     + ". Repeat the command.");
         }
         if (result.reached() && !result.known()) {

@@ -323,7 +323,7 @@ final class PeerRepairDaemonTest {
     }
 
     @Test
-    void loan_ends_with_a_removal_whose_time_the_lender_does_not_report() throws Exception {
+    void borrowing_ends_with_a_removal_whose_time_the_peer_does_not_report() throws Exception {
         try (FakeNamesrv earlier = relay((request, body) -> body.replace("removedMillis", "unknown"))) {
             startBeside(earlier.address(), true);
             pass(4, BROKER);
@@ -365,15 +365,40 @@ final class PeerRepairDaemonTest {
     }
 
     @Test
-    void sync_loads_a_drain_that_was_lost_with_a_restart() throws Exception {
-        daemon.with("routeSnapshotEnable", true);
-        drainEverywhere();
-        daemon.restart();
+    void sync_loads_a_drain_although_the_broker_has_a_new_topic() throws Exception {
+        startBeside(peerAddress(), false);
+        peer.register(BROKER);
         daemon.register(BROKER);
-        assertThat(perm()).isEqualTo(6);
+        peer.request(DRAIN);
+        for (TestDaemon server : List.of(peer, daemon)) {
+            server.register(BROKER.counter(2).topics(new Topic("new")));
+        }
 
         assertThat(run("sync", "--yes").out()).contains("  drain of b1");
         assertThat(perm()).isEqualTo(4);
+        assertThat(daemon.controller().route("new")).isEqualTo(peer.controller().route("new"));
+    }
+
+    @Test
+    void key_that_is_created_during_the_merge_does_not_count_as_deleted() throws Exception {
+        daemon.request(put("key", "old"));
+        clock.advance(10);
+        peer.request(put("other", "1"));
+        try (FakeNamesrv busy = relay((request, body) -> {
+            if ("n".equals(request.extField("namespace"))) {
+                peer.controller()
+                        .kvConfig()
+                        .putKVConfig("n", "key", "new")
+                        .toCompletableFuture()
+                        .join();
+            }
+            return body;
+        })) {
+            startBeside(busy.address(), false);
+        }
+
+        assertThat(daemon.controller().kvConfig().getKVListByNamespace("n"))
+                .contains(Map.of("key", "old", "other", "1"));
     }
 
     @ParameterizedTest
@@ -465,8 +490,11 @@ final class PeerRepairDaemonTest {
         assertThat(perm()).isEqualTo(6);
     }
 
-    @Test
-    void borrowed_broker_follows_the_latest_drain_or_undo_of_both_servers() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void borrowed_broker_follows_the_latest_drain_or_undo_of_both_servers(boolean sticky) throws Exception {
+        peer.with("permWipeSticky", sticky).restart();
+        daemon.with("permWipeSticky", sticky);
         startBeside(peerAddress(), true);
         pass(4, BROKER);
         peer.request(DRAIN);

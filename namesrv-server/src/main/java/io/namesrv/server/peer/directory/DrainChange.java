@@ -1,0 +1,33 @@
+package io.namesrv.server.peer.directory;
+
+import io.namesrv.server.route.kv.ChangeTime;
+import java.util.stream.Stream;
+
+/** The last change of a group's drain at one server. Sticky drains are key/value settings instead. */
+public record DrainChange(Kind kind, ChangeTime time) {
+    /** The group has not been drained since the start of the server. */
+    public static final DrainChange NONE = new DrainChange(Kind.NONE, ChangeTime.NEVER);
+
+    /** What has happened. Peers exchange these names. */
+    public enum Kind {
+        NONE,
+        DRAINED,
+        /** An operator has ended the drain. */
+        UNDONE,
+        /** A registration or a removal of the broker has ended the drain. Other servers may still have it. */
+        RESET,
+        /** Releases before 1.1 report only the time. */
+        UNKNOWN;
+
+        static Kind of(String name) {
+            return Stream.of(values())
+                    .filter(kind -> kind.name().equals(name))
+                    .findFirst()
+                    .orElse(UNKNOWN);
+        }
+    }
+
+    public boolean isAfter(DrainChange other) {
+        return time.isAfter(other.time);
+    }
+}

@@ -1,0 +1,47 @@
+package io.namesrv.server.peer.repair;
+
+import io.namesrv.server.route.kv.ChangeTime;
+import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A key or a drain that differs between name servers.
+ *
+ * @param key the key; for any drain, the key that a sticky drain of the group would have
+ * @param versions what each server has, this server first
+ */
+public record Disagreement(QualifiedKey key, List<Version> versions) {
+    /** The state at one server. The value of a drain is the name of its {@link DrainExtent}; empty if there is none. */
+    public record Version(String server, Optional<String> value, ChangeTime time) {}
+
+    static Optional<Disagreement> ifDifferent(QualifiedKey key, List<Version> versions) {
+        boolean differs = versions.stream().map(Version::value).distinct().count() > 1;
+        return differs ? Optional.of(new Disagreement(key, List.copyOf(versions))) : Optional.empty();
+    }
+
+    /** Returns the version that is certainly later than all versions with another value. */
+    public Optional<Version> latest() {
+        return versions.stream()
+                .filter(version -> versions.stream()
+                        .allMatch(other -> other.value().equals(version.value())
+                                || version.time().isAfter(other.time())))
+                .findFirst();
+    }
+
+    /**
+     * Returns the value that a repair should give to all servers: the latest one, or else the most common one. A key is
+     * deleted only if the deletion is certainly the latest change.
+     */
+    public Optional<String> preferredValue() {
+        List<Optional<String>> values = versions.stream()
+                .map(Version::value)
+                .filter(value -> value.isPresent() || key.isDrain())
+                .toList();
+        Comparator<Optional<String>> byFrequency = Comparator.comparing(value -> Collections.frequency(values, value));
+        return latest().map(Version::value)
+                .orElseGet(() -> Collections.max(values, byFrequency.thenComparing(Optional::isPresent)));
+    }
+}

@@ -1,0 +1,155 @@
+package io.namesrv.server.peer.repair;
+
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.peer.directory.DrainChange;
+import io.namesrv.server.peer.directory.PeerBrokers;
+import io.namesrv.server.peer.directory.PeerDirectory;
+import io.namesrv.server.peer.directory.PeerView;
+import io.namesrv.server.peer.repair.Disagreement.Version;
+import io.namesrv.server.route.kv.ChangeTime;
+import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the details of the keys and drains in which a comparison has found differences, so that {@code status} can
+ * suggest a repair. Changes nothing, and reads only peers that admit this server. Thread-safe.
+ */
+public final class DisagreementFinder {
+    private static final Logger log = LoggerFactory.getLogger(DisagreementFinder.class);
+
+    /** The maximum number of keys, and of drains, in a result. Further ones appear when these are repaired. */
+    private static final int RESULTS_MAX = 100;
+
+    private record PeerData(PeerView peer, KeyValues keys, GroupRows rows) {}
+
+    private final NamesrvConfig config;
+    private final PeerDirectory directory;
+    private final RouteInfoManager routes;
+    private final KeyLoader keys;
+    private final DrainHistory history;
+
+    public DisagreementFinder(
+            NamesrvConfig config,
+            PeerDirectory directory,
+            RouteInfoManager routes,
+            KeyLoader keys,
+            DrainHistory history) {
+        this.config = config;
+        this.directory = directory;
+        this.routes = routes;
+        this.keys = keys;
+        this.history = history;
+    }
+
+    /**
+     * Returns the keys and drains that differ. Blocks while it reads the peers.
+     *
+     * @param groups the groups whose permissions differ in routes
+     */
+    public List<Disagreement> find(Set<String> groups) {
+        directory.refresh(); // for the times of the latest drains
+        List<PeerData> peers = read(groups);
+        KeyValues own = keys.own();
+        SortedSet<QualifiedKey> all = new TreeSet<>(own.values().keySet());
+        peers.forEach(peer -> all.addAll(peer.keys().values().keySet()));
+        Set<QualifiedKey> stored = Set.copyOf(all);
+        groups.forEach(group -> all.add(QualifiedKey.ofDrain(group)));
+        Stream<Disagreement> ofKeys =
+                all.stream().filter(key -> !key.isDrain()).flatMap(key -> compareKey(key, own, peers).stream());
+        Stream<Disagreement> ofDrains = all.stream()
+                .filter(QualifiedKey::isDrain)
+                .flatMap(key -> (groups.contains(key.name())
+                                ? compareDrain(key, stored.contains(key), own, peers)
+                                : compareKey(key, own, peers))
+                        .stream());
+        return Stream.concat(ofKeys.limit(RESULTS_MAX), ofDrains.limit(RESULTS_MAX))
+                .toList();
+    }
+
+    private List<PeerData> read(Set<String> groups) {
+        List<PeerData> peers = new ArrayList<>();
+        for (PeerView peer :
+                directory.current().stream().filter(PeerView::responds).toList()) {
+            PeerReader reader = new PeerReader(
+                    config,
+                    directory,
+                    config.get(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS).plus(PeerDirectory.TIMEOUT));
+            try {
+                peers.add(new PeerData(peer, keys.read(peer, reader), reader.rows(peer, groups)));
+            } catch (IOException | RuntimeException e) {
+                log.warn(
+                        "cannot read the keys and drains of a peer peer={} reason={}",
+                        peer.address(),
+                        UntrustedText.sanitizeForLog(String.valueOf(e.getMessage())));
+            }
+        }
+        return peers;
+    }
+
+    private Optional<Disagreement> compareKey(QualifiedKey key, KeyValues own, List<PeerData> peers) {
+        List<Version> versions = new ArrayList<>(List.of(keyAt(directory.localAddress(), key, own)));
+        for (PeerData data : peers) {
+            if (!key.isDrain() || data.peer().brokers().providesTables()) { // Apache's server has no sticky drains
+                versions.add(keyAt(data.peer().address(), key, data.keys()));
+            }
+        }
+        return Disagreement.ifDifferent(key, versions);
+    }
+
+    private static Version keyAt(String server, QualifiedKey key, KeyValues settings) {
+        Optional<String> value = Optional.ofNullable(settings.values().get(key));
+        return new Version(
+                server,
+                key.isDrain() ? value.map(mark -> DrainExtent.ALL_TOPICS.name()) : value,
+                settings.times().timeOf(key));
+    }
+
+    /** Compares a drain of any kind. A server without the group's master counts only for a sticky drain. */
+    private Optional<Disagreement> compareDrain(
+            QualifiedKey key, boolean isSticky, KeyValues own, List<PeerData> peers) {
+        String group = key.name();
+        List<Version> versions = new ArrayList<>();
+        if (isSticky
+                || routes.membersOfGroup(group).stream()
+                        .anyMatch(live -> live.broker().isMaster())) {
+            versions.add(drainAt(
+                    keyAt(directory.localAddress(), key, own), DrainExtent.of(routes, group), history.lastOf(group)));
+        }
+        for (PeerData data : peers) {
+            PeerBrokers brokers = data.peer().brokers();
+            if ((isSticky && brokers.providesTables()) || brokers.listsMasterOf(group)) {
+                DrainExtent extent =
+                        PeerDrain.of(data.peer(), group, data.rows(), routes).extent();
+                versions.add(drainAt(keyAt(data.peer().address(), key, data.keys()), extent, brokers.drainOf(group)));
+            }
+        }
+        return Disagreement.ifDifferent(key, versions);
+    }
+
+    /** Combines the sticky drain of a server with its other drain. */
+    private static Version drainAt(Version sticky, DrainExtent extent, DrainChange change) {
+        if (sticky.value().isPresent()) {
+            return sticky;
+        }
+        // A reset does not show what the operator wants. Its cause can be a restart of the broker or a lost connection.
+        boolean isByOperator = change.kind() == DrainChange.Kind.DRAINED || change.kind() == DrainChange.Kind.UNDONE;
+        ChangeTime time =
+                isByOperator ? change.time() : ChangeTime.notAfter(change.time().latestMillis());
+        return new Version(
+                sticky.server(),
+                extent == DrainExtent.NONE ? Optional.empty() : Optional.of(extent.name()),
+                change.time().isAfter(sticky.time()) ? time : sticky.time());
+    }
+}

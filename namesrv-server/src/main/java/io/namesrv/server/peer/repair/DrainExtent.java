@@ -1,0 +1,24 @@
+package io.namesrv.server.peer.repair;
+
+import io.namesrv.core.route.RouteInfoManager;
+
+/**
+ * How many topics of a group a drain covers. A topic that is created or changed during a drain is writable. A topic that
+ * the broker has deleted stays read-only after the drain has ended. So half of the topics decide.
+ */
+public enum DrainExtent {
+    NONE,
+    MOST_TOPICS,
+    ALL_TOPICS;
+
+    static DrainExtent of(int drainedTopics, int topics) {
+        if (drainedTopics == 0 || 2 * drainedTopics < topics) {
+            return NONE;
+        }
+        return drainedTopics < topics ? MOST_TOPICS : ALL_TOPICS;
+    }
+
+    static DrainExtent of(RouteInfoManager routes, String group) {
+        return of(routes.drainedTopicCount(group), routes.topicCount(group));
+    }
+}

@@ -1,0 +1,152 @@
+package io.namesrv.server.peer.repair;
+
+import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.peer.directory.DrainChange;
+import io.namesrv.server.peer.directory.PeerView;
+import io.namesrv.server.route.change.RouteChangePublisher;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Copies the drains that are not sticky from the peers. Not thread-safe.
+ *
+ * <p>A server can have missed a drain or its undo while it was down, or while it borrows the group's master. For such a
+ * group, it applies the latest change of its peers after each poll, until the master has registered here.
+ *
+ * <p>A restart of the broker ends a drain, but does not change the data version. Without a connection to the broker, this
+ * server cannot notice the restart. A copied drain therefore also ends when it ends at a peer.
+ */
+public final class DrainLoader {
+
+    private final RouteInfoManager routes;
+    private final RouteChangePublisher publisher;
+    private final DrainHistory history;
+
+    /** The groups for which this server may have missed a change. */
+    private final Set<String> pending = new HashSet<>();
+
+    public DrainLoader(RouteInfoManager routes, RouteChangePublisher publisher, DrainHistory history) {
+        this.routes = routes;
+        this.publisher = publisher;
+        this.history = history;
+    }
+
+    /** Marks those of the groups whose drain has changed at the peer. The next {@link #merge} compares them. */
+    void addPending(PeerView peer, Set<String> groups) {
+        groups.stream()
+                .filter(group -> peer.brokers().drainOf(group).kind() != DrainChange.Kind.NONE)
+                .forEach(pending::add);
+    }
+
+    /** Applies the latest change of the peers to each pending group and each copied drain. */
+    void merge(List<PeerView> peers, RepairRound round) {
+        Set<String> copies = history.copiedDrains();
+        Set<String> groups = new TreeSet<>(pending);
+        groups.addAll(copies);
+        for (String group : groups) {
+            DrainChange own = history.lastOf(group);
+            boolean isOwnDrain = own.kind() == DrainChange.Kind.DRAINED && !copies.contains(group);
+            PeerView latest = peers.stream()
+                    .filter(peer -> isRelevant(peer, group, isOwnDrain))
+                    .max(Comparator.comparingLong(
+                            peer -> peer.brokers().drainOf(group).time().latestMillis()))
+                    .orElse(null);
+            if (latest == null) {
+                continue;
+            }
+            round.attempt(latest, () -> {
+                // Checked first, because the first registration can reset the drain while it is being copied.
+                boolean hasRegistered = hasRegisteredMaster(group);
+                // A reset here does not count. The cause can be this server's own connection to the broker.
+                if (own.kind() == DrainChange.Kind.RESET
+                        || latest.brokers().drainOf(group).isAfter(own)) {
+                    apply(latest, group, own, round);
+                }
+                if (hasRegistered) {
+                    pending.remove(group);
+                }
+            });
+        }
+    }
+
+    private static boolean isRelevant(PeerView peer, String group, boolean isOwnDrain) {
+        return switch (peer.brokers().drainOf(group).kind()) {
+            case NONE -> false;
+            case UNDONE -> true;
+            case DRAINED -> peer.brokers().listsMasterOf(group); // otherwise, the peer would miss a restart
+            case RESET, UNKNOWN -> !isOwnDrain; // only an operator's undo at a peer ends an operator's drain here
+        };
+    }
+
+    private boolean hasRegisteredMaster(String group) {
+        return routes.membersOfGroup(group).stream()
+                .anyMatch(live -> live.broker().isMaster() && !live.isProvisional());
+    }
+
+    private void apply(PeerView peer, String group, DrainChange own, RepairRound round) throws IOException {
+        DrainChange change = peer.brokers().drainOf(group);
+        if (change.kind() == DrainChange.Kind.UNDONE || change.kind() == DrainChange.Kind.RESET) {
+            end(peer, group, own, change);
+            return;
+        }
+        boolean isDrainedHere = own.kind() == DrainChange.Kind.DRAINED;
+        if (routes.topicCount(group) == 0 || (isDrainedHere && change.kind() == DrainChange.Kind.DRAINED)) {
+            return;
+        }
+        PeerDrain drain = PeerDrain.of(peer, group, round.reader.rows(peer, Set.of(group)), routes);
+        if (drain.extent() == DrainExtent.NONE) {
+            pending.remove(group);
+            end(peer, group, own, new DrainChange(DrainChange.Kind.RESET, change.time()));
+        } else if (history.recordCopy(group, own, new DrainChange(DrainChange.Kind.DRAINED, change.time()))) {
+            publisher.changed(
+                    routes.wipeWritePermOfTopics(group, drain.topics()).change(), RepairRound.authorOf(peer));
+        }
+    }
+
+    private void end(PeerView peer, String group, DrainChange own, DrainChange change) {
+        boolean applies = change.kind() == DrainChange.Kind.UNDONE || own.kind() == DrainChange.Kind.DRAINED;
+        if (applies && history.recordCopy(group, own, change) && routes.drainedTopicCount(group) > 0) {
+            publisher.changed(
+                    routes.restoreWritePermOfBroker(group, ConnectionId.NONE).change(), RepairRound.authorOf(peer));
+        }
+    }
+
+    /**
+     * Adds the drains of a peer for {@code mqnamesrv sync}, unless an operator has ended them here.
+     *
+     * @param isSticky whether a group has a sticky drain here or at the peer
+     */
+    void addMissing(PeerView peer, Predicate<String> isSticky, RepairRound round) throws IOException {
+        Set<String> groups = peer.brokers().registered().stream()
+                .filter(offer -> offer.broker().isMaster()) // without a master, a route lacks the permission anyway
+                .map(offer -> offer.broker().brokerName())
+                .filter(group -> !isSticky.test(group) && routes.drainedTopicCount(group) < routes.topicCount(group))
+                .collect(Collectors.toCollection(TreeSet::new));
+        round.drains.forEach(drain -> groups.remove(drain.name()));
+        if (groups.isEmpty()) {
+            return;
+        }
+        GroupRows rows = round.reader.rows(peer, groups);
+        for (String group : groups) {
+            PeerDrain drain = PeerDrain.of(peer, group, rows, routes);
+            if (!drain.isMissingIn(routes)) {
+                continue;
+            }
+            if (history.isLatest(DrainChange.Kind.UNDONE, group, peer)) {
+                round.skipped.add(RepairRound.drainEndedHere(group));
+                continue;
+            }
+            round.drains.add(new SyncReport.SyncedDrain(group, peer.address()));
+            if (round.mode != RepairRound.Mode.DRY_RUN) {
+                publisher.permissionChanged(group, routes.wipeWritePermOfTopics(group, drain.topics()), round.author);
+            }
+        }
+    }
+}

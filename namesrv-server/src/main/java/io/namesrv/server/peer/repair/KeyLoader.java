@@ -1,0 +1,209 @@
+package io.namesrv.server.peer.repair;
+
+import io.namesrv.core.internal.KVChange;
+import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.core.kv.KVUpdateResult;
+import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventLog;
+import io.namesrv.server.peer.directory.PeerView;
+import io.namesrv.server.peer.repair.RepairRound.Mode;
+import io.namesrv.server.protocol.RequestHeaders.KVKey;
+import io.namesrv.server.request.operation.KVConfigProcessor;
+import io.namesrv.server.route.kv.ChangeTime;
+import io.namesrv.server.route.kv.KeyTimes;
+import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
+import io.namesrv.server.route.kv.KeyTimesFile;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies key/value settings, including sticky drains, from the peers. {@link #peerWins} decides between two values of a
+ * key. Operators can change keys at the same time; their change then stays.
+ */
+public final class KeyLoader {
+    private static final Logger log = LoggerFactory.getLogger(KeyLoader.class);
+
+    private final LogRateLimiter warnings = new LogRateLimiter(100, Duration.ofMinutes(1));
+    private final KVConfigManager kvConfig;
+    private final KeyTimesFile times;
+    private final EventLog eventLog;
+
+    public KeyLoader(KVConfigManager kvConfig, KeyTimesFile times, EventLog eventLog) {
+        this.kvConfig = kvConfig;
+        this.times = times;
+        this.eventLog = eventLog;
+    }
+
+    /** Returns the settings of this server. */
+    KeyValues own() {
+        KeyTimes ownTimes = times.current();
+        SortedMap<QualifiedKey, String> values = new TreeMap<>();
+        kvConfig.all()
+                .forEach((namespace, table) ->
+                        table.forEach((name, value) -> values.put(new QualifiedKey(namespace, name), value)));
+        return new KeyValues(values, ownTimes);
+    }
+
+    KeyValues read(PeerView peer, PeerReader reader) throws IOException {
+        return reader.keyValues(peer, kvConfig.all().keySet());
+    }
+
+    /** Applies the values and deletions of a peer that win, for the keys that pass a filter. */
+    void merge(PeerView peer, Predicate<QualifiedKey> filter, RepairRound round) throws IOException {
+        KeyValues atPeer = read(peer, round.reader);
+        KeyTimes own = times.current();
+        List<QualifiedKey> keys = atPeer.keys().stream()
+                .filter(key ->
+                        filter.test(key) && peerWins(peer, key, atPeer.times().timeOf(key), own.timeOf(key)))
+                .toList();
+        copy(peer, keys, atPeer, own, round);
+    }
+
+    /** Merges the sticky drains of some groups. Needs only one small query if both servers agree. */
+    void mergeStickyDrains(PeerView peer, Set<String> groups, RepairRound round) throws IOException {
+        Set<String> atPeer = round.reader.stickyDrains(peer);
+        if (groups.stream().anyMatch(group -> atPeer.contains(group) != hasStickyDrain(group))) {
+            merge(peer, key -> key.isDrain() && groups.contains(key.name()), round);
+        }
+    }
+
+    /** Returns whether the value or deletion at a peer replaces what this server has. */
+    private boolean peerWins(PeerView peer, QualifiedKey key, ChangeTime atPeer, ChangeTime here) {
+        if (atPeer.isExact()) {
+            return atPeer.isAfter(here);
+        }
+        // The value comes from an edited file or from Apache's server, so its age is unknown. It must not undo a change
+        // that may have been made here.
+        if (!here.equals(ChangeTime.NEVER)) {
+            return false;
+        }
+        if (peer.brokers().providesTables()) {
+            return valueOf(key).isEmpty();
+        }
+        // A value here can only be an earlier copy. Apache's server updates it, unless no broker uses that server.
+        return !peer.brokers().offers().isEmpty() || kvConfig.all().isEmpty();
+    }
+
+    /** Adds the missing keys for {@code mqnamesrv sync}, unless they were deleted here. Never replaces a value. */
+    void addMissing(PeerView peer, KeyValues atPeer, RepairRound round) {
+        KeyTimes own = times.current();
+        List<QualifiedKey> missing = new ArrayList<>();
+        atPeer.values().forEach((key, value) -> {
+            Optional<String> current = valueOf(key).or(() -> Optional.ofNullable(round.addedValues.get(key)));
+            ChangeTime here = own.timeOf(key);
+            if (current.isEmpty()
+                    && (!here.isExact() || atPeer.times().timeOf(key).isAfter(here))) {
+                missing.add(key);
+            } else if (current.isEmpty()) {
+                round.skipped.add(deletedHere(key));
+            } else if (!key.isDrain() && !current.get().equals(value)) {
+                round.skipped.add(describe(key) + ": has another value here");
+            }
+        });
+        for (QualifiedKey key : round.mode == Mode.DRY_RUN ? missing : copy(peer, missing, atPeer, own, round)) {
+            round.addedValues.put(key, Objects.requireNonNull(atPeer.values().get(key)));
+            round.skipped.remove(deletedHere(key)); // an earlier peer had an older value
+            if (key.isDrain()) {
+                round.drains.add(new SyncReport.SyncedDrain(key.name(), peer.address()));
+            } else {
+                round.keyValues.add(new SyncReport.SyncedKey(key.namespace(), key.name(), peer.address()));
+            }
+        }
+    }
+
+    /**
+     * Gives keys the values and times of a peer, waits for the disk, and returns the keys that were stored.
+     *
+     * @param own the times on which the caller has based its decision
+     */
+    private List<QualifiedKey> copy(
+            PeerView peer, List<QualifiedKey> keys, KeyValues atPeer, KeyTimes own, RepairRound round) {
+        Map<QualifiedKey, CompletableFuture<KVUpdateResult>> writes = new LinkedHashMap<>();
+        keys.forEach(key -> writes.put(key, startCopy(peer, key, atPeer, own.timeOf(key))));
+        List<QualifiedKey> stored = new ArrayList<>();
+        int failed = 0;
+        for (Map.Entry<QualifiedKey, CompletableFuture<KVUpdateResult>> write : writes.entrySet()) {
+            try {
+                if (write.getValue().join().exceededLimit().isEmpty()) {
+                    stored.add(write.getKey());
+                } else {
+                    failed++;
+                }
+            } catch (CompletionException e) {
+                failed += e.getCause() instanceof CancellationException ? 0 : 1;
+            }
+        }
+        if (failed > 0) {
+            warnings.error(log, "key/value settings of a peer exceed a limit or cannot be written missing={}", failed);
+            round.failures.add(failed + " of the key/value settings exceed a limit or cannot be written");
+        }
+        return stored;
+    }
+
+    private CompletableFuture<KVUpdateResult> startCopy(
+            PeerView peer, QualifiedKey key, KeyValues atPeer, ChangeTime here) {
+        Optional<String> previous = valueOf(key);
+        // The value of a drain names its author and time, which differ at each server. An existing one stays.
+        Optional<String> next = Optional.ofNullable(atPeer.values().get(key))
+                .map(value -> key.isDrain() ? previous.orElse(value) : value);
+        KVChange change = KVChange.of(key.namespace(), key.name(), next.orElse(null))
+                .onlyIf(() -> times.beginCopy(key, here, atPeer.times().timeOf(key)));
+        return kvConfig.submit(key.isDrain() ? change.evenIfUnsaved() : change)
+                .whenComplete((result, failure) -> {
+                    times.endCopy(key);
+                    boolean isReplaced = !previous.equals(next) && (previous.isPresent() || key.isDrain());
+                    if (isReplaced
+                            && !(failure instanceof CancellationException)
+                            && valueOf(key).equals(next)) {
+                        EventDetails event =
+                                KVConfigProcessor.changeEvent(new KVKey(key.namespace(), key.name()), previous, next);
+                        recordReplacement(peer, key, previous.orElse(""), event);
+                    }
+                })
+                .toCompletableFuture();
+    }
+
+    private void recordReplacement(PeerView peer, QualifiedKey key, String previous, EventDetails event) {
+        warnings.warn(
+                log,
+                "key/value setting changed, a peer has a later change namespace={} key={} previous={} peer={}",
+                UntrustedText.sanitizeForLog(key.namespace()),
+                UntrustedText.sanitizeForLog(key.name()),
+                UntrustedText.sanitizeForLog(previous),
+                peer.address());
+        eventLog.record(event.by(RepairRound.authorOf(peer)));
+    }
+
+    boolean hasStickyDrain(String group) {
+        return valueOf(QualifiedKey.ofDrain(group)).isPresent();
+    }
+
+    private Optional<String> valueOf(QualifiedKey key) {
+        return kvConfig.getKVConfig(key.namespace(), key.name());
+    }
+
+    private static String deletedHere(QualifiedKey key) {
+        return key.isDrain() ? RepairRound.drainEndedHere(key.name()) : describe(key) + ": deleted here";
+    }
+
+    private static String describe(QualifiedKey key) {
+        return "key " + key.name() + " in " + key.namespace();
+    }
+}

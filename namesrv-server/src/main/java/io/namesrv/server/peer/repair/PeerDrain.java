@@ -1,0 +1,48 @@
+package io.namesrv.server.peer.repair;
+
+import io.namesrv.core.data.PermName;
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.peer.directory.PeerView;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A drain that is not sticky, as the rows of a peer show it. {@code topics} are the drained topics of the group. */
+record PeerDrain(String group, DrainExtent extent, Set<String> topics) {
+
+    static PeerDrain of(PeerView peer, String group, GroupRows rows, RouteInfoManager routes) {
+        Set<String> all = rows.topics(group, queue -> true);
+        if (peer.brokers().providesTables()) {
+            Set<String> drained = rows.topics(group, TopicQueueEntry::isDrained);
+            return new PeerDrain(group, DrainExtent.of(drained.size(), all.size()), drained);
+        }
+        // Apache's server does not mark a drain. Its routes just lack a write permission that the broker has
+        // registered.
+        Set<String> readOnly = rows.topics(group, queue -> !isWritable(queue.perm()));
+        List<String> declaredWritable = all.stream()
+                .filter(topic -> queuesOf(routes, topic, group)
+                        .anyMatch(queue -> isWritable(queue.declared().perm())))
+                .toList();
+        int drained = (int) declaredWritable.stream().filter(readOnly::contains).count();
+        DrainExtent extent = DrainExtent.of(drained, declaredWritable.size());
+        return new PeerDrain(group, extent, extent == DrainExtent.NONE ? Set.of() : readOnly);
+    }
+
+    /** Returns whether one of the drained topics is writable in these tables. */
+    boolean isMissingIn(RouteInfoManager routes) {
+        return topics.stream()
+                .flatMap(topic -> queuesOf(routes, topic, group))
+                .anyMatch(queue -> isWritable(queue.perm()));
+    }
+
+    private static Stream<TopicQueueEntry> queuesOf(RouteInfoManager routes, String topic, String group) {
+        return routes.topic(topic).stream()
+                .flatMap(state -> state.queues().stream())
+                .filter(queue -> queue.brokerName().equals(group));
+    }
+
+    private static boolean isWritable(int perm) {
+        return (perm & PermName.WRITE) != 0;
+    }
+}
