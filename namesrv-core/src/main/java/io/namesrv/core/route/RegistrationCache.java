@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes registrations that a broker has sent before. If any table row of a broker group changes, the cached
- * registrations of the group are dropped. A repeated registration that is still in the cache therefore changes only the
+ * registrations of the group are dropped. A new data version of another member is no such change.
+ * A repeated registration that is still in the cache therefore changes only the
  * broker's heartbeat time and registration counters.
  */
 final class RegistrationCache {

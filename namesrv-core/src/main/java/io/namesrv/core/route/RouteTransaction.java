@@ -138,8 +138,11 @@ final class RouteTransaction {
         tables.brokersOfConnection
                 .computeIfAbsent(live.connection(), connection -> new TreeSet<>())
                 .add(BrokerKey.of(live));
-        if (before == null || !isInvisibleChange(before, live)) {
+        if (before == null || !hasSameRole(before, live)) {
             record(live.brokerName(), new MemberEdit(Optional.ofNullable(before), Optional.of(live)));
+        } else if (!before.dataVersion().equals(live.dataVersion())) {
+            // The registrations of the other members do not depend on this data version, so they stay cached.
+            edits.add(new MemberEdit(Optional.of(before), Optional.of(live)));
         }
         if (before != null && !before.hasSameGroupView(live)) {
             bumpGroupVersion(live.brokerName());
@@ -208,13 +211,13 @@ final class RouteTransaction {
         removeFromIndex(tables.brokersOfConnection, live.connection(), BrokerKey.of(live));
     }
 
-    private static boolean isInvisibleChange(BrokerLiveInfo first, BrokerLiveInfo second) {
+    /** Returns whether two entries of a broker differ at most in their data version, connection and times. */
+    private static boolean hasSameRole(BrokerLiveInfo first, BrokerLiveInfo second) {
         return first.hasSameGroupView(second)
                 && first.lease().isBorrowed() == second.lease().isBorrowed()
                 && first.brokerName().equals(second.brokerName())
                 && first.brokerId() == second.brokerId()
                 && first.haServerAddr().equals(second.haServerAddr())
-                && first.dataVersion().equals(second.dataVersion())
                 && first.timeoutMillis() == second.timeoutMillis();
     }
 

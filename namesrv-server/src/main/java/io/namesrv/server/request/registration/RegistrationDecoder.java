@@ -51,7 +51,7 @@ public record RegistrationDecoder(
         requireValid("haServerAddr", validator.checkText(header.haServerAddr()));
         requireValid("__ZONE_NAME", validator.checkText(header.zoneName()));
         RemotingCommand command = request.command();
-        if (header.bodyCrc32() != 0 && header.bodyCrc32() != request.bodyCrc32()) {
+        if (!request.fingerprint().isIntact()) {
             throw reject(RegistrationRejection.CRC, "crc32 not match");
         }
         Body body = command.readBody(content -> decodeBody(header, content, command.version(), reservation));

@@ -2,12 +2,17 @@ package io.namesrv.server.request.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.data.RegisterBrokerResult;
+import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.RouteChange;
+import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.Connection;
@@ -25,17 +30,23 @@ import io.namesrv.server.route.change.RouteChangePublisher;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
 import org.slf4j.LoggerFactory;
 
@@ -153,6 +164,91 @@ class RegistrationProcessorTest {
         assertThat(changes).hasSize(1);
     }
 
+    /**
+     * Returns eight registrations of a real broker. It registers twice, creates a static topic, registers twice, adds
+     * queues to that topic, and registers twice. The file has one line for each header and each body.
+     */
+    private static List<RemotingCommand> captured(String version) throws Exception {
+        List<String> lines = Files.readAllLines(Path.of(RegistrationProcessorTest.class
+                .getResource("captured-" + version + ".txt")
+                .toURI()));
+        List<RemotingCommand> requests = new ArrayList<>();
+        for (int line = 0; line < lines.size(); line += 2) {
+            Map<String, String> header = new HashMap<>();
+            JSON.parseObject(lines.get(line))
+                    .getJSONObject("extFields")
+                    .forEach((name, value) -> header.put(name, value.toString()));
+            requests.add(request(header, lines.get(line + 1).getBytes(StandardCharsets.UTF_8)));
+        }
+        return requests;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5.3.3", "5.5.1"})
+    void registration_of_a_real_broker_is_decoded_only_if_more_than_its_time_has_changed(String version)
+            throws Exception {
+        List<Integer> decoded = new ArrayList<>();
+        for (RemotingCommand request : captured(version)) {
+            send(request);
+            decoded.add(countDecodedBodies());
+        }
+
+        assertThat(decoded).containsExactly(1, 0, 1, 1, 0, 1, 1, 0);
+        assertThat(routes.snapshot().mappings())
+                .extracting(TopicQueueMappingInfo::totalQueues)
+                .containsExactly(4);
+    }
+
+    @Test
+    void unchanged_registration_with_a_wrong_checksum_is_rejected() throws Exception {
+        List<RemotingCommand> requests = captured("5.5.1");
+        send(requests.get(0));
+
+        assertThatThrownBy(() -> send(requests.get(0).withBody(requests.get(1).bodyBytes())))
+                .hasMessageContaining("crc32 not match");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5.3.3", "5.5.1"})
+    void tables_are_the_same_as_if_every_registration_was_decoded(String version) throws Exception {
+        List<RemotingCommand> requests = captured(version);
+        RouteInfoManager alwaysDecoded = new RouteInfoManager(() -> 0);
+        Random random = new Random(1);
+        byte[] body = requests.get(0).bodyBytes();
+        int renewals = 0;
+        for (int step = 0; step < 300; step++) {
+            body = switch (random.nextInt(5)) {
+                case 0 -> requests.get(random.nextInt(requests.size())).bodyBytes();
+                case 1, 2 -> withOneChangedDigit(body, random);
+                default -> body;
+            };
+            int id = random.nextInt(2);
+            Map<String, String> header = new HashMap<>(requests.get(0).extFields());
+            header.putAll(Map.of(
+                    "brokerId", "" + id, "brokerAddr", "10.0.0." + id + ":10911", "bodyCrc32", "" + crc32(body)));
+            RemotingCommand request = request(header, body);
+            Registration registration = decoder.decode(UndecodedRegistration.from(request), quota.newReservation());
+            if (alwaysDecoded.registerBroker(registration, new ConnectionId(id), false)
+                    instanceof RegisterBrokerResult.Registered) {
+                countDecodedBodies();
+                send(request, id);
+                renewals += 1 - countDecodedBodies();
+            }
+
+            assertThat(routes.snapshot()).as("step %d", step).isEqualTo(alwaysDecoded.snapshot());
+        }
+        assertThat(renewals).isGreaterThan(50);
+    }
+
+    private static byte[] withOneChangedDigit(byte[] body, Random random) {
+        int[] digits = IntStream.range(0, body.length)
+                .filter(index -> Character.isDigit(body[index]))
+                .toArray();
+        byte[] changed = body.clone();
+        changed[digits[random.nextInt(digits.length)]] = (byte) ('1' + random.nextInt(7));
+        return changed;
+    }
+
     @Test
     void registration_with_a_changed_header_field_is_decoded() throws RemotingCommandException {
         Map<String, String> changedValues = new LinkedHashMap<>();
@@ -164,11 +260,13 @@ class RegistrationProcessorTest {
         changedValues.put("heartbeatTimeoutMillis", "10001");
         changedValues.put("enableActingMaster", "true");
         changedValues.put("compressed", "true");
-        changedValues.put("bodyCrc32", Integer.toString(crc32(body())));
-        changedValues.put("__ZONE_NAME", "z2");
-        assertThat(changedValues).containsOnlyKeys(header().keySet());
 
-        for (String field : header().keySet()) {
+        changedValues.put("__ZONE_NAME", "z2");
+        assertThat(header().keySet())
+                .filteredOn(field -> !changedValues.containsKey(field))
+                .containsExactly("bodyCrc32");
+
+        for (String field : changedValues.keySet()) {
             send(request(header(), body()));
             send(request(header(), body()));
             countDecodedBodies();
