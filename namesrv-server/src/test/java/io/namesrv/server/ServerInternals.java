@@ -8,6 +8,7 @@ import io.namesrv.server.event.EventType;
 import io.namesrv.server.observe.doctor.Inspector;
 import io.namesrv.server.observe.status.ReadinessState;
 import io.namesrv.server.peer.compare.PeerComparisonJob;
+import io.namesrv.server.peer.directory.PeerDirectory;
 import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.usage.TopicUsage;
@@ -76,6 +77,10 @@ public record ServerInternals(NamesrvController controller) {
         writer.submit("route snapshot", snapshots());
         return CompletableFuture.supplyAsync(task, job -> writer.submit("test", job))
                 .join();
+    }
+
+    public PeerDirectory peers() {
+        return controller.peers;
     }
 
     public PeerComparisonJob comparisons() {

@@ -1,9 +1,11 @@
 package io.namesrv.core.route;
 
 import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.internal.Digest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * An entry of {@code brokerAddrTable}, with everything that a route needs to know about the group. Immutable.
@@ -23,4 +25,16 @@ record BrokerGroupEntry(
         Optional<BrokerData> forBrokers,
         Map<String, List<String>> filterServers,
         boolean stickyDrain,
-        long version) {}
+        long version) {
+
+    /** Returns the digest of the parts that routes show. */
+    long digest() {
+        return Digest.of(describe(forClients) + describe(forBrokers) + new TreeMap<>(filterServers) + stickyDrain);
+    }
+
+    private static String describe(Optional<BrokerData> members) {
+        return members.map(
+                        group -> group.cluster() + group.brokerAddrs() + group.enableActingMaster() + group.zoneName())
+                .orElse("-");
+    }
+}

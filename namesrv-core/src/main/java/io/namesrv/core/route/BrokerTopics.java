@@ -1,6 +1,8 @@
 package io.namesrv.core.route;
 
+import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.internal.Digest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +16,14 @@ final class BrokerTopics {
     /** A shared queue entry with its reference count. */
     private static final class Shared {
         final TopicQueueEntry queue;
+        final long digest;
         int topics;
 
         Shared(TopicQueueEntry queue) {
             this.queue = queue;
+            QueueData data = queue.declared();
+            long counts = Digest.append(data.readQueueNums(), data.writeQueueNums());
+            this.digest = Digest.append(Digest.append(counts, queue.perm()), data.topicSysFlag());
         }
     }
 
@@ -25,6 +31,7 @@ final class BrokerTopics {
     private final Map<TopicQueueEntry, Shared> queues = new HashMap<>();
 
     private long changes;
+    private long digest;
 
     /** The entry that the last call of {@link #intern} or {@link #release} used; null if it has been removed. */
     private @Nullable Shared lastUsed;
@@ -37,6 +44,11 @@ final class BrokerTopics {
     /** Returns a counter that increases whenever the queues of a topic change. */
     long changes() {
         return changes;
+    }
+
+    /** Returns the digest of all topics with their queues, as clients see them. */
+    long digest() {
+        return digest;
     }
 
     /** Returns the number of topics that a drain has made read-only. */
@@ -64,7 +76,7 @@ final class BrokerTopics {
      * Returns the shared entry that is equal to {@code queue}, and increases its reference count. Adds the entry if
      * necessary.
      */
-    TopicQueueEntry intern(TopicQueueEntry queue) {
+    TopicQueueEntry intern(String topic, TopicQueueEntry queue) {
         changes++;
         Shared shared = find(queue);
         if (shared == null) {
@@ -72,17 +84,19 @@ final class BrokerTopics {
             queues.put(queue, shared);
         }
         shared.topics++;
+        digest += Digest.append(Digest.of(topic), shared.digest);
         lastUsed = shared;
         return shared.queue;
     }
 
     /** Decreases the reference count of an entry. */
-    void release(TopicQueueEntry queue) {
+    void release(String topic, TopicQueueEntry queue) {
         changes++;
         Shared shared = find(queue);
         if (shared == null) {
             throw new IllegalStateException("released queues that no topic uses: " + queue);
         }
+        digest -= Digest.append(Digest.of(topic), shared.digest);
         lastUsed = shared;
         if (--shared.topics == 0) {
             queues.remove(queue);

@@ -41,6 +41,7 @@ import io.namesrv.core.data.TopicSysFlag;
 import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.data.WritePermResult;
 import io.namesrv.core.internal.Lease;
+import io.namesrv.core.internal.RouteDigests;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -683,6 +684,11 @@ public final class RouteInfoManager {
                         live,
                         Objects.requireNonNull(live.lease().confirmation()).peer()))
                 .toList();
+    }
+
+    /** Returns the digests with which servers compare their routes. Not part of the public API. */
+    public RouteDigests digests() {
+        return read(() -> TableQueries.digests(tables));
     }
 
     /** Returns a number that changes with the queues of a broker group, as long as the group exists. */

@@ -14,12 +14,15 @@ import io.namesrv.core.data.SystemTopics;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicState;
+import io.namesrv.core.internal.Digest;
 import io.namesrv.core.internal.Lease;
+import io.namesrv.core.internal.RouteDigests;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +114,20 @@ final class TableQueries {
                                     OptionalLong.empty()));
         }
         return offers;
+    }
+
+    /** Iterates over the groups and their static topics, but not over other topics. */
+    static RouteDigests digests(RouteTables tables) {
+        Map<String, Long> byGroup = new HashMap<>();
+        tables.brokerAddrTable.forEach((name, group) -> {
+            BrokerTopics topics = tables.topicQueueTable.topicsOf(name);
+            long digest = Digest.append(group.digest(), topics == null ? 0 : topics.digest());
+            for (String topic : tables.mappedTopicsOfBroker.getOrDefault(name, Set.of())) {
+                digest += Digest.of(tables.mapping(topic, name).toString());
+            }
+            byGroup.put(name, digest);
+        });
+        return new RouteDigests(tables.topicQueueTable.size(), byGroup);
     }
 
     static RouteSnapshot snapshot(RouteTables tables) {

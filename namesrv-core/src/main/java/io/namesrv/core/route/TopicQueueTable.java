@@ -113,13 +113,13 @@ final class TopicQueueTable {
     TopicQueueEntry put(TopicEntry entry, @Nullable TopicQueueEntry before, TopicQueueEntry after, long version) {
         BrokerTopics topics = byBroker.computeIfAbsent(after.brokerName(), name -> new BrokerTopics());
         int previousDifferent = topics.differentQueues();
-        TopicQueueEntry shared = topics.intern(after);
+        TopicQueueEntry shared = topics.intern(entry.topic(), after);
         restored += shared.restored() ? 1 : 0;
         if (before == null) {
             topics.entries().add(entry);
             bytes += RouteTableSizeEstimator.QUEUE;
         } else {
-            topics.release(before);
+            topics.release(entry.topic(), before);
             restored -= before.restored() ? 1 : 0;
         }
         bytes += RouteTableSizeEstimator.DIFFERENT_QUEUE * (topics.differentQueues() - previousDifferent);
@@ -134,7 +134,7 @@ final class TopicQueueTable {
             throw new IllegalStateException("topic index of the broker lacks the topic of these queues: " + removed);
         }
         int previousDifferent = topics.differentQueues();
-        topics.release(removed);
+        topics.release(entry.topic(), removed);
         bytes += RouteTableSizeEstimator.DIFFERENT_QUEUE * (topics.differentQueues() - previousDifferent);
         if (topics.entries().isEmpty()) {
             byBroker.remove(removed.brokerName());

@@ -26,6 +26,8 @@ public enum PeerQuery {
     TOPICS_OF_GROUP("topicsOfGroup"),
     /** The queues of the topics that the body names in a JSON array. */
     TOPICS("topics"),
+    /** A digest of the routes of each group. Part of each periodic comparison. */
+    DIGESTS("digests"),
     /** The brokers that cannot replace a drained group. The command {@code drain} sends this query. */
     UNRELIABLE_BROKERS("unreliableBrokers"),
     /** The clients that query the topic in the field {@code topic}. */

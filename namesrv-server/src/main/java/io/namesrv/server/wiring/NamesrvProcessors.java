@@ -19,6 +19,7 @@ import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
 import io.namesrv.server.observe.metrics.RequestMetrics;
 import io.namesrv.server.observe.usage.UsageProcessor;
+import io.namesrv.server.peer.compare.DigestQuery;
 import io.namesrv.server.peer.repair.PeerQueryProcessor;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.request.access.NamesrvAccessControl;
@@ -163,7 +164,8 @@ final class NamesrvProcessors {
                 startupGate,
                 routeModule.usage());
         var cluster = new ClusterProcessor(state.routes(), routeModule.queryService(), routeModule.responseCache());
-        var clusterQueries = UnreliableBrokersQuery.processor(groupStates, cluster::getBrokerClusterInfo);
+        var clusterQueries = new DigestQuery(routeModule.queryService(), startupGate, context.dynamicConfig())
+                .orElse(UnreliableBrokersQuery.processor(groupStates, cluster::getBrokerClusterInfo));
         var tables = new PeerQueryProcessor(
                 state.routes(),
                 routeModule.drains(),

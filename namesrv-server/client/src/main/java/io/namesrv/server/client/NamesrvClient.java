@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -178,6 +179,14 @@ public final class NamesrvClient implements AutoCloseable {
     /** Queries the route of a topic at all servers without merging the results. */
     public CompletableFuture<Answers<RouteAnswer>> askEachForRoute(String topic) {
         return servers.queryAll(RouteRequests.plain(topic).with(viewFields));
+    }
+
+    /**
+     * Like {@link #askEachForRoute(String)}, with a function that replaces {@link ResponseBodyParser#topicRoute}. A caller
+     * that queries many topics can use it to parse equal responses only once.
+     */
+    public CompletableFuture<Answers<RouteAnswer>> askEachForRoute(String topic, Function<byte[], TopicRoute> parser) {
+        return servers.queryAll(RouteRequests.plain(topic, parser).with(viewFields));
     }
 
     /**

@@ -18,14 +18,19 @@ final class RouteRequests {
     private RouteRequests() {}
 
     static RequestSpec<RouteAnswer> plain(String topic) {
-        return query(server -> fields(topic), RouteVersion.NONE, Duration.ZERO);
+        return plain(topic, ResponseBodyParser::topicRoute);
+    }
+
+    static RequestSpec<RouteAnswer> plain(String topic, Function<byte[], TopicRoute> parser) {
+        return query(server -> fields(topic), RouteVersion.NONE, Duration.ZERO, parser);
     }
 
     static RequestSpec<RouteAnswer> versioned(String topic, RouteVersion knownVersion) {
         return query(
                 server -> withField(fields(topic), QueryFields.ROUTE_VERSION, knownVersion.textFor(server)),
                 knownVersion,
-                Duration.ZERO);
+                Duration.ZERO,
+                ResponseBodyParser::topicRoute);
     }
 
     static RequestSpec<RouteAnswer> waiting(String topic, RouteVersion knownVersion, Duration wait) {
@@ -37,16 +42,20 @@ final class RouteRequests {
         return query(
                 server -> withField(fields, QueryFields.ROUTE_VERSION, knownVersion.textFor(server)),
                 knownVersion,
-                wait);
+                wait,
+                ResponseBodyParser::topicRoute);
     }
 
     /** Creates a query. If the server waits for a change, its response time is not used to select the fastest server. */
     private static RequestSpec<RouteAnswer> query(
-            Function<String, Map<String, String>> fields, RouteVersion knownVersion, Duration wait) {
+            Function<String, Map<String, String>> fields,
+            RouteVersion knownVersion,
+            Duration wait,
+            Function<byte[], TopicRoute> parser) {
         return new RequestSpec<>(
                 RequestCode.GET_ROUTEINFO_BY_TOPIC,
                 fields,
-                (server, response) -> read(server, response, knownVersion),
+                (server, response) -> read(server, response, knownVersion, parser),
                 error -> error == ResponseCode.TOPIC_NOT_EXIST,
                 wait,
                 wait.isZero(),
@@ -63,7 +72,8 @@ final class RouteRequests {
         return result;
     }
 
-    private static RouteAnswer read(String server, RemotingCommand response, RouteVersion knownVersion) {
+    private static RouteAnswer read(
+            String server, RemotingCommand response, RouteVersion knownVersion, Function<byte[], TopicRoute> parser) {
         Optional<RouteVersion> version =
                 response.fields().optional(QueryFields.ROUTE_VERSION).map(text -> new RouteVersion(server, text));
         if (response.code() == ResponseCode.TOPIC_NOT_EXIST) {
@@ -71,7 +81,7 @@ final class RouteRequests {
         }
 
         if (!response.fields().bool(QueryFields.ROUTE_UNCHANGED)) {
-            return new RouteAnswer.Found(server, ResponseBodyParser.topicRoute(response.bodyBytes()), version);
+            return new RouteAnswer.Found(server, parser.apply(response.bodyBytes()), version);
         }
         if (!version.equals(Optional.of(knownVersion))) {
             throw new JsonFormatException("response is unchanged, but has another version than the request");

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares this name server with its peers ({@code comparePeers}) periodically, on its own thread with low priority.
- * The job also queries this name server over the network, so that it compares the responses that clients get. If no
+ * The job also queries this name server over the network, so that it compares the responses that clients get. It
+ * fetches only the routes that {@link DigestComparator} selects. If no
  * peers are configured, the job does nothing.
  */
 public final class PeerComparisonJob implements AutoCloseable {
@@ -114,7 +115,7 @@ public final class PeerComparisonJob implements AutoCloseable {
         try {
             Optional<ServerComparator> current = comparatorFor(new Setup(addresses, ips, directory.account()));
             if (current.isPresent()) {
-                recordResult(current.get().compare(ProgressListener.NONE));
+                recordResult(current.get().compare(new DigestComparator(directory), ProgressListener.NONE));
             }
         } catch (IOException e) {
             log.warn("cannot read the account for peers, comparison skipped reason={}", e.getMessage());

@@ -59,6 +59,9 @@ final class RouteComparator {
      * @param responses the response of each server, by server address
      */
     Set<Difference> compare(String topic, Map<String, RouteAnswer> responses) {
+        if (areIdentical(responses.values()) && !listing.isInconsistent(topic)) {
+            return Set.of();
+        }
         Set<Difference> differences = new LinkedHashSet<>();
         Map<String, RouteView> views = valuesOf(responses, response -> RouteView.of(response, brokers));
         if (new LinkedHashSet<>(views.values()).size() > 1) {
@@ -81,6 +84,18 @@ final class RouteComparator {
                     Difference.of(DifferenceKind.TOPIC_LIST, "topics without a difference in their routes", values));
         }
         return differences;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // RouteParseCache returns the same object for equal bytes
+    private static boolean areIdentical(Collection<RouteAnswer> responses) {
+        TopicRoute previous = null;
+        for (RouteAnswer response : responses) {
+            if (!(response instanceof RouteAnswer.Found found) || (previous != null && previous != found.route())) {
+                return false;
+            }
+            previous = found.route();
+        }
+        return true;
     }
 
     /** The parts of a response that are compared. If the topic has no route, all parts are empty. */

@@ -37,10 +37,11 @@ public final class RouteFetcher {
         Semaphore permits = new Semaphore(concurrency);
         CompletableFuture<Void> failure = new CompletableFuture<>();
         SortedSet<String> withoutRoute = new ConcurrentSkipListSet<>();
+        RouteParseCache parsed = new RouteParseCache();
         int done = 0;
         for (String topic : topics) {
             permits.acquire();
-            var ignored = query(servers, topic)
+            var ignored = query(servers, topic, parsed)
                     .thenAccept(responses -> {
                         consumer.accept(topic, responses);
                         if (!servers.isEmpty()
@@ -64,10 +65,11 @@ public final class RouteFetcher {
         return withoutRoute;
     }
 
-    private static CompletableFuture<Map<String, RouteAnswer>> query(List<ServerProbe> servers, String topic) {
+    private static CompletableFuture<Map<String, RouteAnswer>> query(
+            List<ServerProbe> servers, String topic, RouteParseCache parsed) {
         CompletableFuture<Map<String, RouteAnswer>> all = CompletableFuture.completedFuture(new LinkedHashMap<>());
         for (ServerProbe server : servers) {
-            all = all.thenCombine(server.route(topic), (responses, response) -> {
+            all = all.thenCombine(server.route(topic, parsed), (responses, response) -> {
                 response.ifPresent(route -> responses.put(server.address(), route));
                 return responses;
             });

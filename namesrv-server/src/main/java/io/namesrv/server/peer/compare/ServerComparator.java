@@ -34,6 +34,22 @@ public final class ServerComparator implements AutoCloseable {
     /** The maximum number of differences to report. Further differences are only counted. */
     private static final int MAX_DIFFERENCES = 10_000;
 
+    /** The default topic of brokers. */
+    private static final String DEFAULT_TOPIC = "TBW102";
+
+    /**
+     * The topics whose routes can differ.
+     *
+     * @param total the number of all topics at the first server
+     */
+    record Selection(Set<String> topics, int total) {}
+
+    /** Narrows a comparison down before it fetches any route. */
+    interface TopicSelector {
+        /** Returns the selection for the responding servers; empty if all routes must be fetched. */
+        Optional<Selection> select(List<String> servers);
+    }
+
     private final CompareOptions options;
     private final Clock clock;
     private final List<ServerProbe> servers;
@@ -59,22 +75,26 @@ public final class ServerComparator implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted or the comparator is closed
      */
     public ComparisonResult compare(ProgressListener progress) throws InterruptedException {
+        return compare(addresses -> Optional.empty(), progress);
+    }
+
+    ComparisonResult compare(TopicSelector selector, ProgressListener progress) throws InterruptedException {
         Instant at = clock.instant();
         long begin = System.nanoTime();
         servers.forEach(ServerProbe::reset);
-        Pass pass = compareOnce(Optional.empty(), progress);
+        Pass pass = compareOnce(Optional.empty(), selector, progress);
         int topics = pass.topicCount();
         if (pass.differences().hasDifferences()) {
             if (closed.await(options.secondPassDelay().toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new InterruptedException("closed");
             }
             servers.forEach(ServerProbe::reset);
-            pass = compareOnce(Optional.of(pass), progress);
+            pass = compareOnce(Optional.of(pass), selector, progress);
             topics = Math.max(topics, pass.topicCount());
         }
         ServerInventories inventories = pass.inventories();
-        // TBW102 is the default topic of brokers.
-        String anyTopic = inventories.topics(options).stream().findFirst().orElse("TBW102");
+
+        String anyTopic = inventories.topics(options).stream().findFirst().orElse(DEFAULT_TOPIC);
         Map<ServerProbe, CompletableFuture<List<Duration>>> times = new HashMap<>();
         inventories.responding().forEach(server -> times.put(server, server.responseTimes(anyTopic)));
         List<ServerSummary> reports = servers.stream()
@@ -92,9 +112,7 @@ public final class ServerComparator implements AutoCloseable {
                 Duration.ofNanos(System.nanoTime() - begin),
                 reports,
                 inventories.aliases(),
-                ComparisonResult.Union.of(
-                        inventories.clusters().values(),
-                        inventories.listing().topics().size()),
+                ComparisonResult.Union.of(inventories.clusters().values(), inventories.topicCount()),
                 topics,
                 byNote.getOrDefault(false, List.of()),
                 byNote.getOrDefault(true, List.of()),
@@ -105,7 +123,7 @@ public final class ServerComparator implements AutoCloseable {
     /**
      * The result of one pass of the comparison.
      *
-     * @param topicCount the number of topics whose routes were compared
+     * @param topicCount the number of topics whose routes or digests were compared
      * @param differing the topics whose routes differ, or for which a server returned no response
      */
     private record Pass(
@@ -119,25 +137,50 @@ public final class ServerComparator implements AutoCloseable {
      *     the topics that differed in the first pass. If a server responds only in the second pass, that pass compares
      *     all topics
      */
-    private Pass compareOnce(Optional<Pass> firstPass, ProgressListener progress) throws InterruptedException {
-        ServerInventories inventories = ServerInventories.query(servers);
+    private Pass compareOnce(Optional<Pass> firstPass, TopicSelector selector, ProgressListener progress)
+            throws InterruptedException {
+        ServerInventories withoutTopics = ServerInventories.queryWithoutTopics(servers);
+        List<ServerProbe> responding = withoutTopics.responding();
+        Optional<Selection> selection =
+                selector.select(responding.stream().map(ServerProbe::address).toList());
+        boolean routesAgree = selection.isPresent() && selection.get().topics().isEmpty();
+        ServerInventories inventories =
+                routesAgree ? withoutTopics.withTopicCount(selection.get().total()) : withoutTopics.withTopicLists();
         BrokerComparator brokers = new BrokerComparator(inventories.clusters());
         DifferenceCollector differences = new DifferenceCollector(MAX_DIFFERENCES);
         inventories.differences(brokers).forEach(differences::add);
         KVComparator.compareAll(inventories, options.namespaces(), differences::add);
-        List<ServerProbe> responding = inventories.responding();
+
         Map<String, SortedMap<String, String>> configs = ServerInventories.queryPart(
                 responding, ServerProbe::settings, DifferenceKind.SETTINGS_UNKNOWN, "its settings", differences::add);
         SettingsComparator.compare(configs).values().forEach(differences::add);
-        Collection<String> topics = firstPass
-                .filter(pass -> pass.inventories().responding().containsAll(responding))
-                .map(Pass::differing)
-                .orElse(inventories.topics(options));
+        // Even servers that agree get one route query, because a server can reject all route queries.
+        Collection<String> topics = routesAgree
+                ? List.of(DEFAULT_TOPIC)
+                : firstPass
+                        .filter(pass -> pass.inventories().responding().containsAll(responding))
+                        .map(Pass::differing)
+                        .or(() -> selection.map(Selection::topics))
+                        .orElseGet(() -> inventories.topics(options));
         if (responding.size() < 2) {
             return new Pass(inventories, 0, List.of(), differences);
         }
         RouteComparator routeComparator =
                 new RouteComparator(brokers, inventories.listing(), inventories.orderConfs(), configs);
+        Set<String> differing = compareRoutes(routeComparator, inventories, topics, differences, progress);
+        return new Pass(
+                inventories, selection.isPresent() ? inventories.topicCount() : topics.size(), differing, differences);
+    }
+
+    /** Fetches and compares the routes of some topics. Returns the topics that a second pass must compare again. */
+    private Set<String> compareRoutes(
+            RouteComparator routeComparator,
+            ServerInventories inventories,
+            Collection<String> topics,
+            DifferenceCollector differences,
+            ProgressListener progress)
+            throws InterruptedException {
+        List<ServerProbe> responding = inventories.responding();
         SortedSet<String> differing = Collections.synchronizedSortedSet(new TreeSet<>());
         Set<String> withoutRoute =
                 RouteFetcher.fetch(responding, topics, options.concurrency(), progress, (topic, responses) -> {
@@ -159,7 +202,7 @@ public final class ServerComparator implements AutoCloseable {
         responding.forEach(server -> server.routeFailure()
                 .ifPresent(reason -> differences.add(
                         Difference.failed(DifferenceKind.UNANSWERED, "all routes", server.address(), reason))));
-        return new Pass(inventories, topics.size(), differing, differences);
+        return differing;
     }
 
     private static ServerSummary summarize(ServerProbe server, ServerInventories inventories, List<Duration> times) {

@@ -44,6 +44,10 @@ public record ServerInventories(
 
     /** Queries all servers in parallel and waits for their responses. */
     public static ServerInventories query(List<ServerProbe> servers) {
+        return queryWithoutTopics(servers).withTopicLists();
+    }
+
+    static ServerInventories queryWithoutTopics(List<ServerProbe> servers) {
         Map<String, ProbeFailure> unreachable = new LinkedHashMap<>();
         Map<String, ClusterInfo> clusters = queryAll(servers, ServerProbe::clusterInfo, unreachable);
         List<ServerProbe> responding = new ArrayList<>(servers);
@@ -58,10 +62,7 @@ public record ServerInventories(
         clusters.keySet().removeAll(aliases.keySet());
         descriptions.keySet().removeAll(aliases.keySet());
         missingData.addAll(ServerIdentity.doubts(responding, descriptions));
-        Map<String, List<String>> topics = queryPart(
-                responding, ServerProbe::topicList, DifferenceKind.UNANSWERED, "its topic list", missingData::add);
-        Map<String, Integer> topicCounts = new LinkedHashMap<>();
-        topics.forEach((server, list) -> topicCounts.put(server, list.size()));
+
         Map<String, SortedMap<String, String>> orderConfs =
                 queryNamespace(responding, KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, missingData::add);
         return new ServerInventories(
@@ -70,10 +71,44 @@ public record ServerInventories(
                 descriptions,
                 unreachable,
                 clusters,
-                new TopicPresence(topics),
-                topicCounts,
+                new TopicPresence(Map.of()),
+                Map.of(),
                 orderConfs,
                 missingData);
+    }
+
+    /** Queries the topic lists, and returns a copy with them. */
+    ServerInventories withTopicLists() {
+        List<Difference> missing = new ArrayList<>(missingData);
+        Map<String, List<String>> topics = queryPart(
+                responding, ServerProbe::topicList, DifferenceKind.UNANSWERED, "its topic list", missing::add);
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        topics.forEach((server, list) -> counts.put(server, list.size()));
+        return new ServerInventories(
+                responding,
+                aliases,
+                descriptions,
+                unreachable,
+                clusters,
+                new TopicPresence(topics),
+                counts,
+                orderConfs,
+                missing);
+    }
+
+    /** Returns a copy for servers that are known to have the same topics. */
+    ServerInventories withTopicCount(int count) {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        responding.forEach(server -> counts.put(server.address(), count));
+        return new ServerInventories(
+                responding, aliases, descriptions, unreachable, clusters, listing, counts, orderConfs, missingData);
+    }
+
+    /** Returns the number of topics that at least one server has. */
+    int topicCount() {
+        return listing.topics().isEmpty()
+                ? topicCounts.values().stream().findAny().orElse(0)
+                : listing.topics().size();
     }
 
     static Map<String, SortedMap<String, String>> queryNamespace(

@@ -156,11 +156,11 @@ public final class ServerProbe implements AutoCloseable {
     }
 
     /** Queries the route of a topic; empty if there is no valid response. */
-    CompletableFuture<Optional<RouteAnswer>> route(String topic) {
+    CompletableFuture<Optional<RouteAnswer>> route(String topic, RouteParseCache parsed) {
         if (!startRouteQuery()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        return responseOf(client.askEachForRoute(topic)).handle((response, thrown) -> {
+        return responseOf(client.askEachForRoute(topic, parsed::parse)).handle((response, thrown) -> {
             recordRouteQuery(Optional.ofNullable(thrown).map(ProbeFailure::of));
             return Optional.ofNullable(response).map(Answer::value);
         });
@@ -171,10 +171,11 @@ public final class ServerProbe implements AutoCloseable {
      * measured, because they delay each other.
      */
     CompletableFuture<List<Duration>> responseTimes(String topic) {
+        RouteParseCache parsed = new RouteParseCache();
         List<Duration> times = new ArrayList<>();
         CompletableFuture<Void> queries = CompletableFuture.completedFuture(null);
         for (int i = 0; i < TIMED_QUERIES; i++) {
-            queries = queries.thenCompose(previous -> responseOf(client.askEachForRoute(topic)))
+            queries = queries.thenCompose(previous -> responseOf(client.askEachForRoute(topic, parsed::parse)))
                     .thenAccept(response -> times.add(response.took()));
         }
         return queries.handle((last, thrown) -> times);

@@ -67,6 +67,12 @@ public final class PeerClient {
                 .thenAccept(PeerClient::requirePermission);
     }
 
+    /** Queries the names of a group's topics. */
+    public CompletableFuture<List<String>> topicsOf(String group) {
+        return query(PeerQuery.TOPICS_OF_GROUP.request().withExtField("brokerName", group))
+                .thenApply(response -> ResponseBodyParser.topicList(response.bodyBytes()));
+    }
+
     /** Returns the body of the response; empty if the topic or namespace does not exist. */
     public CompletableFuture<Optional<byte[]>> find(int code, Map<String, String> fields) {
         return send(RemotingCommand.request(code, fields))

@@ -78,9 +78,7 @@ final class PeerReader {
         }
         Set<String> topics = new LinkedHashSet<>();
         for (String group : groups) {
-            RemotingCommand names =
-                    await(client.query(PeerQuery.TOPICS_OF_GROUP.request().withExtField("brokerName", group)));
-            topics.addAll(ResponseBodyParser.topicList(names.bodyBytes()));
+            topics.addAll(await(client.topicsOf(group)));
         }
         return List.copyOf(topics);
     }

@@ -4,6 +4,8 @@ import io.namesrv.core.data.RouteLayout;
 import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.VersionedRoute;
+import io.namesrv.core.internal.Digest;
+import io.namesrv.core.internal.RouteDigests;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.protocol.RemotingCommand;
@@ -11,12 +13,15 @@ import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.process.BuildInfo;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.route.liveness.WriteStops;
 import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.route.view.AddressViews;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -129,6 +134,21 @@ public final class RouteQueryService {
     /** See {@link RouteInfoManager#tryPickupTopicRouteData}. */
     Optional<VersionedRoute> tryPickup(RouteLayout layout) {
         return routes.tryPickupTopicRouteData(layout, config.get(ConfigKeys.SUPPORT_ACTING_MASTER), order());
+    }
+
+    /**
+     * Returns the digests of the routes as clients get them. They include this build and its settings. A group with a write
+     * stop gets the digest {@link RouteDigests#UNKNOWN}, because its permissions also depend on the order configurations.
+     */
+    public RouteDigests digests() {
+        NamesrvConfig settings = config.current();
+        long context = Digest.of(BuildInfo.describe()
+                + RESPONSE_SETTINGS.stream().map(settings::get).toList());
+        RouteDigests stored = routes.digests();
+        Map<String, Long> byGroup = new HashMap<>(stored.byGroup());
+        byGroup.replaceAll((group, digest) ->
+                writeStops.groups().contains(group) ? RouteDigests.UNKNOWN : Digest.append(digest, context));
+        return new RouteDigests(stored.topics(), byGroup);
     }
 
     RouteOrder order() {

@@ -1,0 +1,67 @@
+package io.namesrv.server.peer.compare;
+
+import com.alibaba.fastjson2.JSON;
+import io.namesrv.core.internal.RouteDigests;
+import io.namesrv.remoting.RequestProcessor;
+import io.namesrv.remoting.json.JsonReader;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.peer.directory.PeerClient;
+import io.namesrv.server.protocol.PeerQuery;
+import io.namesrv.server.request.query.RouteQueryService;
+import io.namesrv.server.request.query.StartupGate;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/** Both sides of the query {@link PeerQuery#DIGESTS}. The body maps the names of the groups to their digests. */
+public final class DigestQuery {
+    private static final String TOPICS_FIELD = "topicCount";
+
+    private final RouteQueryService queries;
+    private final StartupGate startupGate;
+    private final DynamicConfig config;
+
+    public DigestQuery(RouteQueryService queries, StartupGate startupGate, DynamicConfig config) {
+        this.queries = queries;
+        this.startupGate = startupGate;
+        this.config = config;
+    }
+
+    /** Returns a processor that passes all other cluster queries to {@code clusterQueries}. */
+    public RequestProcessor orElse(RequestProcessor clusterQueries) {
+        return (connection, request) ->
+                PeerQuery.DIGESTS.matches(request) ? respond() : clusterQueries.process(connection, request);
+    }
+
+    private RemotingCommand respond() {
+        if (startupGate.remainingMillis() > 0 || !config.get(ConfigKeys.ENABLE_ALL_TOPIC_LIST)) {
+            return RemotingCommand.success(); // without digests, the comparison notices that its queries are rejected
+        }
+        RouteDigests digests = queries.digests();
+        return RemotingCommand.success(JSON.toJSONBytes(digests.byGroup()))
+                .withExtField(TOPICS_FIELD, Integer.toString(digests.topics()));
+    }
+
+    /** Queries a server. The result is empty if the server provides no digests. */
+    static CompletableFuture<Optional<RouteDigests>> send(PeerClient server) {
+        return server.query(PeerQuery.DIGESTS.request()).thenApply(DigestQuery::read);
+    }
+
+    private static Optional<RouteDigests> read(RemotingCommand response) {
+        OptionalLong topics = response.fields().optionalLong(TOPICS_FIELD);
+        if (topics.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, Long> byGroup = new HashMap<>();
+        JsonReader json = new JsonReader(response.bodyBytes(), 1);
+        json.beginObject();
+        while (json.nextMember()) {
+            byGroup.put(json.name(), json.longValue());
+        }
+        return Optional.of(new RouteDigests(Math.toIntExact(topics.getAsLong()), byGroup));
+    }
+}
