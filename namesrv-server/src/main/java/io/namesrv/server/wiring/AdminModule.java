@@ -50,6 +50,8 @@ import io.namesrv.server.peer.compare.PeerComparisonJob;
 import io.namesrv.server.peer.directory.NameServerList;
 import io.namesrv.server.peer.directory.PeerDirectory;
 import io.namesrv.server.peer.directory.PeerReadiness;
+import io.namesrv.server.peer.repair.DisagreementFinder;
+import io.namesrv.server.peer.repair.KeyLoader;
 import io.namesrv.server.request.query.RouteQueryService;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -118,7 +120,9 @@ public final class AdminModule {
     }
 
     private ClusterSources sources(PeerDirectory peers, ReloadingSslContexts tls) {
-        PeerComparisonJob comparison = new PeerComparisonJob(context.config(), peers, tls::client, context.wallClock());
+        KeyLoader keys = new KeyLoader(state.kvConfig(), state.keyTimes(), context.eventLog());
+        var disagreements = new DisagreementFinder(context.config(), peers, state.routes(), keys, routeModule.drains());
+        PeerComparisonJob comparison = new PeerComparisonJob(context.config(), peers, tls::client, disagreements);
         return new ClusterSources(
                 state.routes(),
                 state.kvConfig(),

@@ -76,6 +76,7 @@ final class SimulatedCluster implements AutoCloseable {
         SimulatedGroup group = group(Kind.VERSION_4);
         Optional<SimulatedBroker> master = group.master();
         if (master.isPresent()) {
+            apply(new Step.Wait(5)); // a master that has just registered must first respond to a probe
             master.get().freeze();
             apply(new Step.Wait(WRITE_STOP_SECONDS));
             check.verify(List.of(group.kind()), ServerCheck::verifyWriteStop);

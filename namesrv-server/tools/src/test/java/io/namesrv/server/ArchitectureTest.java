@@ -25,6 +25,10 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.namesrv.server.cli.command.CliContext;
+import io.namesrv.server.file.AtomicFile;
+import io.namesrv.server.process.ServerClocks;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -132,9 +136,19 @@ final class ArchitectureTest {
             .resideInAPackage("ch.qos.logback..");
 
     @ArchTest
-    static final ArchRule wall_clock_time_comes_from_an_injected_clock = noClasses()
+    static final ArchRule wall_clock_time_comes_from_a_clock_object = noClasses()
             .should()
             .accessTargetWhere(method(System.class, "currentTimeMillis").or(method(Instant.class, "now")));
+
+    /** The commands have their own clock. {@link AtomicFile} uses the time only in the names of damaged files. */
+    @ArchTest
+    static final ArchRule server_has_one_wall_clock = noClasses()
+            .that()
+            .resideInAPackage(SERVER + "..")
+            .and()
+            .doNotBelongToAnyOf(ServerClocks.class, CliContext.class, AtomicFile.class)
+            .should()
+            .accessTargetWhere(method(Clock.class, "systemUTC").or(method(Clock.class, "systemDefaultZone")));
 
     @ArchTest
     static final ArchRule fastjson2_never_skips_values = noClasses()

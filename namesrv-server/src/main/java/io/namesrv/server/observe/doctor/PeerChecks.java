@@ -1,8 +1,10 @@
 package io.namesrv.server.observe.doctor;
 
 import io.namesrv.core.data.BrokerData;
+import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
@@ -14,6 +16,9 @@ import io.namesrv.server.peer.compare.DifferenceKind;
 import io.namesrv.server.peer.compare.PeerComparisonJob;
 import io.namesrv.server.peer.compare.ServerSummary;
 import io.namesrv.server.peer.directory.PeerView;
+import io.namesrv.server.peer.repair.Disagreement;
+import io.namesrv.server.peer.repair.DrainExtent;
+import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -22,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The checks that compare this name server with its peers. */
 final class PeerChecks {
@@ -31,11 +37,22 @@ final class PeerChecks {
     /** Finds peers that are down, or that reject the queries of this server. */
     static void unreachable(Inspection inspection, Findings findings) {
         for (PeerView peer : inspection.sources().servers().peers()) {
-            peer.failure().ifPresent(failure -> {
-                Phrase cause = Phrase.of("The name server {} cannot be queried: {}.", peer.address(), failure);
-                findings.add(new Finding(peer.address(), cause).startedBy(peer.since()));
-            });
+            peer.failure()
+                    .ifPresent(failure ->
+                            findings.add(describeFailure(peer, failure).startedBy(peer.since())));
         }
+    }
+
+    private static Finding describeFailure(PeerView peer, String failure) {
+        if (peer.denies()) {
+            Phrase cause = Phrase.of(
+                    "The name server {} does not admit this one, so nothing is loaded from it: {}.",
+                    peer.address(),
+                    failure);
+            return new Finding(peer.address(), cause).advising(Advice.ADMIT_SERVER, List.of());
+        }
+        return new Finding(
+                peer.address(), Phrase.of("The name server {} cannot be queried: {}.", peer.address(), failure));
     }
 
     /** Returns the latest comparison, whose first server is this one. Marks the check as skipped if it is incomplete. */
@@ -126,6 +143,64 @@ final class PeerChecks {
                                 .updateBroker(
                                         Suggestion.SET_NAMESRV_ADDR, broker, "namesrvAddr", suggester.allAddresses())
                                 .stream())
+                .toList();
+    }
+
+    /** Finds groups that are drained at only some name servers. */
+    static void differingDrains(Inspection inspection, Findings findings) {
+        latestComparison(inspection, findings).ifPresent(comparison -> {
+            for (Disagreement drain : disagreements(inspection, QualifiedKey::isDrain)) {
+                String group = UntrustedText.sanitizeForLog(drain.key().name());
+                List<Phrase> descriptions = drain.versions().stream()
+                        .map(version -> describeDrain(nameOf(version.server(), comparison, inspection), version))
+                        .toList();
+                Suggestion repair = drain.preferredValue().isPresent() ? Suggestion.DRAIN : Suggestion.UNDO_DRAIN;
+                findings.add(new Finding(
+                        group,
+                        differs(group, descriptions),
+                        List.of(),
+                        inspection.suggester().drain(repair, drain.key().name())));
+            }
+        });
+    }
+
+    private static Phrase describeDrain(String server, Disagreement.Version version) {
+        return switch (version.value().map(DrainExtent::valueOf).orElse(DrainExtent.NONE)) {
+            case NONE -> Phrase.of("{} has no drain", server);
+            case MOST_TOPICS -> Phrase.of("{} has drained most topics", server);
+            case ALL_TOPICS -> Phrase.of("{} has drained all topics", server);
+        };
+    }
+
+    /** Finds key/value settings that differ between name servers. */
+    static void differingKeys(Inspection inspection, Findings findings) {
+        latestComparison(inspection, findings).ifPresent(comparison -> {
+            for (Disagreement setting : disagreements(inspection, key -> !key.isDrain())) {
+                QualifiedKey key = setting.key();
+                String name = UntrustedText.sanitizeForLog(key.namespace() + "/" + key.name());
+                List<Phrase> descriptions = setting.versions().stream()
+                        .map(version -> describeValue(nameOf(version.server(), comparison, inspection), version))
+                        .toList();
+                List<String> commands = inspection
+                        .suggester()
+                        .updateKey(
+                                key.namespace(),
+                                key.name(),
+                                setting.preferredValue().orElse(null));
+                findings.add(new Finding(name, differs(name, descriptions), List.of(), commands));
+            }
+        });
+    }
+
+    private static Phrase describeValue(String server, Disagreement.Version version) {
+        return version.value()
+                .map(value -> Phrase.of("{} has {}", server, '"' + UntrustedText.sanitizeForLog(value) + '"'))
+                .orElseGet(() -> Phrase.of("{} has no value", server));
+    }
+
+    private static List<Disagreement> disagreements(Inspection inspection, Predicate<QualifiedKey> filter) {
+        return inspection.sources().servers().comparisons().disagreements().stream()
+                .filter(disagreement -> filter.test(disagreement.key()))
                 .toList();
     }
 

@@ -55,7 +55,8 @@ final class TopicVerdicts {
             CheckName.BROKER_REJECTED,
             CheckName.BROKER_CUT_OFF,
             CheckName.BROKER_BORROWED,
-            CheckName.PEER_BROKERS_DIFFER);
+            CheckName.PEER_BROKERS_DIFFER,
+            CheckName.PEER_DRAINS_DIFFER);
 
     private final String topic;
     private final Inspection inspection;

@@ -5,10 +5,11 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.peer.directory.PeerDirectory;
 import io.namesrv.server.peer.directory.PeerView;
+import io.namesrv.server.peer.repair.Disagreement;
+import io.namesrv.server.peer.repair.DisagreementFinder;
 import io.namesrv.server.process.JobScheduler;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,7 +62,11 @@ public final class PeerComparisonJob implements AutoCloseable {
         }
     }
 
-    private record State(Optional<ComparisonResult> latest, Map<String, PeerResult> peers, Set<String> aliases) {}
+    private record State(
+            Optional<ComparisonResult> latest,
+            Map<String, PeerResult> peers,
+            Set<String> aliases,
+            List<Disagreement> disagreements) {}
 
     /** The servers of a comparison with this one first, their IP addresses, and the account for them. */
     private record Setup(List<String> addresses, List<String> ips, Optional<Credentials> account) {}
@@ -68,17 +74,20 @@ public final class PeerComparisonJob implements AutoCloseable {
     private final NamesrvConfig config;
     private final PeerDirectory directory;
     private final Supplier<Optional<SslContext>> tls;
-    private final Clock clock;
+    private final DisagreementFinder disagreementFinder;
     private final JobScheduler scheduler = new JobScheduler("namesrv-compare");
     private @Nullable Setup setup;
     private @Nullable ServerComparator comparator;
     private boolean closed;
-    private volatile State state = new State(Optional.empty(), Map.of(), Set.of());
+    private volatile State state = new State(Optional.empty(), Map.of(), Set.of(), List.of());
 
     /** Creates a job without starting it. */
     public PeerComparisonJob(
-            NamesrvConfig config, PeerDirectory directory, Supplier<Optional<SslContext>> tls, Clock clock) {
-        this.clock = clock;
+            NamesrvConfig config,
+            PeerDirectory directory,
+            Supplier<Optional<SslContext>> tls,
+            DisagreementFinder disagreementFinder) {
+        this.disagreementFinder = disagreementFinder;
         this.config = config;
         this.directory = directory;
         this.tls = tls;
@@ -132,7 +141,11 @@ public final class PeerComparisonJob implements AutoCloseable {
                     .asPeer();
             comparator = current.addresses().size() < 2
                     ? null
-                    : new ServerComparator(current.addresses(), options, tls, clock);
+                    : new ServerComparator(
+                            current.addresses(),
+                            options,
+                            tls,
+                            directory.clocks().wall());
             setup = current;
         }
         return Optional.ofNullable(comparator);
@@ -146,7 +159,8 @@ public final class PeerComparisonJob implements AutoCloseable {
         state = new State(
                 Optional.of(comparison).filter(result -> !result.isOneServer()),
                 peers,
-                comparison.aliases().keySet());
+                comparison.aliases().keySet(),
+                findDisagreements(comparison));
         if (wasEqual && !comparison.isOneServer() && !comparison.equal()) {
             log.warn(
                     "name server differs from peers differences={} first={}",
@@ -155,6 +169,21 @@ public final class PeerComparisonJob implements AutoCloseable {
         } else if (!wasEqual && comparison.equal()) {
             log.info("name server agrees with peers again");
         }
+    }
+
+    private List<Disagreement> findDisagreements(ComparisonResult comparison) {
+        Set<String> groups = comparison.differences().stream()
+                .filter(difference -> difference.kind() == DifferenceKind.PERM)
+                .map(Difference::subject)
+                .collect(Collectors.toSet());
+        boolean keysDiffer =
+                comparison.differences().stream().anyMatch(difference -> difference.kind() == DifferenceKind.KV);
+        return keysDiffer || !groups.isEmpty() ? disagreementFinder.find(groups) : List.of();
+    }
+
+    /** Returns the keys and drains that differed in the latest comparison. */
+    public List<Disagreement> disagreements() {
+        return state.disagreements();
     }
 
     /** Returns the latest comparison; empty before the first comparison is complete. */

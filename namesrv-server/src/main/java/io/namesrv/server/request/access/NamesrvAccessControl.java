@@ -111,7 +111,7 @@ public final class NamesrvAccessControl implements AccessControl {
         if (!allAddressesAllowed && !isAllowed(peer(connection).addressPermissions, request)) {
             AccessPermission needed = RejectionPolicy.isGroupQuery(request)
                     ? AccessPermission.REGISTER
-                    : AccessPermission.requiredFor(request.code());
+                    : AccessPermission.requiredFor(request);
             recordLockout(Reason.ADDRESS, connection, request, AddressAllowlists.settingFor(needed));
             logDenial("address not allowed", connection, request.code(), "");
             throw denial(ADDRESS_DENIED);
@@ -123,7 +123,7 @@ public final class NamesrvAccessControl implements AccessControl {
      * also query their group, because a broker that cannot read its group assumes that it is alone.
      */
     private static boolean isAllowed(Set<AccessPermission> permissions, RequestHeader request) {
-        return permissions.contains(AccessPermission.requiredFor(request.code()))
+        return permissions.contains(AccessPermission.requiredFor(request))
                 || (permissions.contains(AccessPermission.REGISTER) && RejectionPolicy.isGroupQuery(request));
     }
 
@@ -139,7 +139,7 @@ public final class NamesrvAccessControl implements AccessControl {
         if (accounts == null) {
             return;
         }
-        AccessPermission permission = AccessPermission.requiredFor(request.code());
+        AccessPermission permission = AccessPermission.requiredFor(request);
         if (authState.permissionsWithoutSignature(accounts, connection).contains(permission)) {
             return;
         }

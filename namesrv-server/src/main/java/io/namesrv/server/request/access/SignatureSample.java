@@ -39,7 +39,7 @@ record SignatureSample(
         if (!Accounts.matches(account.trustedAddresses(), connection.remoteAddress()) && !account.hasSigned(request)) {
             return SignatureState.WRONG_SIGNATURE;
         }
-        return account.permissions().contains(AccessPermission.requiredFor(request.code()))
+        return account.permissions().contains(AccessPermission.requiredFor(request))
                 ? SignatureState.VALID
                 : SignatureState.NO_PERMISSION;
     }

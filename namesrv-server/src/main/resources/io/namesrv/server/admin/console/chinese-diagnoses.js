@@ -158,6 +158,22 @@ export const CHINESE_DIAGNOSES = {
   '{} lacks it': '{0} 上没有该组',
   '{} has {} in cluster {}': '{0} 上为集群 {2} 中的 {1}',
   '{} differs between name servers: {}.': '{0} 在各 NameServer 上不一致：{1}。',
+  'Only the producers of some name servers send to the group.':
+    '只有部分 NameServer 的生产者会向该组发送消息。',
+  'Drain the group at all name servers, or undo the drain at all of them. The command repeats the latest change. If that is unknown, it follows the majority.':
+    '请在所有 NameServer 上摘流该组，或在所有 NameServer 上撤销摘流。该命令重复最近的一次变更；如果无法确定，则以多数节点为准。',
+  'Clients and brokers get different values from different name servers.':
+    '客户端和 Broker 从不同的 NameServer 得到不同的值。',
+  'The command repeats the latest change at all name servers. If that is unknown, it sets the most frequent value. If there is no command, run mqadmin updateKvConfig with the right value.':
+    '该命令在所有 NameServer 上重复最近的一次变更；如果无法确定，则设置最常见的值。如果没有命令，请用正确的值执行 mqadmin updateKvConfig。',
+  'If this name server belongs to that cluster, add its address to adminAllowCidrs there, and give the account in its conf/tools.yml the permissions READ and ADMIN. Otherwise, remove the peer from comparePeers and bootstrapPeers.':
+    '如果本节点属于该集群，请把它的地址加入对方的 adminAllowCidrs，并为它的 conf/tools.yml 中的账号授予 READ 和 ADMIN 权限。否则，请把该对等节点从 comparePeers 和 bootstrapPeers 中移除。',
+  'The name server {} does not admit this one, so nothing is loaded from it: {}.':
+    'NameServer {0} 不允许本节点接入，因此不会从它加载任何数据：{1}。',
+  '{} has no drain': '{0} 上未摘流',
+  '{} has drained most topics': '{0} 上大部分主题已摘流',
+  '{} has drained all topics': '{0} 上所有主题已摘流',
+  '{} has no value': '{0} 上没有值',
   '{}; {}': '{0}；{1}',
   'The name server {} cannot be queried: {}.': '无法查询 NameServer {0}：{1}。',
   '{} and {}': '{0}、{1}',

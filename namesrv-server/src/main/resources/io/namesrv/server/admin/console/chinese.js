@@ -330,6 +330,8 @@ export const CHINESE = {
   'Broken order configurations': '无效的顺序消息配置',
   'Groups that stay drained': '长期摘流的 Broker 组',
   'Brokers that differ between name servers': '各 NameServer 的 Broker 不一致',
+  'Drains that differ between name servers': '各 NameServer 上不一致的摘流状态',
+  'Keys that differ between name servers': '各 NameServer 上不一致的 KV 配置',
   'Settings that differ between name servers': '各 NameServer 的配置不一致',
   'Expiring certificates': '即将过期的证书',
   'View rules that match no broker': '未匹配任何 Broker 的视图规则',

@@ -64,6 +64,8 @@ const CHECKS = {
   group_without_master: [t`Groups without a master`, 'brokers'],
   write_perm_withheld: [t`Groups that stay drained`, 'brokers'],
   peer_brokers_differ: [t`Brokers that differ between name servers`, 'compare'],
+  peer_drains_differ: [t`Drains that differ between name servers`, 'compare'],
+  peer_keys_differ: [t`Keys that differ between name servers`, 'compare'],
   peer_settings_differ: [t`Settings that differ between name servers`, 'compare'],
   certificate_expiring: [t`Expiring certificates`, 'health'],
   limit_nearly_reached: [t`Nearly reached limits`, 'health'],

@@ -40,6 +40,11 @@ class AlertRulesTest {
 
         // NamesrvNoBrokers and NamesrvDiffers cover two checks with wider conditions.
         assertThat(Stream.of(CheckName.values()).map(CheckName::label).filter(check -> !expressions.contains(check)))
-                .containsExactly("server_without_brokers", "peer_brokers_differ", "group_drained");
+                .containsExactly(
+                        "server_without_brokers",
+                        "peer_brokers_differ",
+                        "peer_drains_differ",
+                        "peer_keys_differ",
+                        "group_drained");
     }
 }

@@ -103,6 +103,8 @@ final class SuggestedCommandsFieldTest {
                     case SET_BROKER_PERMISSION -> this::readOnlyBroker;
                     case SET_BROKER_IP -> this::loopbackAddress;
                     case SET_NAMESRV_ADDR -> this::brokerThatLacksAServer;
+                    case PUT_KEY -> () -> differentKey("updateKvConfig", " -v 'a=1,b/2;c'");
+                    case DELETE_KEY -> () -> differentKey("deleteKvConfig", "");
                     case ALIGN_SETTING -> this::differentSetting;
                     case ENABLE_REPAIR -> this::brokerThatLeftAServer;
                 };
@@ -139,6 +141,11 @@ final class SuggestedCommandsFieldTest {
         mqadmin("wipeWritePerm -b field-a");
         mqadmin("wipeWritePerm -b field-b");
         follow("topic_unavailable", "--undo");
+        if (setup != Setup.WITHOUT_PEERS) {
+            mqadmin("wipeWritePerm -b field-a");
+            mqadminAt(servers.get(0), "addWritePerm -b field-a");
+            follow("peer_drains_differ", "--undo");
+        }
     }
 
     private void topicOnOneGroup() throws Exception {
@@ -199,6 +206,13 @@ final class SuggestedCommandsFieldTest {
             stop(broker);
             dismiss("field-d");
             setRepair(true);
+        }
+    }
+
+    private void differentKey(String command, String value) throws Exception {
+        if (setup != Setup.WITHOUT_PEERS) {
+            mqadminAt(servers.get(1), command + " -s field -k key" + value);
+            follow("peer_keys_differ", "mqadmin " + command);
         }
     }
 

@@ -31,6 +31,8 @@ public enum Advice {
                     + "Otherwise, create it again, and add attributes such as message.type with -a."),
     SEND_FIRST(
             "If the name is right, send a first message or create the topic. Otherwise, correct the name in the client."),
+    ADMIT_SERVER(
+            "If this name server belongs to that cluster, add its address to adminAllowCidrs there, and give the account in its conf/tools.yml the permissions READ and ADMIN. Otherwise, remove the peer from comparePeers and bootstrapPeers."),
     CORRECT_CLIENT("Correct the name in the client. Do not create a topic with this name."),
     CORRECT_NAME("Remove the blank from brokerClusterName or brokerName, and restart the broker."),
     SET_BROKER_IP("Set brokerIP1 of the broker to an address that the client can reach, and restart the broker."),

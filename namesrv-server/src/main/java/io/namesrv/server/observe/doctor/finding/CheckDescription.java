@@ -70,6 +70,14 @@ public record CheckDescription(Severity severity, String meaning, String advice)
                 Severity.WARNING.describe(
                         "Clients get different routes from different name servers.",
                         "Check that namesrvAddr of the broker lists all name servers, and that the broker can reach them. A new namesrvAddr needs a restart of brokers before 4.9.4. Do not set it for brokers that poll a list of name servers.");
+            case PEER_DRAINS_DIFFER ->
+                Severity.WARNING.describe(
+                        "Only the producers of some name servers send to the group.",
+                        "Drain the group at all name servers, or undo the drain at all of them. The command repeats the latest change. If that is unknown, it follows the majority.");
+            case PEER_KEYS_DIFFER ->
+                Severity.WARNING.describe(
+                        "Clients and brokers get different values from different name servers.",
+                        "The command repeats the latest change at all name servers. If that is unknown, it sets the most frequent value. If there is no command, run mqadmin updateKvConfig with the right value.");
             case RELOAD_FAILED ->
                 Severity.WARNING.describe(
                         "The latest change is not fully in effect, and the next start of the name server can "

@@ -5,6 +5,7 @@ import io.namesrv.core.data.TopicSysFlag;
 import io.namesrv.server.process.ShellQuoting;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds {@code mqadmin} and {@code mqnamesrv} commands that are safe to paste into a shell. Peers choose the names in a command, and
@@ -22,7 +23,7 @@ public record CommandSuggester(String ownAddress, String allAddresses, boolean s
     /** Makes the shell reject the command, instead of changing only one of several servers. */
     private static final String UNKNOWN_SERVERS = "\"${NAMESRV_ADDR:?set it to all name servers}\"";
 
-    private static final Pattern SAFE_IN_QUOTES = Pattern.compile("(?!-)[\\p{L}\\w.:%|;\\[\\]-]+");
+    private static final Pattern SAFE_IN_QUOTES = Pattern.compile("(?!-)[\\p{L}\\w.,/=@+:%|;\\[\\]-]+");
 
     /** Starts an {@code mqadmin} command for all known name servers. */
     public Command command(Suggestion kind) {
@@ -42,6 +43,14 @@ public record CommandSuggester(String ownAddress, String allAddresses, boolean s
     /** Returns the command that changes a setting of some name servers. */
     public List<String> updateSetting(Suggestion kind, String servers, String key, String value) {
         return start(kind).with("-n", servers).with("-k", key).with("-v", value).ifSafe();
+    }
+
+    /** Returns the command that puts a key/value setting at all name servers, or deletes it if the value is null. */
+    public List<String> updateKey(String namespace, String key, @Nullable String value) {
+        Command command = command(value == null ? Suggestion.DELETE_KEY : Suggestion.PUT_KEY)
+                .with("-s", namespace)
+                .with("-k", key);
+        return (value == null ? command : command.with("-v", value)).ifSafe();
     }
 
     /** Returns the command that changes a setting of a broker. */

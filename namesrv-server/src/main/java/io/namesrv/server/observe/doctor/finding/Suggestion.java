@@ -9,6 +9,8 @@ public enum Suggestion {
     SET_BROKER_IP("mqadmin updateBrokerConfig", false),
     SET_NAMESRV_ADDR("mqadmin updateBrokerConfig", false),
     SET_BROKER_PERMISSION("mqadmin updateBrokerConfig", false),
+    PUT_KEY("mqadmin updateKvConfig", true),
+    DELETE_KEY("mqadmin deleteKvConfig", true),
     ALIGN_SETTING("mqadmin updateNamesrvConfig", false),
     ENABLE_REPAIR("mqadmin updateNamesrvConfig", false);
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
@@ -16,6 +17,7 @@ import io.namesrv.server.support.OlderPeer;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
+import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -341,5 +343,26 @@ class DrainDaemonTest {
     void drain_without_servers_is_rejected() {
         assertThat(CommandResult.run("drain", "b1", "--on", ";"))
                 .isEqualTo(new CommandResult(1, "", "name servers: 0 (expected: 1..16)\n"));
+    }
+
+    @Test
+    void drain_that_ends_during_the_wait_is_a_failure() throws Exception {
+        first.register(master());
+        // The command prints its result before it waits.
+        ByteArrayOutputStream endingTheDrain = new ByteArrayOutputStream() {
+            @Override
+            public void flush() {
+                first.routes().restoreWritePermOfBroker("b1", ConnectionId.NONE);
+            }
+        };
+
+        CliInvocation.Result result = new CliInvocation(first.home())
+                .maxPauses(0)
+                .captureOutput(endingTheDrain)
+                .run("drain", "b1", "-n", address(first), "--no-impact", "--wait");
+
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.err())
+                .endsWith(address(first) + ": the drain has ended early for 2 topics: t1, t2. Repeat the command.\n");
     }
 }
