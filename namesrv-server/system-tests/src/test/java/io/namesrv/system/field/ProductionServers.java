@@ -112,17 +112,36 @@ final class ProductionServers {
     /** Starts or restarts one server after the other. {@code brokers} must register at each before the next one stops. */
     void restart(String... brokers) throws IOException, InterruptedException {
         for (int index = 0; index < hosts.size(); index++) {
-            NamesrvProcess previous = running.get(index);
-            if (previous != null) {
-                previous.stopCleanly();
-            }
-            String options = "-Drocketmq.home.dir=" + root.resolve("opt/namesrv") + " " + serviceOptions;
-            running.put(
-                    index,
-                    processes.add(NamesrvProcess.startOn(
-                            hosts.get(index), root.resolve("ns" + (index + 1)), root.resolve(SETTINGS), options)));
+            stop(index);
+            start(index);
             awaitAlive(hosts.get(index), brokers);
         }
+    }
+
+    void stop(int index) throws InterruptedException {
+        NamesrvProcess previous = running.remove(index);
+        if (previous != null) {
+            previous.stopCleanly();
+        }
+    }
+
+    void start(int index) throws IOException, InterruptedException {
+        running.put(index, startOn(hosts.get(index), diskOf(index).resolve("var/lib/namesrv")));
+    }
+
+    /** Starts a server with the production file on any host. */
+    NamesrvProcess startOn(NetworkNamespace host, Path home) throws IOException, InterruptedException {
+        String options = "-Drocketmq.home.dir=" + root.resolve("opt/namesrv") + " " + serviceOptions;
+        return processes.add(NamesrvProcess.startOn(host, home, root.resolve(SETTINGS), options));
+    }
+
+    /** Returns the directory that stands in for the root of the files that only this server has. */
+    Path diskOf(int index) {
+        return root.resolve("ns" + (index + 1));
+    }
+
+    NetworkNamespace host(int index) {
+        return hosts.get(index);
     }
 
     void awaitAlive(String... brokers) {
@@ -148,7 +167,7 @@ final class ProductionServers {
         return all;
     }
 
-    private static List<JSONObject> items(NetworkNamespace host, String path) throws InterruptedException {
+    static List<JSONObject> items(NetworkNamespace host, String path) throws InterruptedException {
         return JSON.parseObject(host.run("curl -sSf 'http://127.0.0.1:19876/api/v1/" + path + "'"))
                 .getList("items", JSONObject.class);
     }
@@ -166,7 +185,7 @@ final class ProductionServers {
         return output.toString();
     }
 
-    private String command(NetworkNamespace host, String arguments) throws InterruptedException {
+    String command(NetworkNamespace host, String arguments) throws InterruptedException {
         return host.run(shellProfile
                 + "JAVA_HOME='%s' ROCKETMQ_HOME='%s' '%s' %s"
                         .formatted(

@@ -3,8 +3,11 @@ package io.namesrv.system.field;
 import static io.namesrv.system.peers.Clusters.REGISTRATION_LIMIT;
 import static io.namesrv.system.peers.Clusters.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.server.support.Http;
 import io.namesrv.system.peers.ApachePeers;
 import io.namesrv.system.peers.BrokerSetup;
 import io.namesrv.system.peers.BuildPaths;
@@ -40,6 +43,7 @@ final class UpgradeFieldTest {
     private final List<Path> builds = List.of(Path.of(System.getProperty("earlierRelease", "")), BuildPaths.home());
     private final List<Integer> ports =
             Stream.generate(FreePorts::forServer).limit(3).toList();
+    private final List<Integer> adminPorts = List.of(FreePorts.forServer(), FreePorts.forServer());
     private final List<String> addresses =
             ports.stream().map(port -> "127.0.0.1:" + port).toList();
     private final String all = String.join(";", addresses);
@@ -62,7 +66,15 @@ final class UpgradeFieldTest {
                     builds.get(number),
                     directory.resolve("server-" + number),
                     ports.get(number),
-                    Map.of("comparePeers", all, "repairFromPeers", "true"))));
+                    Map.of(
+                            "comparePeers",
+                            all,
+                            "repairFromPeers",
+                            "true",
+                            "comparePeersIntervalSeconds",
+                            "10",
+                            "adminPort",
+                            adminPorts.get(number).toString()))));
         }
         List<NamesrvProcess> servers = List.of(ours.get(0), ours.get(1), apache);
         startBroker(Clusters.NEWEST, "everywhere", servers);
@@ -78,6 +90,10 @@ final class UpgradeFieldTest {
             for (NamesrvProcess peer : servers) {
                 startFrom(build, peer);
             }
+        }
+
+        for (NamesrvProcess server : servers) {
+            plantDifference(server);
         }
 
         List<ChildProcess> partial = List.of(
@@ -99,6 +115,62 @@ final class UpgradeFieldTest {
         for (NamesrvProcess server : ours) {
             server.stopCleanly();
         }
+    }
+
+    /** Deletes the topic at one server until the periodic comparisons of both builds have reported this. */
+    private void plantDifference(NamesrvProcess server) {
+        for (int adminPort : adminPorts) {
+            await().atMost(REPAIR_LIMIT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+                // Each registration adds the topic again.
+                server.send(RawQuery.of(RequestCode.DELETE_TOPIC_IN_NAMESRV, Map.of("topic", TOPIC)));
+                assertThat(new Http(adminPort).get("/api/v1/compare").body())
+                        .contains("topic " + TOPIC + " of everywhere is missing at " + server.address() + '"');
+            });
+        }
+        for (int adminPort : adminPorts) {
+            await().atMost(REPAIR_LIMIT)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> new Http(adminPort).json("/api/v1/compare").getBooleanValue("equal"));
+        }
+    }
+
+    @Test
+    void rolling_upgrade_and_downgrade_keep_routes_sticky_drains_and_keys() throws Exception {
+        List<NamesrvProcess> servers = new ArrayList<>();
+        for (int number = 0; number < ports.size(); number++) {
+            servers.add(startWithStickyDrains(builds.get(0), number));
+        }
+        startBroker(Clusters.NEWEST, "drained", servers);
+        startBroker("4.9.7", "writable", servers);
+        servers.forEach(server ->
+                server.send(RawQuery.of(RequestCode.WIPE_WRITE_PERM_OF_BROKER, Map.of("brokerName", "drained"))));
+        Route route = routeAt(servers.get(0));
+        assertThat(route.perms()).isEqualTo(Map.of("drained", 4, "writable", 6));
+
+        List<String> keys = new ArrayList<>();
+        for (Path build : List.of(builds.get(1), builds.get(0))) {
+            for (int number = 0; number < ports.size(); number++) {
+                String added = "key-" + keys.size();
+                keys.add(added);
+                servers.forEach(server -> server.send(RawQuery.of(
+                        RequestCode.PUT_KV_CONFIG, Map.of("namespace", "n", "key", added, "value", added))));
+                servers.get(number).stopCleanly();
+                servers.set(number, startWithStickyDrains(build, number));
+                for (NamesrvProcess server : servers) {
+                    assertThat(routeAt(server)).isEqualTo(route);
+                    await().untilAsserted(() -> keys.forEach(key -> assertThat(
+                                    server.send(RawQuery.keyValue("n", key)).code())
+                            .isZero()));
+                }
+            }
+            assertThat(compare(build)).contains("equal: ");
+        }
+    }
+
+    private NamesrvProcess startWithStickyDrains(Path build, int number) throws Exception {
+        Map<String, String> settings = Map.of("comparePeers", all, "repairFromPeers", "true", "permWipeSticky", "true");
+        return processes.add(
+                NamesrvProcess.startBuild(build, directory.resolve("server-" + number), ports.get(number), settings));
     }
 
     private ChildProcess startBroker(String version, String name, List<NamesrvProcess> servers) throws Exception {

@@ -23,7 +23,7 @@ public record CommandSuggester(String ownAddress, String allAddresses, boolean s
     /** Makes the shell reject the command, instead of changing only one of several servers. */
     private static final String UNKNOWN_SERVERS = "\"${NAMESRV_ADDR:?set it to all name servers}\"";
 
-    private static final Pattern SAFE_IN_QUOTES = Pattern.compile("(?!-)[\\p{L}\\w.,/=@+:%|;\\[\\]-]+");
+    private static final Pattern SAFE_IN_QUOTES = Pattern.compile("(?!-)[\\p{L}\\w.,/=+:%|;\\[\\]-]+");
 
     /** Starts an {@code mqadmin} command for all known name servers. */
     public Command command(Suggestion kind) {
