@@ -72,6 +72,9 @@ public final class Benchmark implements AutoCloseable {
                     participants.add(new Participant(target.name(), turn(workload, trial, group)));
                 }
             }
+            if (workload.is(Trait.SIMULTANEOUS)) {
+                return measureTogether((Production) workload.round(), running);
+            }
             if (workload.is(Trait.READ_ONLY)) {
                 // The echo server is the first to warm up, because this also warms up the generator.
                 Turn echo = turn(workload, group.openEcho(), group);
@@ -116,20 +119,36 @@ public final class Benchmark implements AutoCloseable {
         }
     }
 
+    private List<Series> measureTogether(Production production, List<Trial> trials) throws IOException {
+        Map<Metric, Map<String, List<Double>>> values = new EnumMap<>(Metric.class);
+        for (List<Map<Metric, Double>> round : production.runTogether(trials, timing.rounds())) {
+            for (int index = 0; index < targets.size(); index++) {
+                addRound(targets.get(index).name(), round.get(index), values);
+            }
+        }
+        return toSeries(values);
+    }
+
     private static List<Series> measure(List<Participant> participants, int rounds) throws IOException {
         Map<Metric, Map<String, List<Double>>> values = new EnumMap<>(Metric.class);
         List<Participant> order = new ArrayList<>(participants);
         for (int round = 0; round < rounds; round++) {
             for (Participant participant : order) {
-                participant
-                        .turn()
-                        .run()
-                        .forEach((metric, value) -> values.computeIfAbsent(metric, key -> new LinkedHashMap<>())
-                                .computeIfAbsent(participant.server(), key -> new ArrayList<>())
-                                .add(value));
+                addRound(participant.server(), participant.turn().run(), values);
             }
             Collections.reverse(order);
         }
+        return toSeries(values);
+    }
+
+    private static void addRound(
+            String server, Map<Metric, Double> round, Map<Metric, Map<String, List<Double>>> values) {
+        round.forEach((metric, value) -> values.computeIfAbsent(metric, key -> new LinkedHashMap<>())
+                .computeIfAbsent(server, key -> new ArrayList<>())
+                .add(value));
+    }
+
+    private static List<Series> toSeries(Map<Metric, Map<String, List<Double>>> values) {
         List<Series> results = new ArrayList<>();
         values.forEach((metric, servers) -> servers.forEach((server, series) -> {
             if (!series.contains(Double.NaN)) {

@@ -69,8 +69,7 @@ final class BrokerRequests {
                 .toList();
         return (SuccessfulRequests) (connection, opaque) -> {
             int broker = connection.index();
-            RegistrationBody body = bodies.get(broker);
-            body.setMappingTime(connection.sent());
+            RegistrationBody body = bodies.get(broker).withMappingTime(connection.sent());
             connection.write(broker(broker).registrationHeader(body, false).withOpaque(opaque), body.content());
             return broker;
         };

@@ -106,6 +106,11 @@ final class Load implements AutoCloseable {
         await(() -> pending == 0 || broken);
     }
 
+    /** Waits until each connection has received a response. Each must allow only one pending request. */
+    void awaitFirstResponses() throws IOException {
+        await(() -> connections.stream().allMatch(connection -> connection.sent() + connection.freeSlots() > 1));
+    }
+
     /** Waits for a condition that depends on responses. */
     void await(BooleanSupplier condition) throws IOException {
         loop.await(condition, target.name() + ": no response");

@@ -22,34 +22,43 @@ final class RegistrationBody {
     private static final int QUEUES = 8;
     private static final long TIMESTAMP = 1_700_000_000_000L;
 
-    private final ByteBuffer bytes;
-    private final int mappingTimestampStart;
-    private int checksum;
+    /** The start of the body, including the time of {@code mappingDataVersion}. Empty if the body is compressed. */
+    private final String head;
+
+    private final ByteBuffer encodedHead;
+    private final ByteBuffer tail;
+    private final int checksum;
 
     /** Encodes the topics of a broker. Revisions differ in the data version and in the queues of 1 % of the topics. */
     RegistrationBody(IntFunction<String> names, int[] topics, int revision, boolean compressed) {
-        byte[] body = compressed ? compressed(names, topics, revision) : json(names, topics, revision);
-        bytes = ByteBuffer.allocateDirect(body.length).put(body).flip();
-        mappingTimestampStart = jsonStart(revision).lastIndexOf(Long.toString(TIMESTAMP));
-        updateChecksum();
+        this(
+                compressed ? "" : jsonStart(revision),
+                direct(compressed ? compressed(names, topics, revision) : jsonEnd(names, topics, revision)));
     }
 
-    /** Sets the time of {@code mappingDataVersion}. The body must be uncompressed, and no request may be using it. */
-    void setMappingTime(long elapsedMillis) {
-        bytes.put(
-                mappingTimestampStart, Long.toString(TIMESTAMP + elapsedMillis).getBytes(US_ASCII));
-        updateChecksum();
-    }
-
-    private void updateChecksum() {
+    private RegistrationBody(String head, ByteBuffer tail) {
+        this.head = head;
+        this.encodedHead = direct(head.getBytes(US_ASCII));
+        this.tail = tail;
         CRC32 crc = new CRC32();
-        crc.update(bytes.duplicate());
-        checksum = (int) crc.getValue() & Integer.MAX_VALUE;
+        crc.update(encodedHead.duplicate());
+        crc.update(tail.duplicate());
+        this.checksum = (int) crc.getValue() & Integer.MAX_VALUE;
+    }
+
+    private static ByteBuffer direct(byte[] bytes) {
+        return ByteBuffer.allocateDirect(bytes.length).put(bytes).flip();
+    }
+
+    /** Returns an uncompressed body with another time in {@code mappingDataVersion}. Both bodies share their topics. */
+    RegistrationBody withMappingTime(long elapsedMillis) {
+        return new RegistrationBody(
+                head.substring(0, head.lastIndexOf(':') + 1) + (TIMESTAMP + elapsedMillis) + "}", tail);
     }
 
     /** Returns a buffer that can be sent without a copy. */
     ByteBuf content() {
-        return Unpooled.wrappedBuffer(bytes);
+        return Unpooled.wrappedBuffer(encodedHead, tail);
     }
 
     int checksum() {
@@ -69,11 +78,11 @@ final class RegistrationBody {
         return changes(topic) ? QUEUES + revision : QUEUES;
     }
 
-    private static byte[] json(IntFunction<String> names, int[] topics, int revision) {
+    private static byte[] jsonEnd(IntFunction<String> names, int[] topics, int revision) {
         String table = Arrays.stream(topics)
                 .mapToObj(topic -> topicJson(names.apply(topic), queues(topic, revision)))
                 .collect(Collectors.joining(","));
-        return (jsonStart(revision) + ",\"topicConfigTable\":{" + table
+        return (",\"topicConfigTable\":{" + table
                         + "},\"topicQueueMappingDetailMap\":{},\"topicQueueMappingInfoMap\":{}}}")
                 .getBytes(US_ASCII);
     }

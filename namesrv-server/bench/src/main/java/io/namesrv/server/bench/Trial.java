@@ -141,32 +141,59 @@ final class Trial implements Closeable {
         }
     }
 
-    /**
-     * Lets each broker register and each client query its topics once per period. The first period is not measured,
-     * and the length of the round is rounded up to whole periods.
-     */
-    Map<Metric, Double> production(int clientCount, int topicsPerClient, Duration period) throws IOException {
-        ToIntFunction<LoadConnection> topics = client ->
-                (client.index() * topicsPerClient + (int) (client.sent() % topicsPerClient)) % layout.topics();
+    // ---- the steps of Production
+
+    IoLoop loop() {
+        return loop;
+    }
+
+    Timing timing() {
+        return timing;
+    }
+
+    Requests periodicRegistrations() {
+        return brokerRequests.periodicRegistrations();
+    }
+
+    void startRegistrations(Requests registrations, Duration period) throws IOException {
+        if (brokers == null) {
+            brokers = new Load(loop, target, layout.brokers(), 1);
+        }
+        brokers.start(registrations, period, 1);
+    }
+
+    /** Waits until the server has responded to a registration of each broker. */
+    void awaitRegistrations() throws IOException {
+        register().awaitFirstResponses();
+    }
+
+    Load startClients(Production production) throws IOException {
+        int perClient = production.topicsPerClient();
+        ToIntFunction<LoadConnection> topics =
+                client -> (client.index() * perClient + (int) (client.sent() % perClient)) % layout.topics();
         Requests queries = new RouteQueries(names, layout, topics, brokerRequests::revision, SerializeType.JSON);
-        Requests registrations = brokerRequests.periodicRegistrations();
-        Load registered = register();
-        try (Load clients = new Load(loop, target, clientCount, 1)) {
-            registered.start(registrations, period, 1);
-            clients.start(queries, period, topicsPerClient);
-            loop.runFor(period);
-            clients.latencies().clear();
-            double cpuBefore = usage.cpuNanos();
-            long start = System.nanoTime();
-            loop.runFor(period.multipliedBy(timing.length().minusNanos(1).dividedBy(period) + 1));
+        Load clients = new Load(loop, target, production.clients(), 1);
+        clients.start(queries, production.period(), perClient);
+        return clients;
+    }
+
+    interface Measurement {
+        Map<Metric, Double> end() throws IOException;
+    }
+
+    Measurement startMeasurement(Load clients) {
+        clients.latencies().clear();
+        double cpuBefore = usage.cpuNanos();
+        long start = System.nanoTime();
+        return () -> {
             double cpuPercent = 100 * (usage.cpuNanos() - cpuBefore) / (System.nanoTime() - start);
             clients.await(() -> clients.latencies().count() > 0);
-            clients.finish();
-            registered.finish();
             return withLatency(
                     clients, Map.of(Metric.CPU, cpuPercent, Metric.RESIDENT_MEMORY, usage.residentBytes() / (1 << 20)));
-        }
+        };
     }
+
+    // ---- removal and heap
 
     Map<Metric, Double> removal() throws IOException {
         register();

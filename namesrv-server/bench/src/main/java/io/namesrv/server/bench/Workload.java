@@ -27,7 +27,9 @@ public record Workload(String name, Layout layout, Round round, Set<Trait> trait
         /** Measures the growth of the heap, which earlier load would distort. The rounds are those of {@link #COLD}. */
         HEAP,
         /** Measures the resident memory, which earlier workloads would increase. */
-        RESIDENT
+        RESIDENT,
+        /** Puts a {@link Production} load on all servers at the same time. */
+        SIMULTANEOUS
     }
 
     private static final Layout SMALL = new Layout(1000, 4, 4);
@@ -36,12 +38,17 @@ public record Workload(String name, Layout layout, Round round, Set<Trait> trait
     private static final Layout FULL_16 = new Layout(10_000, 16, 16);
     private static final Layout FULL_64 = new Layout(10_000, 64, 64);
 
+    private static final Layout USUAL = new Layout(5000, 40, 40);
+    private static final Production PRODUCTION = new Production(5000, 10, Duration.ofSeconds(30));
+
+    /** A client uses one server at a time, so three servers share the 5,000 clients. */
+    private static final Production ONE_OF_THREE = new Production(1667, 10, Duration.ofSeconds(30));
+
     public static final List<Workload> ALL = List.of(
+            new Workload("production", USUAL, PRODUCTION, Trait.RESIDENT),
+            new Workload("cluster-usual", USUAL, ONE_OF_THREE, Trait.RESIDENT, Trait.SIMULTANEOUS),
             new Workload(
-                    "production",
-                    new Layout(5000, 40, 40),
-                    trial -> trial.production(5000, 10, Duration.ofSeconds(30)),
-                    Trait.RESIDENT),
+                    "cluster-large", new Layout(50_000, 40, 400), ONE_OF_THREE, Trait.RESIDENT, Trait.SIMULTANEOUS),
             route("route-64x1", SMALL, 64, 1),
             route("route-16x32", SMALL, 16, 32),
             route("route-10k-topics", MEDIUM, 64, 1),

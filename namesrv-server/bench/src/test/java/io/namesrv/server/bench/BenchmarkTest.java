@@ -30,6 +30,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs small workloads against a daemon. */
 final class BenchmarkTest {
@@ -95,10 +96,11 @@ final class BenchmarkTest {
         assertMeasured(run(LAYOUT, Trial::removal), Metric.REMOVAL_TIME, 2, "daemon");
     }
 
-    @Test
+    @ParameterizedTest
+    @EnumSource(names = {"RESIDENT", "SIMULTANEOUS"})
     @EnabledOnOs(OS.LINUX)
-    void production_reports_cpu_resident_memory_and_latency() throws Exception {
-        List<Series> results = run(FULL, trial -> trial.production(30, 10, Duration.ofMillis(200)));
+    void production_reports_cpu_resident_memory_and_latency(Trait trait) throws Exception {
+        List<Series> results = run(FULL, new Production(30, 10, Duration.ofMillis(200)), trait);
 
         assertThat(results)
                 .extracting(Series::metric)
@@ -135,9 +137,9 @@ final class BenchmarkTest {
                 .getJSONObject("mappingDataVersion")
                 .put("timestamp", 1_700_000_030_000L);
 
-        body.setMappingTime(30_000);
+        RegistrationBody later = body.withMappingTime(30_000);
 
-        assertThat(JSON.parseObject(ByteBufUtil.getBytes(body.content()))).isEqualTo(expected);
+        assertThat(JSON.parseObject(ByteBufUtil.getBytes(later.content()))).isEqualTo(expected);
     }
 
     @Test

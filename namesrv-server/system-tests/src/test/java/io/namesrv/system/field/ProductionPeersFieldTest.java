@@ -163,7 +163,7 @@ final class ProductionPeersFieldTest {
     }
 
     private static String keysAt(NetworkNamespace host) throws InterruptedException {
-        return host.run("curl -sS http://127.0.0.1:19876/api/v1/kv/ORDER_TOPIC_CONFIG");
+        return host.run("curl -sS http://127.0.0.1:19876/api/v1/kv");
     }
 
     private static Map<String, Integer> permissionsAt(NetworkNamespace host) throws InterruptedException {

@@ -30,6 +30,8 @@ import picocli.CommandLine.Parameters;
             "The workload production has 40 brokers that register 5,000 topics, and 5,000 clients that query 10 topics,"
                     + " each every 30 s. A round warms up for 30 s and then measures for 30 s, or for 60 s if --seconds is"
                     + " above 30.",
+            "cluster-usual runs on all servers at the same time, so they can be peers. Each gets all of these brokers and a"
+                    + " third of the clients. cluster-large has ten times the brokers and topics.",
             "Workloads that only query routes also run against a baseline: echo, a minimal Netty server that sends"
                     + " prepared responses.",
             "Exit codes: 0 success; 1 a response was wrong or missing; 69 a server accepts no connection."
