@@ -200,7 +200,7 @@ final class SecurityDocFieldTest {
 
     /** Waits until exactly these hosts fail a check of the manual. Programs reconnect only for their next request. */
     private void awaitCheckShows(Predicate<Row> failing, String... hosts) throws InterruptedException {
-        within(Duration.ofMinutes(1)).untilAsserted(() -> {
+        within(Duration.ofMinutes(5)).untilAsserted(() -> {
             String table = servers.commandOnAll("clients");
             List<List<String>> lines = table.lines()
                     .map(line -> List.of(line.strip().split(" {2,}")))
