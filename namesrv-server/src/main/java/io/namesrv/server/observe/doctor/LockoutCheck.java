@@ -25,7 +25,10 @@ final class LockoutCheck {
 
     /** Finds rejected clients for {@code explain}. One query counts, because a new producer can give up after it. */
     static void inspectClients(Inspection inspection, Findings findings) {
-        report(inspection, findings, lockout -> lockout.sender() == PeerType.CLIENT || lockout.isUnidentified());
+        report(
+                inspection,
+                findings,
+                lockout -> lockout.sender() == PeerType.CLIENT || (lockout.isUnidentified() && lockout.isPersistent()));
     }
 
     private static void report(Inspection inspection, Findings findings, Predicate<Lockout> filter) {

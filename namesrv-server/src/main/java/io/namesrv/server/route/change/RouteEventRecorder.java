@@ -142,6 +142,11 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 }
                 return;
             }
+            if (edit.before().isPresent()
+                    && edit.after().isPresent()
+                    && isRoutine(edit.before().get(), broker)) {
+                return;
+            }
             EventDetails event = describeMemberEdit(edit, change.cause());
             if (edit.after().isEmpty() && (change.cause() != Cause.REGISTER || isIdTakenByMember(broker))) {
                 event = event.because(RemovalReason.ofBroker(change.cause()).label());
@@ -240,6 +245,18 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
         }
     }
 
+    /**
+     * Returns whether nothing has changed that an operator would care about. An idle slave of 5.x changes the timestamp of
+     * its data version every minute. After a start, the heartbeat of a broker can precede its registration.
+     */
+    private static boolean isRoutine(BrokerLiveInfo before, BrokerLiveInfo after) {
+        return before.state() == after.state()
+                && (before.isRestored() || !before.lease().isBorrowed())
+                && before.broker().equals(after.broker())
+                && before.dataVersion().counter() == after.dataVersion().counter()
+                && before.dataVersion().stateVersion() == after.dataVersion().stateVersion();
+    }
+
     private static boolean isDrained(TopicQueueEntry entry) {
         return entry.permOverride() == PermOverride.WIPED || entry.permOverride() == PermOverride.ADDED_THEN_WIPED;
     }
@@ -281,7 +298,10 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             return EventDetails.of(EventType.BROKER_CHANGED, "registered changed data, data version " + version);
         }
         return switch (after.state()) {
-            case ALIVE -> EventDetails.of(EventType.BROKER_RECOVERED, "was " + before.state());
+            case ALIVE ->
+                before.isRestored()
+                        ? EventDetails.of(EventType.BROKER_REGISTERED, "registered")
+                        : EventDetails.of(EventType.BROKER_RECOVERED, "was " + before.state());
             case SUSPECT -> EventDetails.of(EventType.BROKER_SUSPECT, "no heartbeat within the timeout");
             case NOT_AVAILABLE ->
                 EventDetails.of(EventType.BROKER_NOT_AVAILABLE, "still no heartbeat, removed from routes");

@@ -298,6 +298,10 @@ public final class SilenceMonitor implements AutoCloseable {
         writeStops.set(stopped); // before the version, so that no response has a new version with old data
         publisher.changed(routes.writeStopChanged(changed), "monitor");
         for (String group : changed) {
+            if (routes.membersOfGroup(group).stream()
+                    .noneMatch(member -> member.broker().isMaster())) {
+                continue; // the master was removed, so no writes resume
+            }
             EventDetails event = stopped.contains(group)
                     ? EventDetails.of(EventType.WRITES_STOPPED, "write permission removed while the master is silent")
                     : EventDetails.of(EventType.WRITES_RESUMED, "write stop ended");

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RequestCode;
@@ -382,5 +383,33 @@ class EventsDaemonTest {
         assertThat(events("&kind=daemon_started&since=1h")).hasSize(1);
         assertThat(events("&since=2999-01-01")).isEmpty();
         assertThat(http.get("/api/v1/events?since=soon").statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void new_timestamp_of_the_same_data_version_is_no_event() throws Exception {
+        TestBroker slave = TestBroker.slave();
+        daemon.register(
+                slave.dataVersion(new DataVersion(0, 1_000, 7)), slave.dataVersion(new DataVersion(0, 61_000, 7)));
+        assertThat(events("&kind=broker_changed")).isEmpty();
+
+        daemon.register(slave.dataVersion(new DataVersion(0, 62_000, 8)));
+        assertThat(singleEvent("&kind=broker_changed"))
+                .containsEntry("text", "registered changed data, data version 8");
+    }
+
+    @Test
+    void restored_broker_registers_and_does_not_recover() throws Exception {
+        daemon.register(master());
+        daemon.restart();
+        assertThat(daemon.brokerGroups()).containsExactly("b1");
+        List<JSONObject> earlier = events("");
+
+        daemon.request(master().queryDataVersion());
+        daemon.register(master());
+
+        assertThat(events("&q=b1"))
+                .filteredOn(event -> !earlier.contains(event))
+                .extracting(event -> event.getString("kind"))
+                .containsExactly("broker_registered");
     }
 }

@@ -190,4 +190,18 @@ class WriteStopDaemonTest {
 
         await().during(Duration.ofSeconds(4)).until(() -> first.probes() == 0);
     }
+
+    @Test
+    @MostlyWaits
+    void removal_of_a_silent_master_resumes_no_writes() throws Exception {
+        registerBothAndAwaitProbes();
+        first.setSuspended(true);
+        awaitShared("b1=4 b2=6");
+
+        daemon.request(firstBroker().unregister());
+
+        await().untilAsserted(() -> assertThat(http.get("/metrics").body()).contains("_groups_write_stopped 0.0"));
+        assertThat(http.json("/api/v1/events?kind=writes_resumed").getJSONArray("items"))
+                .isEmpty();
+    }
 }
