@@ -132,7 +132,10 @@ final class SecurityDocFieldTest {
         servers.runAsRoot("sed -i '" + (accounts.size() - 1) + ",$d' etc/namesrv/namesrv_acl.yml");
         awaitStatus("a client at 192.168.0.1: it does not sign its requests");
 
-        forgottenClient.restart();
+        // A consumer without routes can miss messages, so only the sends of this run count.
+        assertThat(forgottenClient.runs.getLast().failedSends()).isZero();
+        forgottenClient.runs.getLast().close();
+        forgottenClient.start();
         forgottenBroker.restart();
         awaitEndOfStep(blocks);
         forgottenClient.finish();
@@ -335,6 +338,10 @@ final class SecurityDocFieldTest {
             if (!runs.isEmpty()) {
                 finish();
             }
+            start();
+        }
+
+        void start() throws Exception {
             String run = name + runs.size();
             ApachePeers programs = programs(version, host).withJvmOptions("-DpollMillis=" + pollMillis);
             if (programsSign) {
