@@ -52,7 +52,7 @@ public record Lease(
     private static final long REGISTRATION_INTERVAL_MAX_MILLIS = 60_000;
     private static final long TWO_POLLS_MILLIS = 10_000;
 
-    /** After this long without a heartbeat, the default timeout is at most two polls away. */
+    /** A broker with the default timeout expires within two polls once its last heartbeat is this old. */
     private static final long NEARLY_EXPIRED_MILLIS = 120_000 - TWO_POLLS_MILLIS;
 
     /** Why the broker is in the tables. */
@@ -63,7 +63,7 @@ public record Lease(
         DETACHED,
         /** This server has heard from the broker, but other brokers must not rely on it until it registers. */
         UNCONFIRMED,
-        /** The start has loaded the broker from the snapshot or a peer, and the broker has sent nothing since. */
+        /** This server loaded the broker at startup, from the snapshot or a peer. The broker has sent nothing since. */
         RESTORED,
         /** Only a peer has heard from the broker within its timeout. */
         BORROWED
@@ -253,8 +253,8 @@ public record Lease(
     }
 
     /**
-     * Returns whether a deadline has passed. In the grace period after a pause, it is 30 seconds later, so that brokers
-     * can reconnect. These 30 seconds do not add up, because repeated pauses would otherwise keep a dead broker forever.
+     * Returns whether a deadline has passed. Shortly after a pause of this server, brokers get 30 extra seconds to
+     * reconnect. They get this time only once, so that repeated pauses cannot keep a dead broker forever.
      */
     public static boolean hasPassed(long deadlineMillis, PauseAwareClock.Reading now) {
         return now.millis() - deadlineMillis > (now.inGrace() ? RECONNECT_MILLIS : 0);
@@ -280,8 +280,9 @@ public record Lease(
     }
 
     /**
-     * Returns the latest time at which the last heartbeat can have reached a peer. A broker sends each heartbeat to all
-     * name servers, so only a heartbeat after this time is one that this server has missed.
+     * Returns the time of the last heartbeat plus a margin. A broker sends each heartbeat to all name servers, and it
+     * arrives at slightly different times. If a peer reports a time beyond the margin, this server has missed a
+     * heartbeat.
      */
     public long lastHeartbeatAtPeersMillis() {
         return lastHeartbeatMillis + timeoutMillis / 10;

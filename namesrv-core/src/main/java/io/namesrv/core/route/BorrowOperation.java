@@ -69,7 +69,7 @@ final class BorrowOperation {
                 && member.dataVersion().stateVersion() > offered.stateVersion();
     }
 
-    /** Returns the members that cannot be in the group beside this broker, including its own entry. */
+    /** Returns the members that this broker would replace: they have its ID or address, or another cluster name. */
     private static List<BrokerLiveInfo> replacedBy(RouteTables tables, Broker broker) {
         return tables.members(broker.brokerName()).stream()
                 .filter(live -> live.brokerId() == broker.brokerId()
@@ -144,7 +144,7 @@ final class BorrowOperation {
         transaction.putFilterServers(live.broker(), filterServers);
     }
 
-    /** Replaces the topics of a group. The copies count as restored, so that a registration replaces them all. */
+    /** Replaces the topics of a group. Marks the queues as restored, so that the next registration replaces them. */
     private void writeTopics(String brokerName, RouteSnapshot rows, boolean replaceOverrides) {
         tables.registrationCache.forgetParts(brokerName);
         tables.confirmationDeadlines.put(brokerName, now + RouteInfoManager.DEFAULT_BROKER_EXPIRED_MILLIS);
@@ -157,7 +157,7 @@ final class BorrowOperation {
                 transaction.removeTopic(entry.topic(), brokerName);
             }
         }
-        // The topics of a starting server are known topics, as are those of its snapshot.
+        // At a limit, topics that had a route before take priority. At startup, all loaded topics have this priority.
         IntPredicate hadRoute = peer == null ? hash -> true : tables.removed.topicsOf(brokerName);
         for (Topic topic : rows.topics()) {
             for (TopicQueueEntry queue : topic.queues()) {

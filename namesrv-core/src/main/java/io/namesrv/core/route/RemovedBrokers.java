@@ -20,7 +20,7 @@ import java.util.function.IntPredicate;
  * have two purposes:
  *
  * <ul>
- *   <li>A peer can list a dead broker until its timeout. The time of the removal prevents that this server borrows it.
+ *   <li>A peer can list a dead broker until its timeout. The record keeps this server from borrowing that broker.
  *   <li>A restarted broker sends its topics in any order. At a limit, the topics that had a route must be stored first.
  * </ul>
  */
@@ -40,8 +40,10 @@ final class RemovedBrokers {
 
     private final Map<BrokerKey, Removal> brokers = new LinkedHashMap<>();
 
-    /** group → the {@linkplain TopicHashSet#hash hashes} of its topics. An entry stays after the group returns,
-     * because a broker can send its topics in several registrations. */
+    /**
+     * group → the {@linkplain TopicHashSet#hash hashes} of its topics. An entry stays after the group returns, because
+     * a broker can send its topics in several registrations.
+     */
     private final Map<String, int[]> hashesByGroup = new LinkedHashMap<>();
 
     private final MonotonicClock clock;
@@ -64,7 +66,7 @@ final class RemovedBrokers {
                 now - lease.deadlineMillis() <= 0 ? OptionalLong.of(now + PEER_DELAY_MILLIS) : expired);
     }
 
-    /** Records a removal. {@code aliveUntil} is empty if this server has not observed the end of the broker. */
+    /** Records a removal. {@code aliveUntil} is the last time at which the broker may have been alive, if known. */
     void add(Member member, OptionalLong aliveUntil) {
         returned(member.broker());
         brokers.put(

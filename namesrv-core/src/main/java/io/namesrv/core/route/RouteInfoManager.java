@@ -347,8 +347,9 @@ public final class RouteInfoManager {
     }
 
     /**
-     * Returns the brokers whose requests can be waiting on a connection: its own brokers, or else the brokers of the
-     * same host that must register again. A registration cannot be attributed while it waits.
+     * Returns the brokers that may have sent the requests that wait on a connection. Usually, these are the brokers
+     * that registered over it. On a new connection, the sender is still unknown, so the result contains all brokers of
+     * that host that must register again.
      */
     public List<BrokerLiveInfo> brokersWaitingOn(ConnectionId connection, String host) {
         return read(() -> tables.brokersOfConnection.containsKey(connection)
@@ -625,7 +626,7 @@ public final class RouteInfoManager {
                 && read(() -> BorrowOperation.lacks(tables, offer, includeRestored, now));
     }
 
-    /** Returns whether a registered broker has been quiet for half of its timeout. */
+    /** Returns whether a registered broker has sent no heartbeat for half of its timeout. */
     public boolean hasOverdueBrokers() {
         return brokers().stream().anyMatch(live -> live.lease().isOverdue(clock.millis()));
     }
@@ -657,7 +658,7 @@ public final class RouteInfoManager {
         return new BorrowResult(noChange(Cause.RESTORED, Optional.empty()), List.of(), 0);
     }
 
-    /** Records that the peers have removed a broker. It stays if this server hears from it itself. */
+    /** Records that the peers have removed a broker. Removes it here too if it is only restored or borrowed. */
     public BrokerRemovalResult removeBorrowed(BrokerLiveInfo broker) {
         return removedAtPeer(RouteSnapshot.Member.of(broker, List.of()));
     }

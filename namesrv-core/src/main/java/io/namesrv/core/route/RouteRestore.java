@@ -118,7 +118,7 @@ final class RouteRestore {
         }
     }
 
-    /** Restored topics are known topics, so only the memory limit with its reserve applies to them. */
+    /** Returns whether another entry fits. Restored topics had a route before, so they may use the memory reserve. */
     private boolean hasMemory() {
         return tables.quota.checkReserve(1).isEmpty();
     }

@@ -28,7 +28,7 @@ public final class RequestCode {
     public static final int ADD_WRITE_PERM_OF_BROKER = 327;
     public static final int GET_BROKER_MEMBER_GROUP = 901;
     public static final int BROKER_HEARTBEAT = 904;
-    /** A one-way request that the name server sends to brokers.  */
+    /** A one-way request that the name server sends to brokers. */
     public static final int NOTIFY_MIN_BROKER_ID_CHANGE = 905;
 
     /** The purpose of a request. Determines the permission that the request needs, and the type of its sender. */

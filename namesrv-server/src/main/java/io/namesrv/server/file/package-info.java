@@ -1,4 +1,4 @@
-/** Atomic replacement of files, locks on data files, and the file of the key/value settings. */
+/** Safe access to files: atomic replacement, locks, reloading after a change, and quarantine of damaged files. */
 @NullMarked
 package io.namesrv.server.file;
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * master of a group, because an acting master is read-only. Consumers can read from any member.
  *
  * <p>Brokers do not register how they replicate, or whether slaves allow reads. The analysis therefore also reports
- * what is a loss only with some settings.
+ * losses that occur only with some settings.
  */
 public final class ImpactAnalysis {
     /** The running members of a group. */
@@ -144,6 +144,11 @@ public final class ImpactAnalysis {
         return group.affected() && group.before() == Members.MASTER && group.after() == Members.SLAVES;
     }
 
+    /**
+     * Adds a placement, which is a set of topics with equal queues, to each list of losses that applies. Counts its
+     * writable and readable queues before and after the stop. The topics are unwritable or unreadable if a count drops
+     * to zero. Otherwise, they are reduced if a count drops below half.
+     */
     private void addLosses(Placement placement, Losses losses) {
         if (placement.queues().stream()
                 .noneMatch(queue ->

@@ -1,4 +1,4 @@
-/** Prometheus metrics: counters, histograms and their text format. */
+/** The Prometheus metrics of the server, its connections, requests and route tables. */
 @NullMarked
 package io.namesrv.server.observe.metrics;
 

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param drainAgeMillis the time since a drain has begun or ended; {@link Long#MAX_VALUE} if unknown
  * @param drainChange the name of that {@link DrainChange.Kind}
  * @param silentMillis the last heartbeat of each registered member
- * @param removedMillis the end of each removed member, if the server has observed it
+ * @param removedMillis the last time at which each removed member may have been alive, if known
  * @param probedMillis the last response to a probe, if the server probes the master
  * @param unresponsive the addresses of the members that do not respond
  */
@@ -30,7 +30,7 @@ public record GroupActivity(
     static final GroupActivity UNKNOWN =
             new GroupActivity(0, Long.MAX_VALUE, "", Map.of(), Map.of(), Map.of(), List.of());
 
-    /** Decodes the activity by group. Returns no groups for the cluster list that earlier releases respond with. */
+    /** Decodes the activity by group. Earlier releases respond with their cluster list; the result is then empty. */
     static Map<String, GroupActivity> decode(byte[] body) {
         Map<String, GroupActivity> groups = new HashMap<>();
         if (RecordJson.parse(new String(body, StandardCharsets.UTF_8)).orElse(null) instanceof Map<?, ?> json) {

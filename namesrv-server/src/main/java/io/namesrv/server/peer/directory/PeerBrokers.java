@@ -27,7 +27,10 @@ public record PeerBrokers(
         Map<String, GroupActivity> activity,
         List<String> missingTopics) {
 
-    /** A peer dates a removal this far ahead, because other servers can process the last request later. */
+    /**
+     * A peer adds this margin to the time of a removal, because other servers may handle the broker's last request
+     * later.
+     */
     private static final long REMOVAL_AHEAD_MILLIS = 1_000;
 
     static final PeerBrokers NONE = new PeerBrokers(0, 0, false, List.of(), Map.of(), List.of());
@@ -55,8 +58,8 @@ public record PeerBrokers(
         if (age != null) {
             return new BrokerOffer(member, OptionalLong.of(now - Math.max(age, isRemoved ? -REMOVAL_AHEAD_MILLIS : 0)));
         }
-        // A registered broker without a heartbeat has changed between the two queries of the poll. It counts as
-        // provisional.
+        // A poll queries the brokers and their heartbeats separately. If a registered broker has no heartbeat, its
+        // state has changed between the two queries. It then counts as provisional.
         boolean isRegistered = member.remainingMillis() == Member.UNLIMITED;
         return new BrokerOffer(
                 isRegistered ? member.withRemainingMillis(Lease.RECONNECT_MILLIS) : member, OptionalLong.empty());

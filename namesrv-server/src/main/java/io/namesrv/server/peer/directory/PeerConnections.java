@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The connections to peers, with the account of this server. Thread-safe. */
 final class PeerConnections implements AutoCloseable {
-    /** A client never releases a connection, so it is replaced when the addresses have changed this often. */
+    /** The client keeps a connection for every address that it has used. It is replaced after this many addresses. */
     private static final int CONNECTIONS_MAX = 1_024;
 
     private final NamesrvConfig config;
@@ -39,7 +39,7 @@ final class PeerConnections implements AutoCloseable {
         return ToolsCredentialsFile.ofHome(config.get(ConfigKeys.ROCKETMQ_HOME));
     }
 
-    /** Returns the client for the current account. The first call is slow, and must not count as the time of a peer. */
+    /** Returns the client for the current account. The first call is slow, so call it before a timeout starts. */
     synchronized RemotingClient open() throws IOException {
         if (closed) {
             throw new IOException("the server stops");

@@ -14,14 +14,14 @@ public record PeerReadiness(PeerDirectory peers, RouteInfoManager routes) {
     }
 
     /**
-     * Returns the peers that have brokers if this server has none. Loaded brokers do not count in the last tenth of their
-     * time, so that a probe fails before their routes disappear.
+     * Returns the peers that have brokers if this server has none. A provisional broker does not count in the last
+     * tenth of its lease, so that the server becomes unready before the routes disappear.
      */
     public List<String> aheadOfThisServer() {
         if (routes.hasLastingBrokers()) {
             return List.of();
         }
-        // The outdated snapshot of a peer can contain brokers whose end this server has seen.
+        // Ignore brokers that this server has removed. A peer may have restored them from an outdated snapshot.
         Set<BrokerAddrInfo> removed = routes.offers().stream()
                 .filter(BrokerOffer::isRemoved)
                 .map(offer -> offer.broker().key())

@@ -24,7 +24,10 @@ public record PeerView(
         boolean denies,
         PeerBrokers brokers,
         long servingSince) {
-    /** One failed poll can be caused by a pause of this server, or by a connection that the peer has just closed. */
+    /**
+     * The number of failed polls before a peer is reported. A single failure may be harmless, such as a pause of this
+     * server.
+     */
     private static final int FAILURES_MIN = 2;
 
     static PeerView unknown(String address, String ip, Instant now) {

@@ -27,7 +27,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Copies the brokers that this server lacks from its peers, and follows their topics. Not thread-safe. */
+/**
+ * Copies missing brokers from the peers, and keeps their topics up to date. {@link PeerReports} selects the peer for
+ * each broker, and the broker's lease decides for how long the copy stays. Not thread-safe.
+ */
 public final class BrokerLoader {
     /** How often topics are read again if the peer does not report their changes, or if they exceed a limit. */
     private static final long REREAD_MILLIS = 60_000;
@@ -62,7 +65,7 @@ public final class BrokerLoader {
         this.removals = removals;
     }
 
-    /** Passes the reports of the peers to the leases. Quick and thread-safe, so that it never waits for a transfer. */
+    /** Passes the reports of the peers to the leases. Thread-safe, so it can run during a transfer. */
     void updateLeases(PeerReports reports, Mode mode) {
         List<BrokerLiveInfo> own = routes.brokers();
         Set<BrokerAddrInfo> confirmed = own.stream()
@@ -176,7 +179,7 @@ public final class BrokerLoader {
 
     private boolean isWanted(BrokerOffer offer, RepairRound round) {
         Broker broker = offer.broker();
-        // At a start, earlier transfers can have taken longer than the timeout. The broker gets a new one.
+        // At startup, the broker's timeout may have passed during earlier transfers. Load it anyway, with a new lease.
         boolean lacks = round.mode == Mode.START || routes.lacks(offer, round.mode.isRequested());
         if (!lacks && entryOf(broker).isEmpty()) {
             round.skipped.add("broker " + broker.brokerName() + "/" + broker.brokerId() + " at " + broker.brokerAddr()
@@ -258,8 +261,8 @@ public final class BrokerLoader {
     }
 
     /**
-     * Returns a test whether the deletion of a topic here still holds. It does not if the broker has changed its topics
-     * since, or if the topic has appeared at the peer since the last transfer.
+     * Returns a test for topics that must not be copied, because an operator has deleted them on this server. A deleted
+     * topic is copied again once the broker changes its topics, or the topic reappears at the peer.
      */
     private Predicate<String> deletedHere(PeerView peer, String group, List<BrokerOffer> offers) {
         Map<String, Instant> deleted = removals.deleted(group);

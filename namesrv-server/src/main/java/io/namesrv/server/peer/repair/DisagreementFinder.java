@@ -116,7 +116,10 @@ public final class DisagreementFinder {
                 settings.times().timeOf(key));
     }
 
-    /** Compares a drain of any kind. A server without the group's master counts only for a sticky drain. */
+    /**
+     * Compares the drain of a group between the servers. Skips a server that has neither the group's master nor a
+     * sticky drain.
+     */
     private Optional<Disagreement> compareDrain(
             QualifiedKey key, boolean isSticky, KeyValues own, List<PeerData> peers) {
         String group = key.name();
@@ -138,7 +141,7 @@ public final class DisagreementFinder {
         return Disagreement.ifDifferent(key, versions);
     }
 
-    /** Combines the sticky drain of a server with its other drain. */
+    /** Returns the drain state of a group at one server, from both its sticky and its non-sticky drain. */
     private static Version drainAt(Version sticky, DrainExtent extent, DrainChange change) {
         if (sticky.value().isPresent()) {
             return sticky;

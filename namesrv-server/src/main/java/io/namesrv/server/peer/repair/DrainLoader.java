@@ -38,7 +38,7 @@ public final class DrainLoader {
         this.history = history;
     }
 
-    /** Marks those of the groups whose drain has changed at the peer. The next {@link #merge} compares them. */
+    /** Marks each group for which the peer reports a drain change. The next {@link #merge} compares these groups. */
     void addPending(PeerView peer, Set<String> groups) {
         groups.stream()
                 .filter(group -> peer.brokers().drainOf(group).kind() != DrainChange.Kind.NONE)
@@ -64,7 +64,8 @@ public final class DrainLoader {
             round.attempt(latest, () -> {
                 // Checked first, because the first registration can reset the drain while it is being copied.
                 boolean hasRegistered = hasRegisteredMaster(group);
-                // A reset here does not count. The cause can be this server's own connection to the broker.
+                // If a registration or removal has reset the local drain, the peer wins even with an older change. The
+                // reset may only mean that this server lost its connection to the broker.
                 if (own.kind() == DrainChange.Kind.RESET
                         || latest.brokers().drainOf(group).isAfter(own)) {
                     apply(latest, group, own, round);

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies key/value settings, including sticky drains, from the peers. {@link #peerWins} decides between two values of a
- * key. Operators can change keys at the same time; their change then stays.
+ * key. If an operator changes a key while it is being copied, the operator's value stays.
  */
 public final class KeyLoader {
     private static final Logger log = LoggerFactory.getLogger(KeyLoader.class);
@@ -65,7 +65,7 @@ public final class KeyLoader {
         return reader.keyValues(peer, kvConfig.all().keySet());
     }
 
-    /** Applies the values and deletions of a peer that win, for the keys that pass a filter. */
+    /** Copies a peer's value or deletion of each key that passes the filter, if {@link #peerWins}. */
     void merge(PeerView peer, Predicate<QualifiedKey> filter, RepairRound round) throws IOException {
         KeyValues atPeer = read(peer, round.reader);
         KeyTimes own = times.current();
@@ -84,7 +84,10 @@ public final class KeyLoader {
         }
     }
 
-    /** Returns whether the value or deletion at a peer replaces what this server has. */
+    /**
+     * Returns whether the value or deletion at a peer replaces the local value. Normally, the later change wins. If the
+     * time of the peer's change is unknown, it can win only for a key that was never changed on this server.
+     */
     private boolean peerWins(PeerView peer, QualifiedKey key, ChangeTime atPeer, ChangeTime here) {
         if (atPeer.isExact()) {
             return atPeer.isAfter(here);
@@ -97,7 +100,8 @@ public final class KeyLoader {
         if (peer.brokers().providesTables()) {
             return valueOf(key).isEmpty();
         }
-        // A value here can only be an earlier copy. Apache's server updates it, unless no broker uses that server.
+        // The peer is Apache's server. Nobody has changed the key here, so any local value is a copy and may be
+        // replaced. A peer without brokers may be outdated, so it is trusted only if this server has no keys at all.
         return !peer.brokers().offers().isEmpty() || kvConfig.all().isEmpty();
     }
 
@@ -160,7 +164,8 @@ public final class KeyLoader {
     private CompletableFuture<KVUpdateResult> startCopy(
             PeerView peer, QualifiedKey key, KeyValues atPeer, ChangeTime here) {
         Optional<String> previous = valueOf(key);
-        // The value of a drain names its author and time, which differ at each server. An existing one stays.
+        // The value of a drain names its author and time, which differ at each server. Keep the local value if both
+        // servers have the drain.
         Optional<String> next = Optional.ofNullable(atPeer.values().get(key))
                 .map(value -> key.isDrain() ? previous.orElse(value) : value);
         KVChange change = KVChange.of(key.namespace(), key.name(), next.orElse(null))

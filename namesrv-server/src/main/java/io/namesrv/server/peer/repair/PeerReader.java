@@ -68,7 +68,9 @@ final class PeerReader {
         return rows;
     }
 
-    /** Lists the topics of the groups, or all topics if that is the only or the shorter way. */
+    /**
+     * Lists the topics of the groups. Lists all topics instead if that is cheaper, or if the peer cannot filter them.
+     */
     private List<String> topics(PeerView peer, Set<String> groups) throws IOException {
         PeerClient client = directory.client(peer.address());
         if (2 * groups.size() >= peer.brokers().activity().size()) {

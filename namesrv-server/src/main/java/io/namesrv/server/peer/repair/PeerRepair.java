@@ -40,10 +40,13 @@ import org.slf4j.LoggerFactory;
 public final class PeerRepair implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PeerRepair.class);
 
-    /** The time in which a peer must list brokers if the snapshot has brokers. */
+    /** How long the start waits for a peer with brokers if the snapshot has already provided routes. */
     private static final Duration TIMEOUT_WITH_SNAPSHOT = Duration.ofMillis(800);
 
-    /** After one peer has listed brokers, the others have this fraction of the bootstrap timeout: by default, a second. */
+    /**
+     * Once a peer has reported brokers, the start waits for the other peers for the bootstrap timeout divided by this
+     * number. By default, that is one second.
+     */
     private static final int LATE_PEER_DIVISOR = 20;
 
     private final LogRateLimiter warnings = new LogRateLimiter(5, Duration.ofMinutes(1));
@@ -105,7 +108,7 @@ public final class PeerRepair implements AutoCloseable {
                                     List.of(timeout, hasSnapshot ? TIMEOUT_WITH_SNAPSHOT : PeerDirectory.TIMEOUT)),
                             timeout.dividedBy(LATE_PEER_DIVISOR));
             PeerReports reports = reportsOf(peers.views(name -> true), round);
-            mergeOnce(reports.peers(), round); // first, because registrations restore only routes
+            mergeOnce(reports.peers(), round); // first, because brokers can resend routes, but not keys
             brokers.start(
                     reports,
                     round,

@@ -114,8 +114,8 @@ final class PeerReports {
         if (first.stateVersion() != second.stateVersion()) {
             return second.stateVersion() > first.stateVersion() ? second : first;
         }
-        // One heartbeat reaches the peers at slightly different times. Without a margin, the source would keep
-        // changing.
+        // One heartbeat reaches the peers at slightly different times. The margin keeps this server from switching
+        // between peers after each poll.
         long marginMillis = first.offer().broker().timeoutMillis() / 10;
         return second.heardAt() - first.heardAt() > marginMillis ? second : first;
     }
@@ -171,7 +171,10 @@ final class PeerReports {
         return peer.brokers().queriedAt() - peer.servingSince() >= REGISTRATION_MILLIS;
     }
 
-    /** Returns whether a peer has two thirds of the groups. A starting server cannot know for how long a peer has run. */
+    /**
+     * Returns whether a peer has two thirds of this server's groups. At startup, the uptime of the peer is unknown, so
+     * this test decides whether its list of brokers is complete.
+     */
     private static boolean hasMostGroups(PeerView peer, List<BrokerLiveInfo> own) {
         Set<String> groups = own.stream().map(BrokerLiveInfo::brokerName).collect(Collectors.toSet());
         long shared = peer.brokers().offers().stream()
@@ -192,8 +195,8 @@ final class PeerReports {
         if (confirmation == null || removedAt(removal) >= confirmation.heardAtMillis()) {
             return true;
         }
-        // The removal is older or has no time. It counts only at the peer that confirmed the broker, because another
-        // peer may just be cut off from the broker.
+        // The removal is older than the confirmation, or its time is unknown. Trust it only if it comes from the peer
+        // that confirmed the broker. Any other peer may just have lost its own link to the broker.
         return peers.stream()
                 .filter(peer -> peer.address().equals(confirmation.peer()))
                 .flatMap(peer -> peer.brokers().offers().stream())
@@ -206,7 +209,10 @@ final class PeerReports {
         return confirmation != null && confirmation.hasHeartbeat();
     }
 
-    /** Returns the provisional brokers of a peer that no other peer contradicts. They may be dead. */
+    /**
+     * Returns the provisional brokers of a peer on which all peers agree: no peer has registered or removed them, and
+     * every peer with brokers lists them. These brokers may be dead.
+     */
     List<BrokerOffer> undisputedOf(PeerView peer) {
         List<BrokerOffer> offers = new ArrayList<>(peer.brokers().listed());
         offers.removeIf(offer ->

@@ -1,4 +1,8 @@
-/** Loads what this server lacks from its peers, at the start and while it runs, and provides its tables to them. */
+/**
+ * Loads missing data from the peers, and responds to their queries. {@code PeerRepair} decides when to load. {@code
+ * BrokerLoader}, {@code KeyLoader} and {@code DrainLoader} decide what to copy. {@code PeerQuery} lists the queries,
+ * and docs/failures.md defines the terms.
+ */
 @NullMarked
 package io.namesrv.server.peer.repair;
 

@@ -135,9 +135,9 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             if (edit.after().filter(live -> live.lease().isBorrowed()).isPresent()) {
                 namedTopicsMax = edit.before().isEmpty() ? 0 : namedTopicsMax;
                 if (edit.before().filter(live -> live.lease().isBorrowed()).isEmpty()) {
-                    String lender = Objects.requireNonNull(broker.lease().confirmation())
+                    String source = Objects.requireNonNull(broker.lease().confirmation())
                             .peer();
-                    record(EventDetails.of(EventType.BROKER_BORROWED, "borrowed from peer " + lender)
+                    record(EventDetails.of(EventType.BROKER_BORROWED, "borrowed from peer " + source)
                             .broker(broker));
                 }
                 return;

@@ -23,7 +23,7 @@ public record KeyTimes(long unknownUntil, Map<QualifiedKey, Long> recorded) {
     /** A clock that is off by less than this counts as correct. */
     static final long CLOCK_TOLERANCE_MILLIS = 1_000;
 
-    /** Converting {@link #LONG_AGO} to another clock shifts it. Times before 1980 therefore count as that value. */
+    /** Times before 1980 count as {@link #LONG_AGO}, because a conversion between clocks can shift that value. */
     private static final long EARLIEST_MILLIS = Duration.ofDays(3_652).toMillis();
 
     private static final String AGE_FIELD = "ageMillis";

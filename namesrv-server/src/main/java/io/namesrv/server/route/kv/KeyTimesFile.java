@@ -43,12 +43,12 @@ public final class KeyTimesFile implements KVConfigManager.Listener {
     private final KVConfigFile settings;
     private final ServerClocks clocks;
 
-    /** The times at the peer of the keys that are being copied. */
+    /** key that is being copied → the time of its last change at the peer. */
     private final Map<QualifiedKey, ChangeTime> copies = new ConcurrentHashMap<>();
 
     private volatile KeyTimes times;
 
-    /** By how much the system clock has been set since the start. Guarded by {@code this}. */
+    /** The sum of the adjustments of the system clock since the start. Guarded by {@code this}. */
     private long clockShiftMillis;
 
     /** Reads the times of settings that have been loaded. */
@@ -134,7 +134,7 @@ public final class KeyTimesFile implements KVConfigManager.Listener {
     private void record(QualifiedKey key, Map<QualifiedKey, Long> recorded) {
         ChangeTime atPeer = copies.remove(key);
         if (atPeer == null) {
-            // A change is later than the one that it replaces, even within the same millisecond.
+            // Give each change a later time than the previous one, even if both happen in the same millisecond.
             recorded.put(
                     key, Math.max(clocks.steady().millis(), times.timeOf(key).latestMillis() + 1));
         } else if (atPeer.isExact()) {

@@ -1,4 +1,7 @@
-/** The file of the key/value settings, {@code kvConfig.json}. */
+/**
+ * Persists the key/value settings in {@code kvConfig.json}, and records when each key was changed. {@code ChangeTime}
+ * decides which of two changes is later.
+ */
 @NullMarked
 package io.namesrv.server.route.kv;
 

@@ -45,8 +45,9 @@ final class BrokerProbe implements AutoCloseable {
     }
 
     /**
-     * Returns the address to probe: the registered one, because clients use it. A host name would need a lookup, and a
-     * loopback address can belong to another broker, so the source of the registration replaces both.
+     * Returns the address to probe. Normally, this is the registered address, because clients use it. A host name would
+     * need a lookup, and a loopback address can belong to another broker. In these two cases, the probe goes to the
+     * host that sent the registration.
      */
     static Optional<InetSocketAddress> addressOf(String registered, InetSocketAddress source) {
         return HostPort.parse(registered).map(parsed -> {
@@ -123,7 +124,7 @@ final class BrokerProbe implements AutoCloseable {
         }
     }
 
-    /** Gives a broker that was not silent at the time {@code before} the full timeout again. */
+    /** Restarts the timeout, unless the broker was already silent at the time {@code before}. */
     void restartTimeout(long before, long now) {
         if (waitingSince != NEVER && !isSilent(before)) {
             waitingSince = now;

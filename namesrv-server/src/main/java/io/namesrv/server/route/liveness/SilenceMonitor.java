@@ -43,7 +43,7 @@ public final class SilenceMonitor implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(200);
     private static final long REFRESH_MILLIS = 1_000;
 
-    /** The interval of probes. Together with their timeout and two ticks, it stays below six seconds. */
+    /** The interval of probes. It is short enough to detect a silent master within six seconds. */
     private static final long ROUND_MILLIS = 2_300;
 
     /** A longer time between two ticks is a pause of this server, which must not count against brokers. */
@@ -72,12 +72,15 @@ public final class SilenceMonitor implements AutoCloseable {
             this.broker = broker;
         }
 
-        /** A cut link is silence whatever the probe shows, because a proxy can respond in place of the broker. */
+        /**
+         * Returns whether the broker is silent. A cut link counts even if probes succeed, because a proxy may respond
+         * to them.
+         */
         boolean isSilent(long now) {
             return linkCut || (probe != null && probe.isSilent(now));
         }
 
-        /** A broker that registers a host name can return on another machine. */
+        /** Sets the address to probe. It can change, because a broker's host name can move to another machine. */
         void probeAt(InetSocketAddress address) {
             if (probe == null || !probe.address().equals(address)) {
                 stopProbing();

@@ -8,19 +8,19 @@ import java.util.Set;
 
 /** Decides which silent masters lose their writes. {@link WriteStops} applies the guards for single topics. Not thread-safe. */
 final class WriteStopPolicy {
-    /** After most masters were silent, they need this time to respond again. */
+    /** The time that masters get to recover after most of them were silent at once. */
     private static final long RECOVERY_MILLIS = 5_000;
 
     /** A response that is at least this much later than the start of a probe belongs to a later round. */
     static final long LATER_ROUND_MILLIS = 1_000;
 
-    /** A master that is silent again within this time flaps. It must then respond for this time to get writes again. */
+    /** A master that keeps falling silent must respond for this long before it gets writes again. */
     private static final long STABLE_MILLIS = 30_000;
 
     private static final int FLAPPING_STOPS = 3;
 
     /**
-     * A master whose probes have reached it.
+     * A master that has responded to a probe before.
      *
      * @param waitingSince the start of the first probe without a response, if the master is silent
      */

@@ -33,12 +33,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the brokers that this server misses, and asks the peers about each of them. Does no I/O and reads no topics.
- * Thread-safe.
+ * Finds the brokers that have an outage at this server, and checks whether the peers still hear from them. Uses the
+ * latest poll of the peers, so it does no I/O. Reads no topics. Thread-safe.
  */
 public final class OutageFinder {
 
-    /** One heartbeat, or one close of a process's connections, reaches the servers within this time. */
+    /** Two servers observe the same heartbeat or disconnection at most this far apart. */
     private static final long SAME_CONTACT_MILLIS = 2_000;
 
     /**
@@ -89,22 +89,25 @@ public final class OutageFinder {
         return new GroupStates(groups, sticky.keySet(), outages, Map.of());
     }
 
-    /** Returns causes before their effects: a rejected broker is also late, borrowed or removed. */
+    /**
+     * Returns all observations, with causes first. The caller keeps only the first observation of each broker, so a
+     * rejected broker is not also reported as late or removed.
+     */
     private List<Observation> observe(List<BrokerLiveInfo> brokers) {
         Instant now = clock.instant();
         List<Observation> all = new ArrayList<>();
         sources.anomalies()
                 .rejections()
                 .forEach((broker, cause) -> all.add(new Observation(broker, Kind.REJECTED, now, 0, cause)));
-        for (BorrowedBroker loan : sources.routes().borrowedBrokers()) {
-            // If the heartbeat behind a loan is late, no peer hears the broker either.
-            if (loan.broker().silentMillis(sources.clock().millis()) <= HeartbeatIntervals.LATE_AFTER_MAX_MILLIS) {
+        for (BorrowedBroker entry : sources.routes().borrowedBrokers()) {
+            // If the heartbeat is late at the peer too, the broker is reported below as late instead of borrowed.
+            if (entry.broker().silentMillis(sources.clock().millis()) <= HeartbeatIntervals.LATE_AFTER_MAX_MILLIS) {
                 all.add(new Observation(
-                        BrokerIdentity.of(loan.broker().broker()),
+                        BrokerIdentity.of(entry.broker().broker()),
                         Kind.BORROWED,
                         now,
                         HeartbeatIntervals.LATE_AFTER_MAX_MILLIS,
-                        loan.peer()));
+                        entry.peer()));
             }
         }
         intervals.observe(brokers);
@@ -141,9 +144,9 @@ public final class OutageFinder {
     }
 
     /**
-     * Returns a lockout that can be the cause of an outage. A broker that fails in the TLS handshake cannot state its name,
-     * and behind NAT it connects from another address than it registers. Before a removed broker is called down, a
-     * persistent lockout of any address therefore counts.
+     * Returns a lockout that may have caused an outage. A broker that fails the TLS handshake cannot state its name, so
+     * the lockout is matched by host. Behind NAT, the hosts differ. For a removed broker, any persistent lockout is
+     * therefore a possible cause.
      */
     private static @Nullable Lockout possibleLockout(Observation own, List<Lockout> unidentified) {
         String host = HostPort.parse(own.broker().brokerAddr())
@@ -168,8 +171,14 @@ public final class OutageFinder {
     }
 
     /**
-     * A peer lists a dead broker until it notices the failure itself. It therefore hears the broker only if it has a
-     * later contact than this server. A peer that reports no heartbeats counts only if it lacks the broker.
+     * Decides from the reports of the peers whether a broker is down, or only cut off from this server.
+     *
+     * <p>A peer <i>misses</i> the broker if it does not list it, reports it as silent, or has had no recent contact. A
+     * peer <i>hears</i> the broker if its last contact is later than this server's. Any other peer may not have noticed
+     * the failure yet.
+     *
+     * <p>The broker is alive if one peer hears it. It is down if most servers, including this one, miss it and no peer
+     * is still undecided. The decision does not wait for Apache's server, which reports no contact times.
      */
     private Outage ask(List<PeerView> peers, Observation own, @Nullable Lockout lockout) {
         BrokerIdentity broker = own.broker();
