@@ -207,7 +207,7 @@ public final class ConfigKeys {
             .doc("Maximum number of route queries that wait for a thread. Further queries get the response "
                     + "\"busy\" (code 2).");
     public static final ConfigKey<Integer> DEFAULT_THREAD_POOL_NUMS = key("defaultThreadPoolNums", intIn(1, 4096), 16)
-            .doc("Number of threads that process all requests except route queries. If this setting is not "
+            .doc("Number of threads for heartbeats, small registrations, lists and changes. If this setting is not "
                     + "set but a configuration file contains serverWorkerThreads, as files of RocketMQ 4.9 do, "
                     + "the default is the value of serverWorkerThreads, but at least 16.");
     public static final ConfigKey<Integer> DEFAULT_THREAD_POOL_QUEUE_CAPACITY = key(
@@ -393,10 +393,10 @@ public final class ConfigKeys {
             .doc("No effect: requests are always decoded by the threads that read them.");
     public static final ConfigKey<Integer> SERVER_CALLBACK_EXECUTOR_THREADS = key(
                     "serverCallbackExecutorThreads", intIn(Integer.MIN_VALUE, Integer.MAX_VALUE), 0)
-            .doc("No effect: the server sends only one-way requests, which have no callbacks.");
+            .doc("No effect: the server has no thread pool for callbacks.");
     public static final ConfigKey<Integer> SERVER_ASYNC_SEMAPHORE_VALUE = key(
                     "serverAsyncSemaphoreValue", intIn(Integer.MIN_VALUE, Integer.MAX_VALUE), 64)
-            .doc("No effect: the server sends only one-way requests. serverOnewaySemaphoreValue limits their number.");
+            .doc("No effect: queries to peers have a fixed limit. serverOnewaySemaphoreValue limits notifications.");
     public static final ConfigKey<Boolean> USE_EPOLL_NATIVE_SELECTOR = key("useEpollNativeSelector", BOOL, false)
             .doc("No effect: epoll is always used if the system supports it.");
 

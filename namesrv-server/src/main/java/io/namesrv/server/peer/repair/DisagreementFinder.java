@@ -117,8 +117,8 @@ public final class DisagreementFinder {
     }
 
     /**
-     * Compares the drain of a group between the servers. Skips a server that has neither the group's master nor a
-     * sticky drain.
+     * Compares the drain of a group between the servers. Unless the drain is sticky, skips the servers that lack the
+     * group's master.
      */
     private Optional<Disagreement> compareDrain(
             QualifiedKey key, boolean isSticky, KeyValues own, List<PeerData> peers) {

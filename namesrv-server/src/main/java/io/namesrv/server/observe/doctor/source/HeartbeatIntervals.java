@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
- * Decides when the heartbeat of a broker is overdue. Brokers register every 30 seconds by default and every 60 seconds
+ * Decides when the heartbeat of a broker is late. Brokers register every 30 seconds by default and every 60 seconds
  * at most, but do not report their interval. The longest interval is therefore assumed until a broker has been observed
  * for that long. Thread-safe.
  */
@@ -18,7 +18,7 @@ final class HeartbeatIntervals {
     private static final long LONGEST_INTERVAL_MILLIS = 60_000;
     private static final long TOLERANCE_MILLIS = 10_000;
 
-    /** The time after which the heartbeat of any broker is overdue. */
+    /** The time after which the heartbeat of any broker is late. */
     static final long LATE_AFTER_MAX_MILLIS = LONGEST_INTERVAL_MILLIS + TOLERANCE_MILLIS;
 
     /** @param longestGap the longest observed time between two heartbeats that a broker can be configured for */
