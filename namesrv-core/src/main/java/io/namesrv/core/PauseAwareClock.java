@@ -51,7 +51,10 @@ public final class PauseAwareClock implements MonotonicClock {
             return new State(true, now, pausedMillis, reading);
         }
 
-        /** The clock stops at the last tick or reading. Other threads can read it while the ticking one stands still. */
+        /**
+         * Records a pause. It begins at the last tick or reading, because other threads may have run after the last
+         * tick.
+         */
         State pausedUntil(long now, long lastRead) {
             long start = lastRead - lastTick > 0 ? lastRead : lastTick;
             long resumedAt = start - pausedMillis;

@@ -119,7 +119,8 @@ final class RegisterBrokerOperation {
         if ((holder == null || holder.isProvisional()) && registration.table().size() == 1) {
             return Optional.of(new SingleTopicOfUnknownBroker());
         }
-        // A borrowed broker is alive. Another provisional one may have been replaced since.
+        // A borrowed broker is known to be alive, so it keeps its claim to the ID. Other provisional brokers may be
+        // dead.
         if (holder != null
                 && (!holder.isProvisional() || holder.lease().isBorrowed())
                 && !hasSameAddr(holder)
@@ -186,10 +187,11 @@ final class RegisterBrokerOperation {
     }
 
     /**
-     * Decides about the brokers of other groups that have the address of this new broker. On one machine, only one
-     * process can listen at an address, so such an entry is the previous name of this broker. Containers on different
-     * machines can have the same address. The machine of a restored broker is unknown, so it counts as renamed only if
-     * the address is not shared.
+     * Decides whether the new broker replaces brokers of other groups that have its address.
+     *
+     * <p>A broker on the same machine is replaced: only one process can listen at an address, so that broker was
+     * renamed. A broker on another machine stays, because containers can have equal addresses. The machine of a
+     * restored broker is unknown, so it is replaced only if no further broker shares the address.
      */
     private void resolveAddressConflicts(List<BrokerLiveInfo> others) {
         for (BrokerLiveInfo other : others) {
@@ -224,7 +226,8 @@ final class RegisterBrokerOperation {
         movingMembers.forEach(live -> transaction.moveMember(live, broker.clusterName()));
 
         Optional<BrokerLiveInfo> previousEntry = previousEntry();
-        // Apache's server does not provide the data version of a broker. A drain must not end for that reason.
+        // A broker that was copied from Apache's server has no data version. Its first registration must not count as a
+        // version change, which would end a drain.
         boolean versionUnknown = previousEntry
                 .filter(live -> live.isRestored() && live.dataVersion().equals(DataVersion.NONE))
                 .isPresent();
@@ -252,9 +255,9 @@ final class RegisterBrokerOperation {
     }
 
     /**
-     * Writes the topics if the broker has the smallest id of its group. Members that must register again do not count,
-     * because their topics may be outdated and they may never return. Until they have returned or expired, existing
-     * entries stay as they are. A broker without a role never changes them either.
+     * Writes the topics if the broker has the smallest id of its group. If all members with a smaller id are
+     * provisional, the broker may add missing topics, because those members may never return. It does not change
+     * existing topics in that case, or if it has no role.
      */
     private void writeTopics(RegistrationTopicWriter topics, boolean sameVersion, boolean deleteMissing) {
         RegistrationCache cache = tables.registrationCache;
@@ -281,8 +284,8 @@ final class RegisterBrokerOperation {
             topics.missingTopics().forEach(entry -> transaction.removeTopic(entry.topic(), broker.brokerName()));
         }
         if (tables.restoredPermOverrides.remove(broker.brokerName())) {
-            // The broker may have restarted since. A restart ends a drain at the other
-            // servers, and does not change the data version.
+            // This drain comes from the snapshot or a peer, and a restart of the broker may have ended it since. The
+            // data version does not reveal a restart, so discard the drain.
             TopicOperations.resetPerm(tables, transaction, broker.brokerName());
         }
         Existing existing = sameVersion ? Existing.UPDATE : Existing.REPLACE;

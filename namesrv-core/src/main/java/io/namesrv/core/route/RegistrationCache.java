@@ -104,7 +104,7 @@ final class RegistrationCache {
         return false;
     }
 
-    /** Records that the topics of a group no longer are what its brokers have written. */
+    /** Forgets the registrations that wrote a group's topics, because something else has changed these topics. */
     void forgetParts(String brokerName) {
         parts.remove(brokerName);
     }

@@ -164,7 +164,7 @@ final class RegistrationTopicWriter {
         for (int position = 0; position < newTopics.length; position++) {
             Optional<LimitExceeded> full = quota.checkGroupTopics(brokerName, 1);
             if (full.isPresent() && !updateIfPresent(transaction, newTopics[position], Existing.UPDATE)) {
-                // The excess can be much larger than the limit, and the write lock is held.
+                // Skip all remaining topics together. Checking each one could hold the write lock for a long time.
                 skip(
                         full.get(),
                         newTopics.length - position,

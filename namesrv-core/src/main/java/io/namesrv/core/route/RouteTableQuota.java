@@ -174,7 +174,7 @@ final class RouteTableQuota {
         return check("routeTablesMax", tables.bytes(), added, limits.bytes());
     }
 
-    /** Returns the memory limit if these bytes fit neither below it nor into its reserve. */
+    /** Returns the exceeded limit if these bytes do not fit into the tables, even with the memory reserve. */
     Optional<LimitExceeded> checkReserve(long added) {
         return check("routeTablesMax", tables.bytes() - limits.bytes() / 4, added, limits.bytes());
     }

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Each group has at least one address, and each topic has queues on at least one group. Each queue entry and each
  *       mapping belongs to a registered broker group.
  *   <li>Each member of a group has an entry in brokerLiveTable, and each entry belongs to a member. Within a group,
- *       only one member has an address.
+ *       no two members have the same address.
  *   <li>Each entry in filterServerTable belongs to a registered broker.
  *   <li>The acting-master flag and the zone of a group are those of its member with the smallest id.
  * </ol>

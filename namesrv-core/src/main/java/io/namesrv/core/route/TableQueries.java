@@ -96,8 +96,9 @@ final class TableQueries {
     }
 
     /**
-     * Returns the brokers as peers get them. A broker counts as registered only if the time of its last heartbeat is
-     * certain. A heartbeat from before a pause, or one that was read just after it, can be much older.
+     * Returns the brokers that this server reports to its peers. A pause of this server makes heartbeats seem more
+     * recent than they are. A broker is therefore not reported as registered if its last heartbeat was read before a
+     * pause or just after it.
      */
     static List<BrokerOffer> offers(RouteTables tables, PauseAwareClock.Reading now) {
         List<BrokerOffer> offers = new ArrayList<>(tables.removed.recent());

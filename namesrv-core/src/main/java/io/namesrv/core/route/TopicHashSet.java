@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class TopicHashSet extends AbstractCollection<TopicEntry> {
     private static final int MIN_CAPACITY = 8;
 
-    /** A random value that differs in each process. It prevents a peer from constructing names with equal hashes. */
+    /** A random value that differs in each process. It prevents a client from constructing names with equal hashes. */
     private static final long SEED = ThreadLocalRandom.current().nextLong();
 
     private static final long FACTOR = ThreadLocalRandom.current().nextLong() | 1;

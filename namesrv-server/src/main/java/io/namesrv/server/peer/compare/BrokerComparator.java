@@ -28,7 +28,7 @@ public final class BrokerComparator {
     private final Set<Difference> allDifferences = new LinkedHashSet<>();
     private final Map<String, Set<String>> missingWithCluster = new HashMap<>();
 
-    /** For each address that another server writes differently, the first form. Usually empty. */
+    /** address → the spelling that was seen first, if servers spell the same address differently. Usually empty. */
     private final Map<String, String> firstForms = new HashMap<>();
 
     /** @param clusterInfos the clusters and brokers of each server, by server address */

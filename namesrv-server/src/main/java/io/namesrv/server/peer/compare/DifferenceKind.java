@@ -47,7 +47,7 @@ public enum DifferenceKind {
     SETTING,
     /** Permissions differ only in the inherit flag, which only brokers use. */
     INHERIT_FLAG,
-    /** The order of broker groups differs only where the names do not determine Apache's order. */
+    /** Only groups whose order can also vary between Apache's servers are in a different order. */
     UNDETERMINED_ORDER,
     /** A server did not return its settings, for example because only operators can read them. */
     SETTINGS_UNKNOWN,

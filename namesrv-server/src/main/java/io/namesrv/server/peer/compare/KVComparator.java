@@ -58,7 +58,10 @@ final class KVComparator {
         }
     }
 
-    /** Omits who drained a broker and when, which differs at each server, and Apache's servers, which store no drains. */
+    /**
+     * Prepares the sticky drains for a comparison. Drops their author and time, which differ at each server. Skips
+     * Apache's servers, which have no sticky drains.
+     */
     private static Map<String, SortedMap<String, String>> drains(
             Map<String, SortedMap<String, String>> tables, Set<String> unlisted) {
         Map<String, SortedMap<String, String>> drains = new LinkedHashMap<>();

@@ -27,7 +27,8 @@ record OrderComparator(Set<String> ownServers) {
      * @param responses the response of each server, by server address
      */
     Optional<Difference> compare(Map<String, RouteAnswer> responses) {
-        // On some JDKs, the table from which Apache's 5.x lists brokerDatas grows one entry earlier.
+        // Apache's 5.x server takes the order of brokerDatas from a separate hash table. On some JDKs, that table is
+        // resized one entry earlier than the table of the queues.
         return compare("order of brokers in routes", orders(responses, TopicRoute::queueOrder), 0)
                 .or(() -> compare("order of brokerDatas in routes", orders(responses, TopicRoute::brokerOrder), 1));
     }

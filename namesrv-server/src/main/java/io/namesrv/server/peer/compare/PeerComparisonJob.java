@@ -101,7 +101,7 @@ public final class PeerComparisonJob implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns whether there are peers. Another address of this server counts until a comparison recognizes it. */
+    /** Returns whether there are peers. An alias of this server counts as a peer until a comparison detects it. */
     public boolean isEnabled() {
         return !state.aliases().containsAll(peerAddresses());
     }
@@ -133,7 +133,10 @@ public final class PeerComparisonJob implements AutoCloseable {
         }
     }
 
-    /** Keeps the comparator while it can, because it remembers the queries that a peer denies and logs. */
+    /**
+     * Reuses the comparator if the setup is unchanged. It remembers denied queries, so peers do not log them
+     * repeatedly.
+     */
     private synchronized Optional<ServerComparator> comparatorFor(Setup current) {
         if (!closed && !current.equals(setup)) {
             Optional.ofNullable(comparator).ifPresent(ServerComparator::close);

@@ -36,8 +36,8 @@ final class ServerIdentity {
     }
 
     /**
-     * Returns a note for addresses without an ID that probably lead to the same server. They have the same socket, but
-     * use TLS, or their route versions have the same start time.
+     * Returns notes for addresses that probably lead to the same server, if that server reports no ID. There are two
+     * signs: TLS connections to the same socket, and route versions with the same start time.
      */
     static List<Difference> doubts(List<ServerProbe> servers, Map<String, Optional<ServerDescription>> descriptions) {
         Map<String, String> suspects = duplicates(

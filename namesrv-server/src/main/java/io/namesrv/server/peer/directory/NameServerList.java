@@ -121,7 +121,7 @@ public final class NameServerList implements AutoCloseable {
     }
 
     private Stream<String> resolved() {
-        // DNS rotates its records. Sorting prevents that clients see a new list at each poll.
+        // DNS rotates its records. Without sorting, clients would see a new list at each poll.
         return addressesByName.values().stream()
                 .flatMap(List::stream)
                 .distinct()

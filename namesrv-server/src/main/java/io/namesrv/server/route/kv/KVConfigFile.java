@@ -29,7 +29,7 @@ public final class KVConfigFile implements KVConfigManager.Store {
 
     private static final String CHECKSUM_PREFIX = "crc32c:";
 
-    /** The bytes for the two strings of a key/value setting, and for its entries in the maps of a start. */
+    /** The estimated heap bytes per key while the file is loaded: two strings and their map entries. */
     private static final int MEMORY_PER_KEY = 300;
 
     private record Parsed(Map<String, Map<String, String>> configTable, String checksum) {}
@@ -97,7 +97,7 @@ public final class KVConfigFile implements KVConfigManager.Store {
         return file.isDevice() ? new byte[0] : file.readRaw().orElse(new byte[0]);
     }
 
-    /** Rejects a file whose parsing would end the process. Short keys need many times their size in the file. */
+    /** Rejects a file that would exhaust the heap. A short key needs far more space in memory than in the file. */
     private void requireMemory(byte[] content) throws IOException {
         long keys = IntStream.range(2, content.length)
                 .filter(i -> content[i] == ':' && content[i - 1] == '"' && content[i - 2] != '\\')
@@ -144,7 +144,7 @@ public final class KVConfigFile implements KVConfigManager.Store {
         failedToSave = false;
     }
 
-    /** Writes the checksums, unless their file has other content. The settings can be saved without them. */
+    /** Writes the checksums, but never overwrites an unrelated file. The settings can be saved without them. */
     private void writeChecksums(String text) {
         try {
             String previous = new String(checksums().readRaw().orElse(new byte[0]), StandardCharsets.US_ASCII);
