@@ -119,8 +119,7 @@ final class RegisterBrokerOperation {
         if ((holder == null || holder.isProvisional()) && registration.table().size() == 1) {
             return Optional.of(new SingleTopicOfUnknownBroker());
         }
-        // A borrowed broker is known to be alive, so it keeps its claim to the ID. Other provisional brokers may be
-        // dead.
+        // A borrowed broker is alive, so it keeps its claim to the ID. Other provisional brokers may be dead.
         if (holder != null
                 && (!holder.isProvisional() || holder.lease().isBorrowed())
                 && !hasSameAddr(holder)
@@ -255,9 +254,9 @@ final class RegisterBrokerOperation {
     }
 
     /**
-     * Writes the topics if the broker has the smallest id of its group. If all members with a smaller id are
-     * provisional, the broker may add missing topics, because those members may never return. It does not change
-     * existing topics in that case, or if it has no role.
+     * Writes the topics if the broker has the smallest id of its group. If all members with a smaller id must register
+     * again, the broker may add missing topics, because those members may never return. It does not change existing
+     * topics in that case, or if it has no role.
      */
     private void writeTopics(RegistrationTopicWriter topics, boolean sameVersion, boolean deleteMissing) {
         RegistrationCache cache = tables.registrationCache;

@@ -89,7 +89,7 @@ final class OutageChecks {
             case BORROWED ->
                 Phrase.of(
                         "{} does not register at this name server, and is borrowed from {}.", broker, outage.detail());
-            case UNCONFIRMED, LATE -> Phrase.of("The heartbeat of {} is overdue.", broker);
+            case UNCONFIRMED, LATE -> Phrase.of("The heartbeat of {} is late.", broker);
             case SILENT, WRITE_STOPPED -> Phrase.of("{} does not respond.", broker);
             case EVICTED, DISCONNECTED, SHUT_DOWN, REPLACED ->
                 Phrase.of("{} and has not returned.", describeRemoval(broker, outage.kind()));

@@ -25,7 +25,7 @@ export const CHINESE_DETAILS = {
   'borrowed from peer {}': '从节点 {0} 借用',
   'no longer reported as lost': '不再报告为失联',
   'minimum broker ID of the group is {} at {}': '该组的最小 Broker ID 为 {0}，地址为 {1}',
-  '{} of {} brokers are overdue, eviction is delayed by 30 s': '{1} 个 Broker 中有 {0} 个心跳延迟，剔除推迟 30 秒',
+  '{} of {} brokers are overdue, eviction is delayed by 30 s': '{1} 个 Broker 中有 {0} 个心跳逾期，剔除推迟 30 秒',
   'write permission of {} removed': '已移除 {0}的写权限',
   'write permission of {} restored': '已恢复 {0}的写权限',
   'write permission removed until it is restored': '已移除写权限，直到结束摘流',

@@ -227,7 +227,7 @@ export const CHINESE_DIAGNOSES = {
   '{} has {} write queues but {} read queues on {}.': '{0} 在 {3} 上有 {1} 个写队列，但只有 {2} 个读队列。',
   'This name server rejects the registrations of {}: {}.': '本节点拒绝了{0} 的注册：{1}。',
   '{} does not register at this name server, and is borrowed from {}.': '{0} 没有在本节点注册，而是从 {1} 借用的。',
-  'The heartbeat of {} is overdue.': '{0} 心跳延迟。',
+  'The heartbeat of {} is late.': '{0} 心跳延迟。',
   '{} does not respond.': '{0} 无响应。',
   '{} is cut off from this name server.': '{0} 与本节点之间的链路中断。',
   '{} No peer has confirmed this, so the cause can be the link to this name server.':

@@ -139,7 +139,7 @@ final class PeerRepairDaemonTest {
         assertThat(run("doctor").out())
                 .contains("b1/0 at 10.0.0.1:10911 does not register at this name server, and is borrowed from "
                         + peerAddress())
-                .doesNotContain("is overdue");
+                .doesNotContain("is late");
     }
 
     @Test

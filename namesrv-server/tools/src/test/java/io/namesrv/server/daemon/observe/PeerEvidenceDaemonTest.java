@@ -146,7 +146,7 @@ class PeerEvidenceDaemonTest {
 
         awaitStatus(
                 "WARNING broker_late",
-                "The heartbeat of b2/0 at 10.1.0.3:10911 is overdue. ns2 and ns3 cannot hear it either.",
+                "The heartbeat of b2/0 at 10.1.0.3:10911 is late. ns2 and ns3 cannot hear it either.",
                 Advice.RESTART_OR_DRAIN,
                 "mqnamesrv drain b2 -n 'ALL'");
         assertThat(run("explain", "orders")).contains("Producers use 1 of its 2 groups: b2 does not respond.");
@@ -174,7 +174,7 @@ class PeerEvidenceDaemonTest {
 
         awaitStatus(
                 "WARNING broker_late",
-                "The heartbeat of b3/0 at 10.1.0.4:10911 is overdue. No peer has confirmed this, so the cause can be the link to this name server.",
+                "The heartbeat of b3/0 at 10.1.0.4:10911 is late. No peer has confirmed this, so the cause can be the link to this name server.",
                 Advice.CHECK_FIRST,
                 "");
     }
@@ -187,7 +187,7 @@ class PeerEvidenceDaemonTest {
 
         awaitStatus(
                 "WARNING broker_late",
-                "The heartbeat of b2/0 at 10.1.0.3:10911 is overdue. No peer has confirmed this, so the cause can be the link to this name server.",
+                "The heartbeat of b2/0 at 10.1.0.3:10911 is late. No peer has confirmed this, so the cause can be the link to this name server.",
                 Advice.CHECK_FIRST,
                 "");
     }

@@ -328,7 +328,7 @@ class ProblemsDaemonTest {
         daemon.register(broker(1, "orders"));
         clock.advance(71_000);
 
-        String cause = "The heartbeat of b1/0 at 10.1.0.2:10911 is overdue." + NO_PEERS;
+        String cause = "The heartbeat of b1/0 at 10.1.0.2:10911 is late." + NO_PEERS;
         assertThat(problems()).containsExactly("broker_late: " + cause);
         assertThat(verdict("orders")).startsWith("Clients get a route for orders, but their requests can fail.", cause);
 
@@ -350,7 +350,7 @@ class ProblemsDaemonTest {
         daemon.register(broker(2, "orders"));
 
         assertThat(problems())
-                .containsExactly("broker_late: The heartbeat of b1/0 at 10.1.0.2:10911 is overdue." + NO_PEERS);
+                .containsExactly("broker_late: The heartbeat of b1/0 at 10.1.0.2:10911 is late." + NO_PEERS);
         assertThat(run("doctor").out()).contains("\n  Action: " + Advice.CHECK_FIRST.text() + "\n");
         assertThat(run("impact", "b2").out())
                 .startsWith("Without b2/0:\n  1 topic would have no writable queue\n    orders\n");
