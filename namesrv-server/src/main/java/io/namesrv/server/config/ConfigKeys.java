@@ -367,8 +367,8 @@ public final class ConfigKeys {
                             + "theirs, and names them in suggested commands.");
     public static final ConfigKey<Duration> COMPARE_PEERS_INTERVAL_SECONDS = key(
                     "comparePeersIntervalSeconds", seconds(intIn(10, 86_400)), 60)
-            .doc("Seconds between two comparisons with comparePeers. Each comparison queries every server for "
-                    + "the route of every topic, with up to four queries at a time.");
+            .doc("Seconds between two comparisons with comparePeers. A comparison fetches only the routes that "
+                    + "may differ. If a peer runs Apache's NameServer or another release, it fetches all routes.");
 
     // Accepted for compatibility with Apache's files
     public static final ConfigKey<String> PRODUCT_ENV_NAME = key("productEnvName", TEXT, "center")
