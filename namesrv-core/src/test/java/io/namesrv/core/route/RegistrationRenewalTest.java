@@ -200,6 +200,17 @@ class RegistrationRenewalTest {
         assertThat(renew(master())).isPresent();
     }
 
+    @Test
+    void registration_is_renewed_after_a_new_data_version_of_another_member() {
+        register(slave());
+        register(master());
+
+        register(slave().version(NEXT_VERSION));
+
+        assertThat(renew(master())).isPresent();
+        assertThat(renew(slave())).isEmpty();
+    }
+
     @TestFactory
     Stream<DynamicTest> registration_is_not_renewed_after_another_change() {
         Map<String, Runnable> changes = new LinkedHashMap<>();
@@ -212,7 +223,6 @@ class RegistrationRenewalTest {
         changes.put("changed queues of a topic", () -> routes.registerTopic("orders", queues(), OPERATOR));
         changes.put("new member of the group", () -> register(slave().id(2).addr(THIRD_ADDR)));
         changes.put("member with another id", () -> register(slave().id(2)));
-        changes.put("member with another version", () -> register(slave().version(NEXT_VERSION)));
         changes.put("member with filter servers", () -> register(slave().filterServers("10.0.0.2:1")));
         changes.put("member with another zone", () -> register(slave().zone("z1")));
         changes.put("member removed", () -> routes.unregisterBroker(CLUSTER, BROKER, SLAVE_ADDR, CONNECTION));
