@@ -158,8 +158,7 @@ export const CHINESE_DIAGNOSES = {
   '{} lacks it': '{0} 上没有该组',
   '{} has {} in cluster {}': '{0} 上为集群 {2} 中的 {1}',
   '{} differs between name servers: {}.': '{0} 在各 NameServer 上不一致：{1}。',
-  'Only the producers of some name servers send to the group.':
-    '只有部分 NameServer 的生产者会向该组发送消息。',
+  'Only the producers of some name servers send to the group.': '只有部分 NameServer 的生产者会向该组发送消息。',
   'Drain the group at all name servers, or undo the drain at all of them. The command repeats the latest change. If that is unknown, it follows the majority.':
     '请在所有 NameServer 上摘流该组，或在所有 NameServer 上撤销摘流。该命令重复最近的一次变更；如果无法确定，则以多数节点为准。',
   'Clients and brokers get different values from different name servers.':
