@@ -35,8 +35,6 @@ final class StickyWipeDaemonTest {
     private static final Request MARKS = Request.of(GET_KVLIST_BY_NAMESPACE).with("namespace", "WRITE_PERM_WIPED");
     private static final Reply NO_MARKS = Reply.error(22, "No config item, Namespace: WRITE_PERM_WIPED");
     private static final Request NOT_STICKY = Request.of(UPDATE_NAMESRV_CONFIG).body("permWipeSticky=false");
-    private static final String NOT_WRITTEN =
-            "cannot write the key/value configuration, nothing was changed: cannot write ";
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon().with("permWipeSticky", true);
@@ -134,7 +132,7 @@ final class StickyWipeDaemonTest {
     }
 
     @Test
-    void change_that_cannot_be_saved_returns_code_1_and_has_no_effect() throws Exception {
+    void change_that_cannot_be_saved_takes_effect_and_returns_code_1() throws Exception {
         daemon.register(master(), TestBroker.numbered(2));
         daemon.request(WIPE);
         Path backup = daemon.home().resolve("backup");
@@ -145,9 +143,9 @@ final class StickyWipeDaemonTest {
         Reply added = daemon.request(ADD);
 
         assertThat(List.of(wiped, added))
-                .allMatch(reply -> reply.code() == 1 && reply.remark().startsWith(NOT_WRITTEN));
-        assertThat(perms("b1")).isEqualTo(Map.of("t1", 4, "t2", 4));
-        assertThat(perms("b2")).isEqualTo(Map.of("t2a", 6, "t2b", 6));
+                .allMatch(reply -> reply.code() == 1 && reply.remark().contains("but the change is not saved"));
+        assertThat(perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
+        assertThat(perms("b2")).isEqualTo(Map.of("t2a", 4, "t2b", 4));
 
         Files.delete(daemon.home().resolve("namesrv"));
         Files.move(backup, daemon.home().resolve("namesrv"));
@@ -155,21 +153,19 @@ final class StickyWipeDaemonTest {
     }
 
     @Test
-    void daemon_without_the_file_lock_rejects_both_requests_and_names_the_reason() throws Exception {
+    void daemon_without_the_file_lock_applies_the_changes_and_reports_why_they_are_not_saved() throws Exception {
         daemon.request(WIPE);
         daemon.restartAfterKill(); // the previous daemon holds the file lock until it is stopped
         daemon.register(master(), TestBroker.numbered(2));
 
         Reply wiped = daemon.request(WIPE.with("brokerName", "b2"));
         Reply added = daemon.request(ADD);
-        Reply unmarked = daemon.request(ADD.with("brokerName", "b2"));
 
         assertThat(List.of(wiped.code(), added.code())).containsOnly(1);
         assertThat(List.of(wiped.remark(), added.remark()))
                 .allMatch(remark -> remark.contains(": settings and key/value settings cannot be changed; "));
-        assertThat(unmarked).isEqualTo(Reply.SUCCESS.with("addTopicCount", "2"));
-        assertThat(perms("b1")).isEqualTo(Map.of("t1", 4, "t2", 4));
-        assertThat(perms("b2")).isEqualTo(Map.of("t2a", 6, "t2b", 6));
+        assertThat(perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
+        assertThat(perms("b2")).isEqualTo(Map.of("t2a", 4, "t2b", 4));
     }
 
     @Test
