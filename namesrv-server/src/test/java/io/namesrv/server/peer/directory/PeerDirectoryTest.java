@@ -12,6 +12,7 @@ import io.namesrv.server.support.TestDaemon;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -82,7 +83,8 @@ final class PeerDirectoryTest {
     void connection_is_replaced_when_the_name_moves_to_another_machine() throws Exception {
         NamesrvConfig config = TestConfig.of("bootstrapPeers=127.0.0.1:" + peer.port());
         AtomicReference<String> machine = new AtomicReference<>("127.0.0.2");
-        PeerAddresses peers = new PeerAddresses(config, () -> 0, host -> addresses(machine.get()));
+        PeerAddresses peers =
+                new PeerAddresses(config, () -> 0, host -> addresses(Objects.requireNonNull(machine.get())));
         ServerClocks clocks = ServerClocks.withSystemTime(MonotonicClock.system());
         try (PeerDirectory directory = new PeerDirectory(config, peers, Optional::empty, clocks)) {
             directory.refresh();
