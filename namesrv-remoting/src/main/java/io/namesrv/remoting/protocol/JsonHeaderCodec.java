@@ -25,7 +25,12 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Encoding:</b> the members are written in UTF-8 and in alphabetical order, as in Apache's programs. Members that
  * are null are omitted. A lone surrogate becomes {@code ?}.
  */
-record JsonHeaderCodec(HeaderLimits limits) implements HeaderCodec {
+final class JsonHeaderCodec implements HeaderCodec {
+    private final HeaderLimits limits;
+
+    JsonHeaderCodec(HeaderLimits limits) {
+        this.limits = limits;
+    }
 
     @Override
     public RemotingCommand decode(byte[] header, byte[] body) throws MalformedHeaderException {

@@ -28,7 +28,12 @@ import org.jspecify.annotations.Nullable;
  * cannot represent empty strings. Lengths are checked against the remaining bytes before anything is allocated, and no
  * bytes may follow the ext fields.
  */
-record RocketMQHeaderCodec(HeaderLimits limits) implements HeaderCodec {
+final class RocketMQHeaderCodec implements HeaderCodec {
+    private final HeaderLimits limits;
+
+    RocketMQHeaderCodec(HeaderLimits limits) {
+        this.limits = limits;
+    }
 
     @Override
     public RemotingCommand decode(byte[] header, byte[] body) throws MalformedHeaderException {

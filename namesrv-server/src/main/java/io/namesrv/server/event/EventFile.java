@@ -22,10 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The format of {@code namesrv_events.log}: one JSON object per line. Servers on one machine share the file by default,
  * so each line names its server.
- *
- * @param server the configured address of this server
  */
-public record EventFile(String server, Clock clock) {
+public final class EventFile {
     /** The logger for events. {@code conf/logback.xml} directs its output to the event file. */
     public static final String LOGGER = "io.namesrv.events";
 
@@ -44,6 +42,19 @@ public record EventFile(String server, Clock clock) {
 
     /** A line of the file. Earlier releases did not write {@code server}. */
     private record Line(@Inline Event.Json event, Optional<String> server) {}
+
+    private final String server;
+    private final Clock clock;
+
+    /**
+     * Creates the format for one server.
+     *
+     * @param server the configured address of this server
+     */
+    public EventFile(String server, Clock clock) {
+        this.server = server;
+        this.clock = clock;
+    }
 
     String format(Event event) {
         return RecordJson.toText(new Line(event.toJson(), Optional.of(server)));

@@ -15,10 +15,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The Java process of a server on this machine. It can only be found on Linux, and only by its user or by root. */
-record LocalJvm(ProcessHandle process, Duration timeout) implements ResourceUsage {
+final class LocalJvm implements ResourceUsage {
 
     private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
     private static final Pattern RESIDENT_KIBIBYTES = Pattern.compile("(?m)^VmRSS:\\s+(\\d+) kB");
+
+    private final ProcessHandle process;
+    private final Duration timeout;
+
+    LocalJvm(ProcessHandle process, Duration timeout) {
+        this.process = process;
+        this.timeout = timeout;
+    }
 
     /** Finds the server by its port. Ignores programs other than Java, which only forward the port. */
     static ResourceUsage listeningOn(InetSocketAddress address, Duration timeout) throws IOException {

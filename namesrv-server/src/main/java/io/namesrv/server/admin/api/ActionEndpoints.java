@@ -31,7 +31,7 @@ import java.util.function.Function;
  * load data from peers.
  * Each change is recorded as an event, with the address of the caller.
  */
-public record ActionEndpoints(AdminOperations adminOperations, LostBrokers lostBrokers, PeerRepair repair) {
+public final class ActionEndpoints {
 
     record PermissionChange(String broker, int topics) {}
 
@@ -39,6 +39,16 @@ public record ActionEndpoints(AdminOperations adminOperations, LostBrokers lostB
 
     /** The number of lost brokers that a request has dismissed. */
     public record Dismissal(String broker, int dismissed) {}
+
+    private final AdminOperations adminOperations;
+    private final LostBrokers lostBrokers;
+    private final PeerRepair repair;
+
+    public ActionEndpoints(AdminOperations adminOperations, LostBrokers lostBrokers, PeerRepair repair) {
+        this.adminOperations = adminOperations;
+        this.lostBrokers = lostBrokers;
+        this.repair = repair;
+    }
 
     public void addTo(Router router) {
         router.add(

@@ -29,8 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** The endpoints for clusters, broker groups and brokers. */
-public record BrokerEndpoints(
-        ClusterSources sources, RouteTableCache tables, OutageFinder outages, Inspector inspector, EventLog eventLog) {
+public final class BrokerEndpoints {
     private static final int EVENTS_MAX = 20;
 
     private static final Map<String, Comparator<BrokerLiveInfo>> ORDERS = Map.of(
@@ -79,6 +78,25 @@ public record BrokerEndpoints(
             Optional<String> release) {}
 
     public record Version(long counter, long stateVersion, long timestamp) {}
+
+    private final ClusterSources sources;
+    private final RouteTableCache tables;
+    private final OutageFinder outages;
+    private final Inspector inspector;
+    private final EventLog eventLog;
+
+    public BrokerEndpoints(
+            ClusterSources sources,
+            RouteTableCache tables,
+            OutageFinder outages,
+            Inspector inspector,
+            EventLog eventLog) {
+        this.sources = sources;
+        this.tables = tables;
+        this.outages = outages;
+        this.inspector = inspector;
+        this.eventLog = eventLog;
+    }
 
     public void addTo(Router router) {
         router.add("/api/v1/clusters", this::clusters)

@@ -11,7 +11,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The endpoints for the settings of the server and for the key/value configuration. */
-public record ConfigEndpoints(DynamicConfig config, KVConfigManager kvConfig) {
+public final class ConfigEndpoints {
+    private final DynamicConfig config;
+    private final KVConfigManager kvConfig;
+
+    public ConfigEndpoints(DynamicConfig config, KVConfigManager kvConfig) {
+        this.config = config;
+        this.kvConfig = kvConfig;
+    }
 
     public void addTo(Router router) {
         router.add("/api/v1/config", this::listSettings)

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The endpoints for the HTTP service discovery of Prometheus. */
-public record DiscoveryEndpoints(RouteInfoManager routes, KVConfigManager kvConfig, ServerPhase phase) {
+public final class DiscoveryEndpoints {
     /** The default of the broker setting {@code metricsPromExporterPort}. */
     private static final int EXPORTER_PORT = 5557;
 
@@ -34,6 +34,16 @@ public record DiscoveryEndpoints(RouteInfoManager routes, KVConfigManager kvConf
     private static final Pattern HOST = Pattern.compile("[\\w.:-]+");
 
     record TargetGroup(List<String> targets, Map<String, String> labels) {}
+
+    private final RouteInfoManager routes;
+    private final KVConfigManager kvConfig;
+    private final ServerPhase phase;
+
+    public DiscoveryEndpoints(RouteInfoManager routes, KVConfigManager kvConfig, ServerPhase phase) {
+        this.routes = routes;
+        this.kvConfig = kvConfig;
+        this.phase = phase;
+    }
 
     public void addTo(Router router) {
         router.add("/api/v1/discovery/brokers", this::brokers).add("/api/v1/discovery/proxies", this::proxies);

@@ -29,8 +29,14 @@ import java.util.stream.Collectors;
  * The endpoint for the events in memory. The endpoint returns the oldest events first, or the newest events first with
  * {@code sort=-seq}. The parameter {@code cursor} is the sequence number of the last event on the previous page.
  */
-public record EventEndpoint(EventLog eventLog) {
+public final class EventEndpoint {
     private static final String NEWEST_FIRST = "-seq";
+
+    private final EventLog eventLog;
+
+    public EventEndpoint(EventLog eventLog) {
+        this.eventLog = eventLog;
+    }
 
     public void addTo(Router router) {
         router.add("/api/v1/events", this::events);

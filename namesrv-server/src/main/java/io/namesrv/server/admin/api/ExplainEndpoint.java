@@ -30,13 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The endpoint that explains the route of a topic: a verdict, the steps that lead to the response, and the response itself. */
-public record ExplainEndpoint(
-        ClusterSources sources,
-        TopicEndpoints topics,
-        DynamicConfig config,
-        RouteQueryService routeQueryService,
-        StartupGate startupGate,
-        Inspector inspector) {
+public final class ExplainEndpoint {
     private static final String WRITE_STOP = "the master is silent; responses omit its write permission, except for"
             + " order topics, static topics and the last writable group";
 
@@ -68,6 +62,28 @@ public record ExplainEndpoint(
     public record Body(Optional<String> body) {}
 
     public record Details(Optional<TopicEndpoints.Route> route) {}
+
+    private final ClusterSources sources;
+    private final TopicEndpoints topics;
+    private final DynamicConfig config;
+    private final RouteQueryService routeQueryService;
+    private final StartupGate startupGate;
+    private final Inspector inspector;
+
+    public ExplainEndpoint(
+            ClusterSources sources,
+            TopicEndpoints topics,
+            DynamicConfig config,
+            RouteQueryService routeQueryService,
+            StartupGate startupGate,
+            Inspector inspector) {
+        this.sources = sources;
+        this.topics = topics;
+        this.config = config;
+        this.routeQueryService = routeQueryService;
+        this.startupGate = startupGate;
+        this.inspector = inspector;
+    }
 
     public void addTo(Router router) {
         router.addAsync("/api/v1/explain", this::explain);

@@ -14,13 +14,21 @@ import java.util.List;
 import java.util.Optional;
 
 /** The endpoints for liveness and readiness probes, the health report and the metrics. */
-public record HealthEndpoints(HealthChecks health, NamesrvMetrics metrics) {
+public final class HealthEndpoints {
     /** The health report. {@code status} is {@code ok}, {@code degraded} or {@code down}. */
     public record Health(String status, List<Outcome> checks) {}
 
     public record Outcome(String name, boolean ok, String detail) {}
 
     record Loading(LoadProgress loading) {}
+
+    private final HealthChecks health;
+    private final NamesrvMetrics metrics;
+
+    public HealthEndpoints(HealthChecks health, NamesrvMetrics metrics) {
+        this.health = health;
+        this.metrics = metrics;
+    }
 
     public void addTo(Router router) {
         for (String path : List.of("/livez", "/live")) {

@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The endpoints for the standing checks, the impact of losing brokers, and the comparison with other name servers. */
-public record InspectionEndpoints(Inspector inspector, ClusterSources sources, DynamicConfig config, Clock clock) {
+public final class InspectionEndpoints {
     private static final int NAMES_MAX = 10_000;
 
     /** The default interval at which RocketMQ's clients refresh their routes. */
@@ -52,6 +52,18 @@ public record InspectionEndpoints(Inspector inspector, ClusterSources sources, D
     public record ImpactReport(@Inline Impact impact, NoticeTimes noticeMs) {}
 
     record LatestComparison(long ageMs, @Inline ComparisonResult.Json comparison) {}
+
+    private final Inspector inspector;
+    private final ClusterSources sources;
+    private final DynamicConfig config;
+    private final Clock clock;
+
+    public InspectionEndpoints(Inspector inspector, ClusterSources sources, DynamicConfig config, Clock clock) {
+        this.inspector = inspector;
+        this.sources = sources;
+        this.config = config;
+        this.clock = clock;
+    }
 
     public void addTo(Router router) {
         router.addAsync("/api/v1/checks", request -> inspector.withReport(AdminResponse::json))

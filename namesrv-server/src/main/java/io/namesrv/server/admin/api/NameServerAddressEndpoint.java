@@ -14,7 +14,12 @@ import io.netty.handler.codec.http.HttpResponseStatus;
  * rocketmq.namesrv.domain.subgroup}), and a unit name is added to it. The endpoint therefore accepts any name. It
  * requires no token, because brokers and clients do not send a token.
  */
-public record NameServerAddressEndpoint(NameServerList servers) {
+public final class NameServerAddressEndpoint {
+    private final NameServerList servers;
+
+    public NameServerAddressEndpoint(NameServerList servers) {
+        this.servers = servers;
+    }
 
     public void addTo(Router router) {
         router.addUnauthenticated("/rocketmq/*", this::list);

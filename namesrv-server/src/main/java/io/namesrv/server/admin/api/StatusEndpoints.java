@@ -16,8 +16,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The endpoints that describe the server and its HTTP API, and the endpoint that writes a route snapshot. */
-public record StatusEndpoints(StatusReport report, RouteSnapshotManager snapshots, JobScheduler jobs) {
+public final class StatusEndpoints {
     record Index(List<String> paths) {}
+
+    private final StatusReport report;
+    private final RouteSnapshotManager snapshots;
+    private final JobScheduler jobs;
+
+    public StatusEndpoints(StatusReport report, RouteSnapshotManager snapshots, JobScheduler jobs) {
+        this.report = report;
+        this.snapshots = snapshots;
+        this.jobs = jobs;
+    }
 
     public void addTo(Router router) {
         router.add("/api/v1", request -> AdminResponse.json(new Index(router.describe())))

@@ -37,14 +37,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The endpoints for topics and their routes. */
-public record TopicEndpoints(
-        ClusterSources sources,
-        RouteTableCache tables,
-        RouteQueryService routeQueryService,
-        VersionTimestamps versionTimestamps,
-        RouteChangeMonitor routeMonitor,
-        ClusterUsage usage,
-        Inspector inspector) {
+public final class TopicEndpoints {
     private static final int ONE_OFF_MAX = 100;
     private static final int WAIT_SECONDS = 30;
     private static final int WAIT_SECONDS_MAX = 300;
@@ -100,6 +93,31 @@ public record TopicEndpoints(
     public record Group(String cluster, String name, Map<?, String> addrs) {}
 
     public record Wire(int code, int bytes) {}
+
+    private final ClusterSources sources;
+    private final RouteTableCache tables;
+    private final RouteQueryService routeQueryService;
+    private final VersionTimestamps versionTimestamps;
+    private final RouteChangeMonitor routeMonitor;
+    private final ClusterUsage usage;
+    private final Inspector inspector;
+
+    public TopicEndpoints(
+            ClusterSources sources,
+            RouteTableCache tables,
+            RouteQueryService routeQueryService,
+            VersionTimestamps versionTimestamps,
+            RouteChangeMonitor routeMonitor,
+            ClusterUsage usage,
+            Inspector inspector) {
+        this.sources = sources;
+        this.tables = tables;
+        this.routeQueryService = routeQueryService;
+        this.versionTimestamps = versionTimestamps;
+        this.routeMonitor = routeMonitor;
+        this.usage = usage;
+        this.inspector = inspector;
+    }
 
     public void addTo(Router router) {
         router.addAsync("/api/v1/topics", this::topics)

@@ -32,9 +32,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The checks of the broker addresses that clients get. */
-record AddressChecks(ConnectionStatsCache connections, AddressViews views) {
+final class AddressChecks {
     /** Brokers register at least once a minute. */
     private static final long REGISTRATION_MILLIS = 60_000;
+
+    private final ConnectionStatsCache connections;
+    private final AddressViews views;
+
+    AddressChecks(ConnectionStatsCache connections, AddressViews views) {
+        this.connections = connections;
+        this.views = views;
+    }
 
     /** Finds brokers that have registered an address to which clients cannot connect, unless views replace it for them. */
     void unusable(Inspection inspection, Findings findings) {

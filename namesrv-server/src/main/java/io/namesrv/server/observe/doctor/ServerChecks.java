@@ -28,13 +28,8 @@ import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The checks of this server's health, certificates and limits. The health checks do not depend on them.
- *
- * @param connectionLimit the limit in effect; the limit of open files can make it lower than {@code connectionsMax}
- */
-public record ServerChecks(
-        HealthChecks health, ReloadingSslContexts tls, RouteWatchers watchers, IntSupplier connectionLimit) {
+/** The checks of this server's health, certificates and limits. The health checks do not depend on them. */
+public final class ServerChecks {
 
     private static final Duration CERTIFICATE_WARNING = Duration.ofDays(30);
     private static final double THRESHOLD = 0.8;
@@ -44,6 +39,24 @@ public record ServerChecks(
         Usage(ConfigKey<? extends Number> limit, long used) {
             this(limit, used, Optional.empty());
         }
+    }
+
+    private final HealthChecks health;
+    private final ReloadingSslContexts tls;
+    private final RouteWatchers watchers;
+    private final IntSupplier connectionLimit;
+
+    /**
+     * Creates the checks.
+     *
+     * @param connectionLimit the limit in effect; the limit of open files can make it lower than {@code connectionsMax}
+     */
+    public ServerChecks(
+            HealthChecks health, ReloadingSslContexts tls, RouteWatchers watchers, IntSupplier connectionLimit) {
+        this.health = health;
+        this.tls = tls;
+        this.watchers = watchers;
+        this.connectionLimit = connectionLimit;
     }
 
     List<StandingCheck> all() {

@@ -11,13 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Evaluates the health checks of this server. The checks of {@code doctor} inspect the cluster instead. */
-public record HealthChecks(
-        ServerPhase phase,
-        ExpiredBrokerScanner scanner,
-        ThroughputSampler sampler,
-        List<RequestExecutor> executors,
-        Supplier<List<HealthCheck>> fallbacks,
-        List<ReloadedSource> sources) {
+public final class HealthChecks {
     /** The name of the check that fails if only the peers have brokers. */
     public static final String BROKERS = "brokers";
 
@@ -48,6 +42,40 @@ public record HealthChecks(
      * @param problem returns why the latest version is not in effect; must not block
      */
     public record ReloadedSource(String name, Supplier<Optional<String>> problem) {}
+
+    private final ServerPhase phase;
+    private final ExpiredBrokerScanner scanner;
+    private final ThroughputSampler sampler;
+    private final List<RequestExecutor> executors;
+    private final Supplier<List<HealthCheck>> fallbacks;
+    private final List<ReloadedSource> sources;
+
+    public HealthChecks(
+            ServerPhase phase,
+            ExpiredBrokerScanner scanner,
+            ThroughputSampler sampler,
+            List<RequestExecutor> executors,
+            Supplier<List<HealthCheck>> fallbacks,
+            List<ReloadedSource> sources) {
+        this.phase = phase;
+        this.scanner = scanner;
+        this.sampler = sampler;
+        this.executors = executors;
+        this.fallbacks = fallbacks;
+        this.sources = sources;
+    }
+
+    public ServerPhase phase() {
+        return phase;
+    }
+
+    public ExpiredBrokerScanner scanner() {
+        return scanner;
+    }
+
+    public List<ReloadedSource> sources() {
+        return sources;
+    }
 
     /** Returns the progress while routes are loaded from the snapshot. */
     public Optional<LoadProgress> loading() {

@@ -14,7 +14,7 @@ import java.util.List;
  * Provides the recorded queries to peers. The requests are queries for the settings (319) with an additional field, so
  * they need the permission of an operator. Other name servers ignore the field and respond with their settings.
  */
-public record UsageProcessor(TopicUsage usage) {
+public final class UsageProcessor {
     /** The field that selects {@link #CLIENTS} or {@link #TOPICS}. In a response, it contains the ID of the records. */
     static final String FIELD = PeerQuery.USAGE_FIELD;
 
@@ -33,6 +33,12 @@ public record UsageProcessor(TopicUsage usage) {
     private static final int CLIENTS_MAX = 100_000;
 
     record Rows(List<TopicUsage.Client> items, int total, int oneOff) {}
+
+    private final TopicUsage usage;
+
+    public UsageProcessor(TopicUsage usage) {
+        this.usage = usage;
+    }
 
     /** Returns a processor that passes ordinary queries for the settings to {@code settingsQueries}. */
     public RequestProcessor orElse(RequestProcessor settingsQueries) {

@@ -15,11 +15,20 @@ import java.util.function.Function;
 /**
  * Compares the order in which servers list the broker groups of a route. A different order is only a note if Apache's
  * servers can differ from each other in the same way, because no setting can remove such a difference.
- *
- * @param ownServers the addresses of the servers that are known to be this project's
  */
-record OrderComparator(Set<String> ownServers) {
+final class OrderComparator {
     private static final int NAMES_SHOWN_MAX = 8;
+
+    private final Set<String> ownServers;
+
+    /**
+     * Creates the comparator.
+     *
+     * @param ownServers the addresses of the servers that are known to be this project's
+     */
+    OrderComparator(Set<String> ownServers) {
+        this.ownServers = ownServers;
+    }
 
     /**
      * Returns the difference between the orders. Routes with different groups are not compared.

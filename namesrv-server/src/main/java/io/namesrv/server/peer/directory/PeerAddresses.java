@@ -16,12 +16,8 @@ import java.util.Map;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
-/**
- * The names of the peers, and their addresses without the address of this server.
- *
- * @param port supplies the port of this server
- */
-public record PeerAddresses(NamesrvConfig config, IntSupplier port, Resolver resolver) {
+/** The names of the peers, and their addresses without the address of this server. */
+public final class PeerAddresses {
     /** The maximum number of addresses of one name. */
     private static final int ADDRESSES_MAX = 64;
 
@@ -29,6 +25,21 @@ public record PeerAddresses(NamesrvConfig config, IntSupplier port, Resolver res
     @FunctionalInterface
     public interface Resolver {
         InetAddress[] resolve(String host) throws UnknownHostException;
+    }
+
+    private final NamesrvConfig config;
+    private final IntSupplier port;
+    private final Resolver resolver;
+
+    /**
+     * Creates the lookup for the peers in the settings.
+     *
+     * @param port supplies the port of this server
+     */
+    public PeerAddresses(NamesrvConfig config, IntSupplier port, Resolver resolver) {
+        this.config = config;
+        this.port = port;
+        this.resolver = resolver;
     }
 
     /** Returns {@code host:port} of the peers in {@code comparePeers} and {@code bootstrapPeers}. */

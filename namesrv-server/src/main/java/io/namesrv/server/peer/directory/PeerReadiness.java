@@ -8,7 +8,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Detects that only the peers have brokers. Clients of this server would then get no routes, so it must not be ready. */
-public record PeerReadiness(PeerDirectory peers, RouteInfoManager routes) {
+public final class PeerReadiness {
+    private final PeerDirectory peers;
+    private final RouteInfoManager routes;
+
+    public PeerReadiness(PeerDirectory peers, RouteInfoManager routes) {
+        this.peers = peers;
+        this.routes = routes;
+    }
+
+    public PeerDirectory peers() {
+        return peers;
+    }
+
     public boolean isEnabled() {
         return peers.mayLoad();
     }

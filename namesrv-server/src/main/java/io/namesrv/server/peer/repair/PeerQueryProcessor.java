@@ -45,19 +45,35 @@ import java.util.function.Supplier;
  * Responds to the queries of a {@link PeerClient}: provides the route tables with the data as the brokers registered it,
  * and the permission changes of operators separately.
  */
-public record PeerQueryProcessor(
-        RouteInfoManager routes,
-        DrainHistory drains,
-        KeyTimesFile keyTimes,
-        Supplier<SilenceMonitor.Observations> silence,
-        DynamicConfig config,
-        ServerClocks clocks) {
+public final class PeerQueryProcessor {
 
     /** The maximum number of names that one request processes. */
     static final int TOPICS_MAX = 1_000;
 
     /** A response ends with the topic that reaches this number of queue entries. */
     private static final int QUEUES_MAX = 10_000;
+
+    private final RouteInfoManager routes;
+    private final DrainHistory drains;
+    private final KeyTimesFile keyTimes;
+    private final Supplier<SilenceMonitor.Observations> silence;
+    private final DynamicConfig config;
+    private final ServerClocks clocks;
+
+    public PeerQueryProcessor(
+            RouteInfoManager routes,
+            DrainHistory drains,
+            KeyTimesFile keyTimes,
+            Supplier<SilenceMonitor.Observations> silence,
+            DynamicConfig config,
+            ServerClocks clocks) {
+        this.routes = routes;
+        this.drains = drains;
+        this.keyTimes = keyTimes;
+        this.silence = silence;
+        this.config = config;
+        this.clocks = clocks;
+    }
 
     /** Returns a processor that passes ordinary cluster queries to {@code clusterQueries}. */
     public RequestProcessor orElse(RequestProcessor clusterQueries) {

@@ -12,11 +12,21 @@ import java.util.concurrent.CompletionStage;
  * Runs the operator requests that do not arrive on the RocketMQ port, for example requests to the HTTP API. These
  * requests have the same effects, log lines and events as the equivalent requests on the RocketMQ port.
  */
-public record AdminOperations(
-        WritePermProcessor writePerm, NamesrvConfigProcessor configProcessor, RejectedChangeAuditor auditor) {
+public final class AdminOperations {
 
     private interface Request {
         CompletionStage<RemotingCommand> execute() throws RemotingCommandException;
+    }
+
+    private final WritePermProcessor writePerm;
+    private final NamesrvConfigProcessor configProcessor;
+    private final RejectedChangeAuditor auditor;
+
+    public AdminOperations(
+            WritePermProcessor writePerm, NamesrvConfigProcessor configProcessor, RejectedChangeAuditor auditor) {
+        this.writePerm = writePerm;
+        this.configProcessor = configProcessor;
+        this.auditor = auditor;
     }
 
     private CompletionStage<RemotingCommand> execute(String description, String peer, Request request) {

@@ -22,25 +22,42 @@ import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Handles requests for the settings of the name server: update (318) and get (319).
- *
- * @param access identifies the caller for the log
- * @param boundPort returns the port that the server listens on, which differs from {@code listenPort} if {@code
- *     listenPort} is 0
- * @param fileWriter the executor that applies the changes; its thread is blocked until the change has been written
- *     to disk
- * @param readOnlyReason why this server must not change its settings; empty if changes are allowed. The response to
- *     a rejected change contains this text as the remark.
- */
-public record NamesrvConfigProcessor(
-        DynamicConfig config,
-        NamesrvAccessControl access,
-        EventLog eventLog,
-        IntSupplier boundPort,
-        Executor fileWriter,
-        Optional<String> readOnlyReason) {
+/** Handles requests for the settings of the name server: update (318) and get (319). */
+public final class NamesrvConfigProcessor {
     private static final Logger log = LoggerFactory.getLogger(NamesrvConfigProcessor.class);
+
+    private final DynamicConfig config;
+    private final NamesrvAccessControl access;
+    private final EventLog eventLog;
+    private final IntSupplier boundPort;
+    private final Executor fileWriter;
+    private final Optional<String> readOnlyReason;
+
+    /**
+     * Creates the processor.
+     *
+     * @param access identifies the caller for the log
+     * @param boundPort returns the port that the server listens on, which differs from {@code listenPort} if {@code
+     *     listenPort} is 0
+     * @param fileWriter the executor that applies the changes; its thread is blocked until the change has been written
+     *     to disk
+     * @param readOnlyReason why this server must not change its settings; empty if changes are allowed. The response to
+     *     a rejected change contains this text as the remark.
+     */
+    public NamesrvConfigProcessor(
+            DynamicConfig config,
+            NamesrvAccessControl access,
+            EventLog eventLog,
+            IntSupplier boundPort,
+            Executor fileWriter,
+            Optional<String> readOnlyReason) {
+        this.config = config;
+        this.access = access;
+        this.eventLog = eventLog;
+        this.boundPort = boundPort;
+        this.fileWriter = fileWriter;
+        this.readOnlyReason = readOnlyReason;
+    }
 
     public RemotingCommand getNamesrvConfig(Connection connection, RemotingCommand request) {
         String text = config.configValues().text(boundPort.getAsInt());

@@ -41,15 +41,33 @@ import org.slf4j.LoggerFactory;
  * <p>If a sticky drain or its end cannot be saved, the routes change anyway. The response is then an error that says so,
  * because a success would promise that the change survives a restart.
  */
-public record WritePermProcessor(
-        RouteInfoManager routes,
-        KVConfigManager kvConfig,
-        NameValidator validator,
-        DynamicConfig config,
-        RouteChangePublisher publisher,
-        NamesrvAccessControl access,
-        EventLog eventLog) {
+public final class WritePermProcessor {
     private static final Logger log = LoggerFactory.getLogger(WritePermProcessor.class);
+
+    private final RouteInfoManager routes;
+    private final KVConfigManager kvConfig;
+    private final NameValidator validator;
+    private final DynamicConfig config;
+    private final RouteChangePublisher publisher;
+    private final NamesrvAccessControl access;
+    private final EventLog eventLog;
+
+    public WritePermProcessor(
+            RouteInfoManager routes,
+            KVConfigManager kvConfig,
+            NameValidator validator,
+            DynamicConfig config,
+            RouteChangePublisher publisher,
+            NamesrvAccessControl access,
+            EventLog eventLog) {
+        this.routes = routes;
+        this.kvConfig = kvConfig;
+        this.validator = validator;
+        this.config = config;
+        this.publisher = publisher;
+        this.access = access;
+        this.eventLog = eventLog;
+    }
 
     public CompletionStage<RemotingCommand> wipeWritePermOfBroker(Connection connection, RemotingCommand request)
             throws RemotingCommandException {

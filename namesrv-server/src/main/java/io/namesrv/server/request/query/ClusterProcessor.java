@@ -15,7 +15,16 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** Handles the queries that return brokers regardless of a topic: clusters (106) and system topics (304). */
-public record ClusterProcessor(RouteInfoManager routes, RouteQueryService queryService, RouteResponseCache cache) {
+public final class ClusterProcessor {
+    private final RouteInfoManager routes;
+    private final RouteQueryService queryService;
+    private final RouteResponseCache cache;
+
+    public ClusterProcessor(RouteInfoManager routes, RouteQueryService queryService, RouteResponseCache cache) {
+        this.routes = routes;
+        this.queryService = queryService;
+        this.cache = cache;
+    }
 
     public RemotingCommand getBrokerClusterInfo(Connection connection, RemotingCommand request)
             throws RemotingCommandException {

@@ -23,13 +23,27 @@ import org.jspecify.annotations.Nullable;
  * Handles route queries (105). The I/O thread serves most of them from the {@link RouteResponseCache}. The others, such
  * as queries with a zone or a version, reach {@link #getRouteInfoByTopic} on the routes executor.
  */
-public record RouteProcessor(
-        RouteQueryService queryService,
-        RouteWatchers watchers,
-        RouteResponseCache cache,
-        StartupGate startupGate,
-        TopicUsage usage) {
+public final class RouteProcessor {
     private static final long WAIT_MILLIS_MAX = 30_000;
+
+    private final RouteQueryService queryService;
+    private final RouteWatchers watchers;
+    private final RouteResponseCache cache;
+    private final StartupGate startupGate;
+    private final TopicUsage usage;
+
+    public RouteProcessor(
+            RouteQueryService queryService,
+            RouteWatchers watchers,
+            RouteResponseCache cache,
+            StartupGate startupGate,
+            TopicUsage usage) {
+        this.queryService = queryService;
+        this.watchers = watchers;
+        this.cache = cache;
+        this.startupGate = startupGate;
+        this.usage = usage;
+    }
 
     /** Responds from the cache on the I/O thread, once the waiting time has passed. */
     public @Nullable PreparedResponse findCached(Connection connection, FastHeaderParser request) {

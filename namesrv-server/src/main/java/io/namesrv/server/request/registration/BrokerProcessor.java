@@ -19,8 +19,16 @@ import java.util.Optional;
  * Handles these requests of brokers: unregister (104), data version query (322), member group query (901) and heartbeat
  * (904).
  */
-public record BrokerProcessor(
-        RouteInfoManager routes, RegistrationBodyParser bodyParser, RouteChangePublisher publisher) {
+public final class BrokerProcessor {
+    private final RouteInfoManager routes;
+    private final RegistrationBodyParser bodyParser;
+    private final RouteChangePublisher publisher;
+
+    public BrokerProcessor(RouteInfoManager routes, RegistrationBodyParser bodyParser, RouteChangePublisher publisher) {
+        this.routes = routes;
+        this.bodyParser = bodyParser;
+        this.publisher = publisher;
+    }
 
     /** Unregisters a broker. The broker is removed from the route tables before the response is sent. */
     public RemotingCommand unregisterBroker(Connection connection, RemotingCommand request)

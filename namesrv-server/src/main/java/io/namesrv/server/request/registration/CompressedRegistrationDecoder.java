@@ -29,10 +29,8 @@ import java.util.List;
  * <p>The stream does not contain the system flags of topics. NameServer 4.9.7 rejects the whole body if a topic does
  * not have exactly five fields. This decoder skips a topic with fewer fields, and ignores the attributes after the
  * fifth field.
- *
- * @param maxInflatedBytes the maximum size of an inflated body
  */
-public record CompressedRegistrationDecoder(RegistrationBodyParser bodyParser, long maxInflatedBytes) {
+public final class CompressedRegistrationDecoder {
     /** The version number of release 5.0.0, the first release that sends the mappings of static topics. */
     private static final int SINCE_MAPPINGS = 413;
 
@@ -41,6 +39,19 @@ public record CompressedRegistrationDecoder(RegistrationBodyParser bodyParser, l
     private static final int FILTER_SERVERS_MAX = 1 << 20;
     private static final int MAPPING_MAX = 4 << 20;
     private static final int REQUIRED_FIELDS = 5;
+
+    private final RegistrationBodyParser bodyParser;
+    private final long maxInflatedBytes;
+
+    /**
+     * Creates the decoder.
+     *
+     * @param maxInflatedBytes the maximum size of an inflated body
+     */
+    public CompressedRegistrationDecoder(RegistrationBodyParser bodyParser, long maxInflatedBytes) {
+        this.bodyParser = bodyParser;
+        this.maxInflatedBytes = maxInflatedBytes;
+    }
 
     /** Decodes a body. The sizes of the inflated body and of the decoded objects are added to the reservation. */
     Body decode(ByteBuffer body, int callerVersion, GlobalInboundQuota.DecodeReservation reservation) {

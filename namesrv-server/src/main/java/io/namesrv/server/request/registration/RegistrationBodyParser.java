@@ -23,11 +23,8 @@ import java.util.function.Function;
  * Parses the JSON bodies that brokers send: registrations (103), data version queries (322) and registrations of single
  * topics (217). A member with the value null is treated as missing. Unknown members are skipped. Invalid JSON and
  * values of an unexpected type cause a {@link JsonFormatException}.
- *
- * @param jsonMaxDepth the maximum nesting depth
- * @param jsonMaxNumberLength the maximum number of digits of a number
  */
-public record RegistrationBodyParser(NameValidator validator, int jsonMaxDepth, int jsonMaxNumberLength) {
+public final class RegistrationBodyParser {
     /** The maximum number of filter servers that are stored for a broker. Further filter servers are ignored. */
     private static final int FILTER_SERVERS_MAX = 64;
 
@@ -43,6 +40,22 @@ public record RegistrationBodyParser(NameValidator validator, int jsonMaxDepth, 
          * broker's registered filter servers.
          */
         static final Body UNSTATED = new Body(TopicTable.NONE, FilterServers.UNSPECIFIED);
+    }
+
+    private final NameValidator validator;
+    private final int jsonMaxDepth;
+    private final int jsonMaxNumberLength;
+
+    /**
+     * Creates the parser.
+     *
+     * @param jsonMaxDepth the maximum nesting depth
+     * @param jsonMaxNumberLength the maximum number of digits of a number
+     */
+    public RegistrationBodyParser(NameValidator validator, int jsonMaxDepth, int jsonMaxNumberLength) {
+        this.validator = validator;
+        this.jsonMaxDepth = jsonMaxDepth;
+        this.jsonMaxNumberLength = jsonMaxNumberLength;
     }
 
     /** Parses a complete JSON text. */

@@ -17,21 +17,38 @@ import java.util.function.Consumer;
 /**
  * Decodes and validates a registration (103). The decoder either returns a complete {@link Registration} or rejects the
  * request. It does not change the route tables.
- *
- * @param defaultTimeoutMillis the heartbeat timeout of brokers that do not specify one
- * @param rejections called with the reason when this decoder rejects a registration
  */
-public record RegistrationDecoder(
-        NameValidator validator,
-        RegistrationBodyParser bodyParser,
-        CompressedRegistrationDecoder compressedDecoder,
-        long defaultTimeoutMillis,
-        Consumer<RegistrationRejection> rejections) {
+public final class RegistrationDecoder {
     /** The version number of release 3.0.11, the first release that sends the topic table in a wrapper object. */
     private static final int SINCE_WRAPPER = 37;
 
     private static final long TIMEOUT_MIN_MILLIS = 1_000;
     private static final long TIMEOUT_MAX_MILLIS = 600_000;
+
+    private final NameValidator validator;
+    private final RegistrationBodyParser bodyParser;
+    private final CompressedRegistrationDecoder compressedDecoder;
+    private final long defaultTimeoutMillis;
+    private final Consumer<RegistrationRejection> rejections;
+
+    /**
+     * Creates the decoder.
+     *
+     * @param defaultTimeoutMillis the heartbeat timeout of brokers that do not specify one
+     * @param rejections called with the reason when this decoder rejects a registration
+     */
+    public RegistrationDecoder(
+            NameValidator validator,
+            RegistrationBodyParser bodyParser,
+            CompressedRegistrationDecoder compressedDecoder,
+            long defaultTimeoutMillis,
+            Consumer<RegistrationRejection> rejections) {
+        this.validator = validator;
+        this.bodyParser = bodyParser;
+        this.compressedDecoder = compressedDecoder;
+        this.defaultTimeoutMillis = defaultTimeoutMillis;
+        this.rejections = rejections;
+    }
 
     /**
      * Decodes a request.

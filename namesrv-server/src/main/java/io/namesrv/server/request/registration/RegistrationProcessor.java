@@ -33,18 +33,8 @@ import java.util.concurrent.Executor;
  * <p>If a registration exceeds the memory quota for decoded bodies, it waits until other registrations have released
  * enough quota, or until its connection closes. Then it is decoded again from the start. A waiting registration
  * occupies no thread and no quota. Only a registration that needs more than the whole quota is rejected.
- *
- * @param executor decodes large registrations, and those that have waited for quota
  */
-public record RegistrationProcessor(
-        RouteInfoManager routes,
-        DynamicConfig config,
-        RegistrationDecoder decoder,
-        RouteChangePublisher publisher,
-        RegistrationResponder responder,
-        GlobalInboundQuota inboundQuota,
-        Executor executor)
-        implements AsyncRequestProcessor {
+public final class RegistrationProcessor implements AsyncRequestProcessor {
     /**
      * The safety margin, in bytes, for a retry. A retry starts when this number of bytes is free in addition to 125 %
      * of the bytes that the failed attempt needed.
@@ -53,6 +43,36 @@ public record RegistrationProcessor(
 
     /** The time after which a waiting registration is tried again, which also detects a closed connection. */
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+    private final RouteInfoManager routes;
+    private final DynamicConfig config;
+    private final RegistrationDecoder decoder;
+    private final RouteChangePublisher publisher;
+    private final RegistrationResponder responder;
+    private final GlobalInboundQuota inboundQuota;
+    private final Executor executor;
+
+    /**
+     * Creates the processor.
+     *
+     * @param executor decodes large registrations, and those that have waited for quota
+     */
+    public RegistrationProcessor(
+            RouteInfoManager routes,
+            DynamicConfig config,
+            RegistrationDecoder decoder,
+            RouteChangePublisher publisher,
+            RegistrationResponder responder,
+            GlobalInboundQuota inboundQuota,
+            Executor executor) {
+        this.routes = routes;
+        this.config = config;
+        this.decoder = decoder;
+        this.publisher = publisher;
+        this.responder = responder;
+        this.inboundQuota = inboundQuota;
+        this.executor = executor;
+    }
 
     @Override
     public CompletionStage<RemotingCommand> process(Connection connection, RemotingCommand command)

@@ -15,11 +15,18 @@ import org.slf4j.LoggerFactory;
  * topics, which is part of their routes. The other lists the sticky drains. Its entries remain in
  * effect after a broker has unregistered, and after a restart of the name server.
  */
-public record KVConfigRouteListener(RouteInfoManager routes, RouteChangePublisher publisher)
-        implements KVConfigManager.Listener {
+public final class KVConfigRouteListener implements KVConfigManager.Listener {
     private static final Logger log = LoggerFactory.getLogger(KVConfigRouteListener.class);
 
     private static final String ORIGIN = "key/value settings";
+
+    private final RouteInfoManager routes;
+    private final RouteChangePublisher publisher;
+
+    public KVConfigRouteListener(RouteInfoManager routes, RouteChangePublisher publisher) {
+        this.routes = routes;
+        this.publisher = publisher;
+    }
 
     /**
      * Applies the current configuration to the route tables, and subscribes to its changes. Must be called before the

@@ -12,14 +12,26 @@ import java.util.Set;
  * The brokers and topics that were removed from the route tables. The history is separate from the event log, because
  * the restart of a large cluster can produce more events than the log stores.
  */
-public record RemovalHistory(LostBrokers brokers, RemovedTopics topics) {
+public final class RemovalHistory {
+    private final LostBrokers brokers;
+    private final RemovedTopics topics;
+
     /**
      * Creates an empty history.
      *
      * @param topicsMax the number of topics of removed groups above which older removals are forgotten
      */
     public RemovalHistory(RouteInfoManager routes, EventLog eventLog, Clock clock, long topicsMax) {
-        this(new LostBrokers(routes, eventLog, clock), new RemovedTopics(routes, clock, topicsMax));
+        this.brokers = new LostBrokers(routes, eventLog, clock);
+        this.topics = new RemovedTopics(routes, clock, topicsMax);
+    }
+
+    public LostBrokers brokers() {
+        return brokers;
+    }
+
+    public RemovedTopics topics() {
+        return topics;
     }
 
     /** Continues the history of earlier runs from their events, oldest first. Call it before the server starts. */

@@ -15,12 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** This name server and the other name servers that it knows from its configuration. Thread-safe. */
-public record KnownServers(
-        NameServerList servedList,
-        PeerComparisonJob comparisons,
-        PeerDirectory directory,
-        ReloadingSslContexts tls,
-        Instant start) {
+public final class KnownServers {
     /**
      * The known servers.
      *
@@ -42,6 +37,29 @@ public record KnownServers(
             Instant since,
             Optional<Integer> brokers,
             Optional<String> failure) {}
+
+    private final NameServerList servedList;
+    private final PeerComparisonJob comparisons;
+    private final PeerDirectory directory;
+    private final ReloadingSslContexts tls;
+    private final Instant start;
+
+    public KnownServers(
+            NameServerList servedList,
+            PeerComparisonJob comparisons,
+            PeerDirectory directory,
+            ReloadingSslContexts tls,
+            Instant start) {
+        this.servedList = servedList;
+        this.comparisons = comparisons;
+        this.directory = directory;
+        this.tls = tls;
+        this.start = start;
+    }
+
+    public PeerComparisonJob comparisons() {
+        return comparisons;
+    }
 
     public CommandSuggester suggester() {
         String ownAddress = directory.ownName().orElse(directory.localAddress());

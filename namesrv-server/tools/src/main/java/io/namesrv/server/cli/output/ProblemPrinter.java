@@ -13,14 +13,25 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
-/**
- * Prints the list of problems for {@code status} and {@code doctor}.
- *
- * @param limit the maximum number of problems per check, and of commands per action
- * @param host the host at which this process reaches the server
- */
-public record ProblemPrinter(Terminal terminal, int limit, String host) {
+/** Prints the list of problems for {@code status} and {@code doctor}. */
+public final class ProblemPrinter {
     private static final int NAMES_MAX = 10;
+
+    private final Terminal terminal;
+    private final int limit;
+    private final String host;
+
+    /**
+     * Creates the printer.
+     *
+     * @param limit the maximum number of problems per check, and of commands per action
+     * @param host the host at which this process reaches the server
+     */
+    public ProblemPrinter(Terminal terminal, int limit, String host) {
+        this.terminal = terminal;
+        this.limit = limit;
+        this.host = host;
+    }
 
     /** Returns the style of the label of a {@link Severity}. */
     public static AnsiStyle styleOf(String severity) {
