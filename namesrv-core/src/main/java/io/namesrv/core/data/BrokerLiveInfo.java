@@ -68,7 +68,10 @@ public record BrokerLiveInfo(
                 : lease.misses() > 0 ? BrokerState.SUSPECT : BrokerState.ALIVE;
     }
 
-    /** Returns the time of the last heartbeat or registration; for a borrowed broker, of the one at the peer. */
+    /**
+     * Returns the time of the last heartbeat or registration. For a borrowed broker, returns the time of its last
+     * heartbeat at the peer.
+     */
     public long lastSeen() {
         Lease.Confirmation confirmation = lease.confirmation();
         return confirmation != null && lease.isBorrowed() ? confirmation.heardAtMillis() : lease.lastHeartbeatMillis();

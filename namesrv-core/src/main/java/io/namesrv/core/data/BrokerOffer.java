@@ -3,11 +3,11 @@ package io.namesrv.core.data;
 import java.util.OptionalLong;
 
 /**
- * A broker as one name server reports it to another. The remaining time of the member is {@link
- * RouteSnapshot.Member#UNLIMITED} if the broker has registered at the reporting server, and 0 if it was removed there.
+ * A peer's report about one broker. {@code member.remainingMillis()} encodes the broker's state at the peer:
+ * {@link RouteSnapshot.Member#UNLIMITED} means registered, 0 means removed, and any other value means provisional.
  *
- * @param heardAt the time of its last heartbeat there, on the clock of this server; empty if it is unknown. For a
- *     removed broker, only a heartbeat after this time shows that it is alive.
+ * @param heardAt the time of the broker's last heartbeat at the peer, on the clock of this server; empty if it is
+ *     unknown. For a removed broker, this is the last time at which it may have been alive.
  */
 public record BrokerOffer(RouteSnapshot.Member member, OptionalLong heardAt) {
     public Registration.Broker broker() {

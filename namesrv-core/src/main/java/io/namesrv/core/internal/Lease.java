@@ -7,21 +7,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides for how long a broker stays in the route tables. Every broker in the tables has exactly one lease. A
- * registration starts a new lease, and an unregistration ends any lease. Each method named {@code on...} handles one
- * other event, and an empty result ends the lease. docs/architecture.md shows these transitions as a table.
+ * registration starts a new lease, and an unregistration ends any lease. Every other event has a method named
+ * {@code on...}. If that method returns an empty result, the lease ends. docs/architecture.md shows these transitions
+ * as a table.
  *
  * <p>Usually, the broker's own heartbeats renew the lease. If they stop while a peer still receives them, the lease
  * stores that peer's {@link Confirmation}. At the deadline, the broker then becomes <i>borrowed</i> instead of being
  * evicted. It stays for as long as the polls of the peers bring new confirmations.
  *
- * <p>A lease is immutable, so a heartbeat can replace it under the read lock. Its times come from a {@link
- * PauseAwareClock}, which does not count the pauses of this server.
+ * <p>A lease is immutable, so a heartbeat can replace it under the read lock. Its times come from a
+ * {@link PauseAwareClock}, which does not count the pauses of this server.
  *
  * @param timeoutMillis the time by which a heartbeat extends the lease
  * @param hasRegistered whether the broker has registered at this server since it was added to the tables
- * @param lastHeartbeatMillis the time of the broker's last heartbeat or registration at this server. If there was
- *     none, the time at which the broker was added.
- * @param confirmation the report of a peer that has heard from the broker after this server; null if there is none
+ * @param lastHeartbeatMillis the time of the broker's last heartbeat or registration at this server. If there was none,
+ *     the time at which the broker was added.
+ * @param confirmation a peer's report of a more recent heartbeat than this server has received; null if there is none
  * @param braked whether {@code evictionBrake} has extended the deadline since the last heartbeat
  * @param misses the number of scans since the deadline
  * @param hidden whether routes omit the broker, because the next scan will end the lease
@@ -46,13 +47,13 @@ public record Lease(
      */
     public static final long APACHE_EVICTION_MILLIS = 135_000;
 
-    /** A confirmation by Apache's server lasts this long, which is enough for a restart of that server. */
+    /** A confirmation by Apache's server lasts this long, so that the broker stays while that server restarts. */
     private static final long APACHE_CONFIRMATION_MILLIS = 75_000;
 
     private static final long REGISTRATION_INTERVAL_MAX_MILLIS = 60_000;
     private static final long TWO_POLLS_MILLIS = 10_000;
 
-    /** A broker with the default timeout expires within two polls once its last heartbeat is this old. */
+    /** The age of the last heartbeat at which only two polls remain before the default timeout. */
     private static final long NEARLY_EXPIRED_MILLIS = 120_000 - TWO_POLLS_MILLIS;
 
     /** Why the broker is in the tables. */
@@ -65,17 +66,17 @@ public record Lease(
         UNCONFIRMED,
         /** This server loaded the broker at startup, from the snapshot or a peer. The broker has sent nothing since. */
         RESTORED,
-        /** Only a peer has heard from the broker within its timeout. */
+        /** This server gets no heartbeats from the broker, but a peer does. */
         BORROWED
     }
 
     /** Why the connection of a registration has closed. */
     public enum Close {
-        /** The broker has closed it, or has sent invalid data. */
+        /** The broker has closed the connection, or has sent invalid data. */
         BY_BROKER,
-        /** The broker has closed it after this server had kept it waiting. */
+        /** The broker has closed the connection because this server responded too slowly. */
         AFTER_WAITING,
-        /** This server has closed it, so the broker may be alive. */
+        /** This server has closed the connection, so the broker may be alive. */
         BY_SERVER
     }
 
@@ -99,8 +100,9 @@ public record Lease(
     }
 
     /**
-     * Returns the lease of a broker from the snapshot or a peer. The broker has {@code remainingMillis} to register. A
-     * broker with a timeout below a minute sends heartbeats between its registrations, so it gets at most its timeout.
+     * Returns the lease of a broker from the snapshot or a peer. The broker has {@code remainingMillis} to register. If
+     * its own timeout is below a minute, the lease lasts at most that timeout. Such a broker sends frequent heartbeats,
+     * which renew the lease until it registers.
      */
     public static Lease restored(long timeoutMillis, long remainingMillis, long now) {
         long length = timeoutMillis < REGISTRATION_INTERVAL_MAX_MILLIS
@@ -120,7 +122,10 @@ public record Lease(
         return new Lease(next, timeoutMillis, hasRegistered, now, now + timeoutMillis, null, false, 0, false);
     }
 
-    /** Ends the lease if the broker has closed its connection, unless this server may have caused that. */
+    /**
+     * Ends the lease if the broker has closed its connection. If this server was slow or paused, the broker gets time
+     * to reconnect instead.
+     */
     public Optional<Lease> onClose(Close close, PauseAwareClock.Reading now) {
         if (!isHeardHere() || close == Close.BY_SERVER) {
             return Optional.of(state == State.REGISTERED ? with(State.DETACHED, deadlineMillis, confirmation) : this);
@@ -134,7 +139,7 @@ public record Lease(
     }
 
     /**
-     * Stores that the broker is registered at a peer. Brokers and clients see no change before the deadline.
+     * Records that the broker is registered at a peer. The state of the lease does not change before its deadline.
      *
      * @param heardAt the time of the last heartbeat at the peer; empty for Apache's server
      */
@@ -145,8 +150,8 @@ public record Lease(
             return confirmedBy(Confirmation.of(peer, heardAt, timeoutMillis, now));
         }
         if (heardAt.isEmpty() && now - lastHeartbeatMillis >= NEARLY_EXPIRED_MILLIS) {
-            // The broker may be dead, or only cut off from this server. If it is dead, Apache's server evicts it
-            // within seconds. Until that is clear, each poll keeps the broker for two more polls.
+            // The broker may be dead, or only cut off from this server. If it is dead, Apache's server evicts it within
+            // seconds. Each poll therefore keeps the broker for only 10 more seconds.
             return confirmedBy(new Confirmation(peer, false, now, now + TWO_POLLS_MILLIS));
         }
         return this;
@@ -183,7 +188,8 @@ public record Lease(
      */
     public Optional<Lease> onScan(PauseAwareClock.Reading now, int evictionMisses) {
         if (!isExpired(now)) {
-            // If only a pause or the brake keeps the broker, its topics may be outdated. It must then register again.
+            // The timeout can have passed if a pause or the eviction brake has extended the deadline. This server may
+            // then have missed changes of the broker's topics, so the broker must register again.
             boolean mustRegister = state == State.REGISTERED && millisSinceHeartbeat(now) > timeoutMillis;
             return Optional.of(mustRegister ? with(State.DETACHED, deadlineMillis, confirmation) : this);
         }
@@ -265,7 +271,7 @@ public record Lease(
         return !isProvisional() && now - lastHeartbeatMillis > timeoutMillis / 2;
     }
 
-    /** Returns whether the broker's own requests keep it in the tables, and not the snapshot or a peer. */
+    /** Returns whether this server hears the broker itself. False for restored and borrowed brokers. */
     public boolean isHeardHere() {
         return state != State.RESTORED && state != State.BORROWED;
     }

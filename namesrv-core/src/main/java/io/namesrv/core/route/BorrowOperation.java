@@ -61,7 +61,10 @@ final class BorrowOperation {
                 .orElse(removedAt.isEmpty() || heardAt - removedAt.getAsLong() > 0);
     }
 
-    /** Returns whether a member has taken over the ID of a peer's broker. Apache's server reports no state versions. */
+    /**
+     * Returns whether a local member has a higher state version than the peer's broker, and so has replaced it in an
+     * election. False if the peer is Apache's server, which reports no state versions.
+     */
     private static boolean hasDeposed(BrokerLiveInfo member, BrokerOffer offer) {
         DataVersion offered = offer.member().dataVersion();
         return !offered.equals(DataVersion.NONE)
@@ -111,7 +114,8 @@ final class BorrowOperation {
     }
 
     private BrokerLiveInfo entryOf(BrokerOffer offer, Optional<BrokerLiveInfo> previous) {
-        // Apache's server provides neither the data version, nor the timeout, nor the address for replication.
+        // Apache's server does not report a broker's data version, timeout or replication address. Keep the local
+        // values if there are any.
         Member member = previous.filter(own -> offer.member().dataVersion().equals(DataVersion.NONE))
                 .map(own -> Member.of(own, List.of()))
                 .orElse(offer.member());

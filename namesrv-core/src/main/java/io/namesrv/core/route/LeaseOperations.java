@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the transitions of {@link Lease} to the tables. A transition that changes only times and counters affects
- * neither routes nor indexes, and needs only the read lock. The time for a removal depends on the number of entries of
+ * neither routes nor indexes, and needs only the read lock. The cost of a removal depends on the number of topics of
  * the removed brokers, not on the size of the tables.
  */
 final class LeaseOperations {
@@ -145,7 +145,10 @@ final class LeaseOperations {
                         .toList());
     }
 
-    /** Removes the loaded queues that no registration has confirmed, unless their broker can still register. */
+    /**
+     * Removes a group's queues that come from the snapshot or a peer, and that no broker has registered since.
+     * Postpones this while the member with the smallest id is provisional, because that member may still register them.
+     */
     private static void removeUnconfirmedQueues(
             RouteTables tables, RouteTransaction transaction, String group, long now) {
         if (tables.group(group)

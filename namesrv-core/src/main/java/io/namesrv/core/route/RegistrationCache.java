@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes registrations that a broker has sent before. If any table row of a broker group changes, the cached
- * registrations of the group are dropped. A new data version of another member is no such change.
- * A repeated registration that is still in the cache therefore changes only the
- * broker's heartbeat time and registration counters.
+ * registrations of the group are dropped. The exception is a member that changes only its data version: the
+ * registrations of the other members stay cached. A repeated registration that is still in the cache therefore changes
+ * only the broker's heartbeat time and registration counters.
  */
 final class RegistrationCache {
     /** The last accepted registration of a broker, see {@link RouteInfoManager#registerBroker}. */

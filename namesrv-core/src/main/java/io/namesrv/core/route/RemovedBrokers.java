@@ -33,7 +33,10 @@ final class RemovedBrokers {
     /** The estimated bytes of a map entry with its broker name. */
     private static final int GROUP_BYTES = 640;
 
-    /** Longer than any timeout, and as long as a snapshot is valid by default. */
+    /**
+     * How long a removal is reported to peers. This covers every broker timeout, and the default maximum age of a
+     * peer's snapshot.
+     */
     private static final long RETENTION_MILLIS = 3_600_000;
 
     private record Removal(BrokerOffer offer, long at) {}
@@ -112,7 +115,7 @@ final class RemovedBrokers {
         }
     }
 
-    /** Returns a test whether the group had the topic with a given hash. */
+    /** Returns a predicate that matches the hashes of the topics that the group had when it was removed. */
     IntPredicate topicsOf(String brokerName) {
         int[] hashes = hashesByGroup.getOrDefault(brokerName, new int[0]);
         Arrays.sort(hashes);

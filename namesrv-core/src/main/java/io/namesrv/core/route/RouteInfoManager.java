@@ -65,13 +65,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The route tables of the name server, behind one read-write lock. Brokers fill them with {@link #registerBroker}, and
- * clients read them with {@link #pickupTopicRouteData}. A broker is removed when it unregisters, or when its {@link
- * Lease} ends.
+ * clients read them with {@link #pickupTopicRouteData}. A broker is removed when it unregisters, or when its
+ * {@link Lease} ends.
  *
  * <p>Thread-safe. Every change of a route is an atomic {@link RouteTransaction}, and increases the version of the
- * tables by one. Methods that only move the deadlines of leases do so for one broker at a time. Results are immutable.
- * Code under the lock only calculates and changes maps; the caller uses the result to log, notify and close
- * connections. An operation makes all decisions before its first change, so a rejected request changes nothing.
+ * tables by one. Methods that only move the deadlines of leases do so for one broker at a time. Results are immutable
+ * rows or copies. Code under the lock only calculates and changes maps; the caller uses the result to log, notify and
+ * close connections. An operation makes all decisions before its first change, so a rejected request changes nothing.
  */
 public final class RouteInfoManager {
     /** A broker expires after 120 seconds without a heartbeat, unless it or the server's settings state a timeout. */
@@ -208,7 +208,7 @@ public final class RouteInfoManager {
         return connectionClosed(connections, Lease.Close.BY_BROKER);
     }
 
-    /** Passes the end of connections to the leases of their brokers. Not part of the public API. */
+    /** Applies {@link Lease#onClose} to the brokers of closed connections. Not part of the public API. */
     public BrokerRemovalResult connectionClosed(Set<ConnectionId> connections, Lease.Close close) {
         Optional<ConnectionId> peer =
                 connections.size() == 1 ? connections.stream().findAny() : Optional.empty();
@@ -347,9 +347,9 @@ public final class RouteInfoManager {
     }
 
     /**
-     * Returns the brokers that may have sent the requests that wait on a connection. Usually, these are the brokers
-     * that registered over it. On a new connection, the sender is still unknown, so the result contains all brokers of
-     * that host that must register again.
+     * Returns the brokers that may be waiting for a response on a connection. Usually, these are the brokers that
+     * registered over it. On a new connection, the sender is still unknown, so the result contains all brokers of that
+     * host that must register again.
      */
     public List<BrokerLiveInfo> brokersWaitingOn(ConnectionId connection, String host) {
         return read(() -> tables.brokersOfConnection.containsKey(connection)
@@ -364,8 +364,8 @@ public final class RouteInfoManager {
     // ---- brokers
 
     /**
-     * Returns whether a broker should register again even if its data version is unchanged: its last registration was
-     * written only in part, for example because of a limit, or has lost its connection.
+     * Returns whether a broker should register again even if its data version is unchanged. This is the case if its
+     * lease is detached, or if its last registration was written only in part, for example because of a limit.
      */
     public boolean isRegistrationIncomplete(BrokerLiveInfo broker) {
         return broker.lease().state() == Lease.State.DETACHED
@@ -605,7 +605,10 @@ public final class RouteInfoManager {
         return read(() -> TableQueries.offers(tables, now));
     }
 
-    /** Returns whether any broker is registered, or has more than a tenth of its time left. Takes no lock. */
+    /**
+     * Returns whether the tables contain a broker that is not about to disappear. A restored or borrowed broker counts
+     * only while more than a tenth of its lease remains. Takes no lock.
+     */
     public boolean hasLastingBrokers() {
         long now = clock.millis();
         return brokerLiveTable.values().stream()
@@ -615,8 +618,9 @@ public final class RouteInfoManager {
     }
 
     /**
-     * Returns whether a broker of a peer may be copied: it is borrowed already, or it is missing and the peer has heard
-     * from it after its removal. A broker that this server hears from itself is never replaced.
+     * Returns whether this server may copy a broker from a peer. The broker must be missing here, or already borrowed.
+     * If this server has removed the broker, the peer must have received a heartbeat after that removal. A broker that
+     * this server hears from itself is never replaced.
      *
      * @param includeRestored whether to include restored brokers that still have time to register
      */
@@ -632,19 +636,19 @@ public final class RouteInfoManager {
     }
 
     /**
-     * Adds or updates the members of one group that this server {@link #lacks}. They are provisional until they register,
-     * and expire unless {@link #keepBorrowed} renews them. If one of them has the smallest id of the group, and {@code
-     * rows} has topics, these topics and their mappings replace those of the group.
+     * Adds or updates the members of one group that this server {@link #lacks}. They are provisional until they
+     * register, and expire unless {@link #keepBorrowed} renews them. If one of them has the smallest id of the group,
+     * and {@code rows} has topics, these topics and their mappings replace those of the group.
      *
-     * @param replaceOverrides whether the permission changes in {@code rows} replace those of this server. Otherwise, as
-     *     with a registration, only a new data version discards them.
+     * @param replaceOverrides whether the permission changes in {@code rows} replace those of this server. If false,
+     *     the local changes stay unless the broker has a new data version.
      */
     public BorrowResult borrow(String peer, List<BrokerOffer> offers, RouteSnapshot rows, boolean replaceOverrides) {
         long now = clock.millis();
         return write(() -> new BorrowOperation(tables, peer, now).apply(offers, rows, replaceOverrides));
     }
 
-    /** Like {@link #borrow}, for a starting server: the members count as restored, with their remaining time. */
+    /** Like {@link #borrow}, for a starting server: the members become restored instead of borrowed. */
     public BorrowResult restoreGroup(List<BrokerOffer> offers, RouteSnapshot rows, boolean replaceOverrides) {
         long now = clock.millis();
         return write(() -> new BorrowOperation(tables, null, now).apply(offers, rows, replaceOverrides));
@@ -663,7 +667,7 @@ public final class RouteInfoManager {
         return removedAtPeer(RouteSnapshot.Member.of(broker, List.of()));
     }
 
-    /** Like {@link #removeBorrowed}, also for a broker that is not in the tables. */
+    /** Like {@link #removeBorrowed}, but also records the removal of a broker that is not in the tables. */
     public BrokerRemovalResult removedAtPeer(RouteSnapshot.Member member) {
         BrokerKey key = BrokerKey.of(member.broker());
         return write(() -> {
@@ -692,7 +696,7 @@ public final class RouteInfoManager {
         return read(() -> TableQueries.digests(tables));
     }
 
-    /** Returns a number that changes with the queues of a broker group, as long as the group exists. */
+    /** Returns a counter of the changes to a group's queues. The counter is reset when the group is removed. */
     public long queueChanges(String brokerName) {
         return read(() -> {
             BrokerTopics topics = topicQueueTable.topicsOf(brokerName);

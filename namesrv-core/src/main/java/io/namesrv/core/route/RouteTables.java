@@ -77,7 +77,7 @@ final class RouteTables {
     /** The changes that have not been written to the snapshot yet. */
     RouteChangeLog changeLog = new RouteChangeLog(0);
 
-    /** group → the time until which its restored queues stay without a registration that confirms them. */
+    /** group → the time at which its restored queues are removed, unless a broker has registered them. */
     final Map<String, Long> confirmationDeadlines = new HashMap<>();
 
     /** The broker groups whose permission changes all come from the snapshot or a peer. */

@@ -97,8 +97,8 @@ final class TableQueries {
 
     /**
      * Returns the brokers that this server reports to its peers. A pause of this server makes heartbeats seem more
-     * recent than they are. A broker is therefore not reported as registered if its last heartbeat was read before a
-     * pause or just after it.
+     * recent than they are. After a pause, a broker is therefore reported as provisional until it sends a new
+     * heartbeat. Heartbeats in the first seconds do not count, because they may have been sent during the pause.
      */
     static List<BrokerOffer> offers(RouteTables tables, PauseAwareClock.Reading now) {
         List<BrokerOffer> offers = new ArrayList<>(tables.removed.recent());

@@ -28,7 +28,7 @@ public final class BrokerComparator {
     private final Set<Difference> allDifferences = new LinkedHashSet<>();
     private final Map<String, Set<String>> missingWithCluster = new HashMap<>();
 
-    /** address → the spelling that was seen first, if servers spell the same address differently. Usually empty. */
+    /** Maps different spellings of the same address to the spelling that was seen first. Usually empty. */
     private final Map<String, String> firstForms = new HashMap<>();
 
     /** @param clusterInfos the clusters and brokers of each server, by server address */

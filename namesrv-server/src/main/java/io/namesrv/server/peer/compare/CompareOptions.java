@@ -20,7 +20,8 @@ import java.util.Set;
  *     only exist because a change has not reached all servers yet.
  * @param credentials the account that signs the requests, if any
  * @param view the address view that all servers apply; by default, they return the registered addresses
- * @param peerType the type that the requests state, so that they do not count as a use of the topics
+ * @param peerType the type of sender that the requests declare, so that servers do not count the sender as a client of
+ *     the topics
  */
 public record CompareOptions(
         Set<String> namespaces,
@@ -72,7 +73,7 @@ public record CompareOptions(
                 namespaces, topics, concurrency, requestTimeout, secondPassDelay, credentials, view, peerType);
     }
 
-    /** Returns a copy for the comparisons of a name server. */
+    /** Returns a copy whose requests identify the sender as a name server. */
     public CompareOptions asPeer() {
         return new CompareOptions(
                 namespaces, topics, concurrency, requestTimeout, secondPassDelay, credentials, view, PeerType.PEER);

@@ -18,12 +18,12 @@ import java.util.Set;
  * @param at the start time
  * @param took the duration
  * @param servers the servers in the order of the arguments, each under its first address
- * @param aliases for each further address of a server, its first address
+ * @param aliases maps each additional address of a server to its first address
  * @param union the numbers of clusters, brokers and topics that at least one server has
  * @param topics the number of topics whose routes were compared
  * @param differences the differences sorted by kind; empty if all servers agree
- * @param notes differences without an effect on clients or without a remedy, what could not be compared, and
- *     aliases; sorted by kind
+ * @param notes remarks that do not count as differences, sorted by kind: harmless or unavoidable differences, data that
+ *     could not be compared, and aliases
  * @param omitted how often a difference was found but not reported, because the maximum number of differences was
  *     reached
  * @param differingGroups the broker groups that differ, keyed by group name and then by server address
@@ -99,7 +99,7 @@ public record ComparisonResult(
         return notes.stream().anyMatch(note -> note.kind().isUnknown());
     }
 
-    /** Returns whether something that affects clients could not be compared, although servers usually provide it. */
+    /** Returns whether the comparison lacks data that affects clients and that servers normally provide. */
     public boolean isInconclusive() {
         return notes.stream()
                 .anyMatch(note -> note.kind().isUnknown() && note.kind() != DifferenceKind.NAMESPACES_UNKNOWN);

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  * A difference between servers. Control characters in all texts are escaped.
  *
  * @param kind the kind of data that differs
- * @param subject the data that differs, for example {@code address of broker-a/0}; the name of a setting; or the
- *     brokers whose topics or queues are missing, or whose permission differs
+ * @param subject the data that differs, for example {@code address of broker-a/0} or the name of a setting. For missing
+ *     topics, missing queues and different permissions, it names the brokers.
  * @param valuesByServer a description of the value at each server, by server address; servers that did not respond are
  *     missing
  * @param failure why a server did not return the subject; empty if the servers returned different data
@@ -38,7 +38,7 @@ public record Difference(
     public record Json(
             String kind, String what, Map<String, String> said, long topics, List<String> examples, String text) {}
 
-    /** Creates a difference without topics. Equal results have the same cause, and are reported once. */
+    /** Creates a difference without topics. Equal differences have the same cause, and are reported once. */
     static Difference of(DifferenceKind kind, String subject, Map<String, ?> valuesByServer) {
         Map<String, String> sanitized = new LinkedHashMap<>();
         valuesByServer.forEach(
@@ -92,7 +92,7 @@ public record Difference(
         return failure.map(cause -> describeMissingData(cause.toString())).orElseGet(this::describe);
     }
 
-    /** Like {@link #text}, but names a server that rejected a request only once. */
+    /** Like {@link #text}, but does not repeat the server's name in the reason for a rejection. */
     public String summary() {
         return failure.map(cause -> describeMissingData(cause.summary())).orElseGet(this::describe);
     }

@@ -47,7 +47,7 @@ public enum DifferenceKind {
     SETTING,
     /** Permissions differ only in the inherit flag, which only brokers use. */
     INHERIT_FLAG,
-    /** Only groups whose order can also vary between Apache's servers are in a different order. */
+    /** The order of groups differs, but only in a way in which Apache's servers can also differ from each other. */
     UNDETERMINED_ORDER,
     /** A server did not return its settings, for example because only operators can read them. */
     SETTINGS_UNKNOWN,
@@ -59,8 +59,8 @@ public enum DifferenceKind {
     ALIAS;
 
     /**
-     * Returns whether this kind is only a note. The servers count as equal, because clients get the same responses as
-     * far as the comparison can tell, or because Apache's servers can differ from each other in the same way.
+     * Returns whether this kind is only a note. Servers with only notes count as equal. A note either has no known
+     * effect on clients, or can also occur between Apache's servers.
      */
     boolean isNote() {
         return this == INHERIT_FLAG || this == UNDETERMINED_ORDER || this == ALIAS || isUnknown();

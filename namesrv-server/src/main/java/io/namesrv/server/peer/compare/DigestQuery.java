@@ -39,7 +39,7 @@ public final class DigestQuery {
 
     private RemotingCommand respond() {
         if (startupGate.remainingMillis() > 0 || !config.get(ConfigKeys.ENABLE_ALL_TOPIC_LIST)) {
-            return RemotingCommand.success(); // without digests, the comparison notices that its queries are rejected
+            return RemotingCommand.success(); // no digests, so the caller queries the topics and sees the rejection
         }
         RouteDigests digests = queries.digests();
         return RemotingCommand.success(JSON.toJSONBytes(digests.byGroup()))

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Compares the order in which servers list the broker groups of a route. A different order is only a note if Apache's
- * servers can differ from each other in the same way, because no setting can remove such a difference.
+ * Compares the order in which servers list the broker groups of a route. Some differences also occur between Apache's
+ * servers, and no setting can remove them. These are reported only as notes.
  */
 final class OrderComparator {
     private static final int NAMES_SHOWN_MAX = 8;
@@ -24,7 +24,7 @@ final class OrderComparator {
     /**
      * Creates the comparator.
      *
-     * @param ownServers the addresses of the servers that are known to be this project's
+     * @param ownServers the addresses of the servers that are known to run namesrv
      */
     OrderComparator(Set<String> ownServers) {
         this.ownServers = ownServers;
@@ -53,7 +53,7 @@ final class OrderComparator {
         return orders;
     }
 
-    /** @param extraEntries how many entries earlier Apache's table can grow */
+    /** @param extraEntries 1 if Apache's hash table may be resized one entry earlier than usual, otherwise 0 */
     private Optional<Difference> compare(String subject, Map<String, List<String>> orders, int extraEntries) {
         Set<List<String>> distinct = new HashSet<>(orders.values());
         if (distinct.size() < 2 || !haveSameNames(distinct)) {

@@ -37,7 +37,7 @@ public final class ProbeFailure {
         return cause instanceof NoResponseException || !(cause instanceof IOException);
     }
 
-    /** Returns the reason for a line of text that already names the server. */
+    /** Returns the reason without the name of the server, for output that already shows that name. */
     public String summary() {
         if (cause instanceof NoResponseException failure) {
             return context + "no response: " + UntrustedText.sanitizeForLog(failure.detail());

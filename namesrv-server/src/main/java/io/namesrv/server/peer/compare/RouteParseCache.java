@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
  * have the same route. Thread-safe.
  */
 final class RouteParseCache {
-    /** The cache starts again when the cached bodies exceed this size. */
+    /** The cache is cleared when the cached bodies exceed this size. */
     private static final int BYTES_MAX = 2 << 20;
 
     @SuppressWarnings("ArrayRecordComponent") // never compared as a record

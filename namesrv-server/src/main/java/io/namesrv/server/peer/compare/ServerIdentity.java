@@ -22,7 +22,7 @@ final class ServerIdentity {
     private ServerIdentity() {}
 
     /**
-     * Returns, for each further address of a server, its first address. Can block for DNS lookups.
+     * Maps each additional address of a server to its first address. Can block for DNS lookups.
      *
      * @param descriptions what the servers reported, by address
      */
@@ -75,7 +75,8 @@ final class ServerIdentity {
         try {
             List<InetAddress> hosts = List.of(InetAddress.getAllByName(server.getHostString()));
             boolean loopback = hosts.stream().allMatch(InetAddress::isLoopbackAddress);
-            // The connection can use any address of a name, and a TLS proxy can select the server by its name.
+            // The socket is unknown if the name has several addresses. It is also unknown with TLS, because a proxy can
+            // select the server by name.
             if ((hosts.size() > 1 && !loopback) || tls) {
                 return address;
             }

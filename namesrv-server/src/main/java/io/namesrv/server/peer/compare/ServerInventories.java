@@ -20,10 +20,10 @@ import java.util.function.Function;
  * The clusters, brokers, topic lists and order configurations of all servers.
  *
  * @param responding the servers that returned their clusters, each under its first address
- * @param aliases for each further address of a server, its first address. The other maps omit these addresses.
+ * @param aliases maps each additional address of a server to its first address. The other maps omit these addresses.
  * @param descriptions what each server reports about itself, by server address
- * @param unreachable the reason why a server did not respond, by server address. The other maps of this record do
- *     not contain these servers.
+ * @param unreachable the reason why a server did not respond, by server address. The other maps of this record do not
+ *     contain these servers.
  * @param clusters the clusters and brokers of each server, by server address
  * @param listing the topics of all servers, and which servers list each topic
  * @param topicCounts the number of topics of each server, by server address; servers that did not return their topic

@@ -117,7 +117,9 @@ public final class ServerProbe implements AutoCloseable {
         return valueOf(client.askAllForDescription());
     }
 
-    /** Queries the first part of the route versions, which is a time in milliseconds; empty without versions. */
+    /**
+     * Queries the timestamp with which the server's route versions begin; empty if the server has no route versions.
+     */
     CompletableFuture<Optional<String>> routeEpoch() {
         return client.route("TBW102", RouteVersion.NONE)
                 .thenApply(

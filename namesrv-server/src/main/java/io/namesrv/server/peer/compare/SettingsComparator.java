@@ -52,7 +52,7 @@ final class SettingsComparator {
 
     private SettingsComparator() {}
 
-    /** Returns the addresses of the servers whose settings show that they are this project's. */
+    /** Returns the addresses of the servers whose settings show that they run namesrv. */
     static Set<String> ownServers(Map<String, SortedMap<String, String>> configs) {
         return configs.entrySet().stream()
                 .filter(config -> !Collections.disjoint(config.getValue().keySet(), OWN_SETTINGS))

@@ -3,7 +3,9 @@ package io.namesrv.server.peer.directory;
 import io.namesrv.server.route.kv.ChangeTime;
 import java.util.stream.Stream;
 
-/** The last change of a group's drain at one server. Sticky drains are key/value settings instead. */
+/**
+ * The last change of a group's drain at one server. Not used for sticky drains, which are stored as key/value settings.
+ */
 public record DrainChange(Kind kind, ChangeTime time) {
     /** The group has not been drained since the start of the server. */
     public static final DrainChange NONE = new DrainChange(Kind.NONE, ChangeTime.NEVER);
@@ -16,7 +18,7 @@ public record DrainChange(Kind kind, ChangeTime time) {
         UNDONE,
         /** A registration or a removal of the broker has ended the drain. Other servers may still have it. */
         RESET,
-        /** Releases before 1.1 report only the time. */
+        /** The peer runs a release before 1.1, which reports the time of a change but not its kind. */
         UNKNOWN;
 
         static Kind of(String name) {

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
-/** The names of the peers, and their addresses without the address of this server. */
+/** Resolves the configured names of the peers to addresses. Omits the address of this server. */
 public final class PeerAddresses {
     /** The maximum number of addresses of one name. */
     private static final int ADDRESSES_MAX = 64;
@@ -60,7 +60,10 @@ public final class PeerAddresses {
         return !config.get(ConfigKeys.BOOTSTRAP_TIMEOUT_SECONDS).isZero();
     }
 
-    /** Returns whether a peer runs beside this server. Bootstrap peers can be servers that this one has replaced. */
+    /**
+     * Returns whether a peer is a current member of the cluster. If {@code comparePeers} is set, peers that are only in
+     * {@code bootstrapPeers} may have been retired.
+     */
     boolean isCurrent(String name) {
         List<String> compared = config.get(ConfigKeys.COMPARE_PEERS);
         return compared.isEmpty() || compared.contains(name);
@@ -69,8 +72,8 @@ public final class PeerAddresses {
     /**
      * Looks up a name, and blocks meanwhile. Uses only one IP version, so that no server counts twice.
      *
-     * @return for each server: the {@code host:port} to connect to → its IP address. A name with only one address stays
-     *     as it is, because a TLS proxy may select the server by its name.
+     * @return a map from the {@code host:port} of each server to its IP address. If the name has only one address, the
+     *     key is the name itself, because a TLS proxy may select the server by name.
      */
     Map<String, String> resolve(String name) throws IOException {
         InetSocketAddress server = HostPort.parse(name).orElseThrow(() -> new IOException("invalid address"));
@@ -91,7 +94,10 @@ public final class PeerAddresses {
         return peers;
     }
 
-    /** Returns the addresses of the peers that run beside this server, and the names that have none. Blocks. */
+    /**
+     * Returns the addresses of the {@linkplain #isCurrent current} peers. A name that cannot be resolved is returned
+     * unchanged. Blocks for the DNS lookups.
+     */
     public List<String> resolveCurrent() {
         List<String> peers = new ArrayList<>();
         for (String name : names().stream().filter(this::isCurrent).toList()) {

@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * The brokers of a peer at one time. Times are on the broker clock of this server.
+ * The brokers that a peer has reported in one poll. Times are on this server's clock for broker timeouts,
+ * {@code ServerClocks.brokers}.
  *
- * @param steadyQueriedAt the time of the query on the steady clock, which dates drains
+ * @param steadyQueriedAt the time of the query on {@code ServerClocks.steady}, the clock for the times of drains
  * @param providesTables whether the peer reports its tables and removals. Other servers, such as Apache's, provide only
  *     the responses that clients get.
  * @param offers the registered, provisional and removed brokers
- * @param missingTopics the names without a route that clients of the peer keep querying
+ * @param missingTopics the unknown topics that clients keep querying at the peer
  */
 public record PeerBrokers(
         long queriedAt,
@@ -28,8 +29,8 @@ public record PeerBrokers(
         List<String> missingTopics) {
 
     /**
-     * A peer adds this margin to the time of a removal, because other servers may handle the broker's last request
-     * later.
+     * How far in the future a reported removal can be. Peers add this margin to each removal, because another server
+     * may still be handling the broker's last request.
      */
     private static final long REMOVAL_AHEAD_MILLIS = 1_000;
 

@@ -31,7 +31,10 @@ public final class PeerClient {
     /** The time in which a peer must respond to each query, including the time to connect. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
-    /** Limits {@link PeerQuery#TOPICS} to the queues of some groups, as a JSON array. Earlier releases ignore it. */
+    /**
+     * The header field that limits {@link PeerQuery#TOPICS} to some groups. Its value is a JSON array of their names.
+     * Earlier releases ignore it.
+     */
     public static final String GROUPS_FIELD = "brokerNames";
 
     /** The peer does not admit this server, because of its address lists or accounts. */
@@ -59,8 +62,8 @@ public final class PeerClient {
     }
 
     /**
-     * Checks that the peer admits this server. Releases before 1.1 provide their tables to every client, but their
-     * settings only to operators. The result therefore fails if the peer denies a query for its settings.
+     * Checks that the peer admits this server, by querying the peer's settings. The result fails if the peer denies the
+     * query. A query for the tables would prove nothing, because releases before 1.1 allow it for every client.
      */
     CompletableFuture<Void> checkAdmission() {
         return send(RemotingCommand.request(RequestCode.GET_NAMESRV_CONFIG, Map.of()))
@@ -82,7 +85,7 @@ public final class PeerClient {
                         : Optional.of(requireSuccess(response).bodyBytes()));
     }
 
-    /** Sends a request for the addresses that the brokers registered, without a view. */
+    /** Sends a request with address views turned off, so that the response contains the registered addresses. */
     public CompletableFuture<RemotingCommand> send(RemotingCommand request) {
         return connection
                 .send(request.withExtField(QueryFields.ADDRESS_VIEW, AddressView.NONE.name()), timeout)
@@ -138,7 +141,10 @@ public final class PeerClient {
                 });
     }
 
-    /** Returns the brokers of a cluster list. It has the registered IDs, whereas a route shows an acting master as 0. */
+    /**
+     * Returns the brokers of a cluster list. Routes are not used for this, because they hide the real ID of an acting
+     * master.
+     */
     private static List<Member> listed(byte[] clusterList, long timeout) {
         List<Member> members = new ArrayList<>();
         for (BrokerData group :

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The connections to peers, with the account of this server. Thread-safe. */
 final class PeerConnections implements AutoCloseable {
-    /** The client keeps a connection for every address that it has used. It is replaced after this many addresses. */
+    /**
+     * The client keeps a connection for every address that it has used. To limit their number, the whole client is
+     * replaced after this many addresses.
+     */
     private static final int CONNECTIONS_MAX = 1_024;
 
     private final NamesrvConfig config;
@@ -34,12 +37,15 @@ final class PeerConnections implements AutoCloseable {
         this.tls = tls;
     }
 
-    /** Reads the account for the peers, which can change at any time. */
+    /** Reads the account that signs the requests to peers. Its file can change at any time. */
     Optional<Credentials> account() throws IOException {
         return ToolsCredentialsFile.ofHome(config.get(ConfigKeys.ROCKETMQ_HOME));
     }
 
-    /** Returns the client for the current account. The first call is slow, so call it before a timeout starts. */
+    /**
+     * Returns the client for the current account. The first call is slow, so make it before the timeout of a query
+     * starts.
+     */
     synchronized RemotingClient open() throws IOException {
         if (closed) {
             throw new IOException("the server stops");

@@ -99,12 +99,12 @@ public final class PeerDirectory implements AutoCloseable {
         return addresses.mayLoad() && !names().isEmpty();
     }
 
-    /** Returns the address at which this server reaches itself. It can be useless on other machines. */
+    /** Returns the address at which this server reaches itself. Other machines may not be able to use it. */
     public String localAddress() {
         return addresses.local();
     }
 
-    /** Returns the configured name that leads only to this server. */
+    /** Returns this server's own name in the list of peers; empty if the list does not contain it. */
     public synchronized Optional<String> ownName() {
         return resolved.entrySet().stream()
                 .filter(name -> name.getValue().isEmpty())
@@ -112,7 +112,7 @@ public final class PeerDirectory implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Returns the peers of the names that match a filter, in the configured order. */
+    /** Returns the peers whose configured names match a filter, in the configured order. */
     public synchronized List<PeerView> views(Predicate<String> names) {
         return resolved.entrySet().stream()
                 .filter(name -> names.test(name.getKey()))
@@ -122,7 +122,9 @@ public final class PeerDirectory implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns the peers that run beside this server: those in {@code comparePeers}, or else in {@code bootstrapPeers}. */
+    /**
+     * Returns the peers in {@code comparePeers}. If that setting is empty, returns the peers in {@code bootstrapPeers}.
+     */
     public List<PeerView> current() {
         return views(addresses::isCurrent);
     }
@@ -168,12 +170,12 @@ public final class PeerDirectory implements AutoCloseable {
         }
     }
 
-    /** Starts a poll. A name whose previous poll still runs gets no second one. */
+    /** Starts a poll. Skips each peer whose previous poll is still running. */
     public synchronized Poll poll() {
         try {
             var ignored = connections.open();
         } catch (IOException ignored) {
-            // the view of each peer reports it
+            // The poll of each peer fails with the same error, and records it.
         }
         CompletableFuture<Boolean> firstWithBrokers = new CompletableFuture<>();
         for (String name : threads.isShutdown() ? List.<String>of() : names()) {

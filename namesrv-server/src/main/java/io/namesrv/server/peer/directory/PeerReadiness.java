@@ -26,8 +26,8 @@ public final class PeerReadiness {
     }
 
     /**
-     * Returns the peers that have brokers if this server has none. A provisional broker does not count in the last
-     * tenth of its lease, so that the server becomes unready before the routes disappear.
+     * If this server has no brokers, returns the peers that have some. A restored or borrowed broker does not count in
+     * the last tenth of its lease, so that the server becomes unready before the routes disappear.
      */
     public List<String> aheadOfThisServer() {
         if (routes.hasLastingBrokers()) {

@@ -6,14 +6,15 @@ import java.util.Optional;
 /**
  * What the latest polls have shown about a peer.
  *
- * @param address the configured name, or an address of a name that has several
+ * @param address the configured name; if that name has several IP addresses, one of these addresses
  * @param ip the IP address at the last lookup; empty before the first one
  * @param since the start of the current series of responses or failures
  * @param failures the number of polls without a response since the last response
  * @param reason why the last poll has failed; empty if the peer has responded
  * @param denies whether the last poll has failed because the peer does not admit this server
  * @param brokers the latest response, which is outdated if the peer does not respond
- * @param servingSince since when the peer has had registered brokers in every poll, on the broker clock
+ * @param servingSince the time since which every poll has found registered brokers at the peer, on the clock for broker
+ *     timeouts
  */
 public record PeerView(
         String address,
@@ -64,7 +65,7 @@ public record PeerView(
         return reason.isEmpty();
     }
 
-    /** Returns why the peer does not respond, if this is certain enough to report it. */
+    /** Returns why the peer does not respond; empty until two polls in a row have failed. */
     public Optional<String> failure() {
         return failures >= FAILURES_MIN ? Optional.of(reason) : Optional.empty();
     }

@@ -1,6 +1,6 @@
 /**
- * The other name servers: their addresses, the connections to them, one poll of their brokers, and the list of name
- * servers that clients and brokers fetch over HTTP.
+ * The other name servers: their addresses, the connections to them, the regular poll of their brokers, and the list of
+ * name servers that clients and brokers fetch over HTTP.
  */
 @NullMarked
 package io.namesrv.server.peer.directory;

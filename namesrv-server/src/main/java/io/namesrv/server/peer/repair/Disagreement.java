@@ -10,11 +10,14 @@ import java.util.Optional;
 /**
  * A key or a drain that differs between name servers.
  *
- * @param key the key; for any drain, the key that a sticky drain of the group would have
+ * @param key the key that differs. Drains, sticky or not, use {@link QualifiedKey#ofDrain}.
  * @param versions what each server has, this server first
  */
 public record Disagreement(QualifiedKey key, List<Version> versions) {
-    /** The state at one server. The value of a drain is the name of its {@link DrainExtent}; empty if there is none. */
+    /**
+     * The state at one server. For a drain, {@code value} is the name of its {@link DrainExtent}. The value is empty if
+     * the server lacks the key or drain.
+     */
     public record Version(String server, Optional<String> value, ChangeTime time) {}
 
     static Optional<Disagreement> ifDifferent(QualifiedKey key, List<Version> versions) {
@@ -22,7 +25,7 @@ public record Disagreement(QualifiedKey key, List<Version> versions) {
         return differs ? Optional.of(new Disagreement(key, List.copyOf(versions))) : Optional.empty();
     }
 
-    /** Returns the version that is certainly later than all versions with another value. */
+    /** Returns the most recently changed version; empty if the known times cannot decide between different values. */
     public Optional<Version> latest() {
         return versions.stream()
                 .filter(version -> versions.stream()

@@ -24,7 +24,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Collects the topics of some broker groups from the responses of a peer, with 8 bytes per queue entry. Not thread-safe. */
+/**
+ * Collects the topics of some broker groups from the responses of a peer. Needs about 8 bytes per queue entry. Not
+ * thread-safe.
+ */
 final class GroupRows {
     private static final int QUEUE_BYTES = 8;
     private static final int PARSED_BYTES_MAX = 4 << 20;

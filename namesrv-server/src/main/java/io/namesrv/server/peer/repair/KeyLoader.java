@@ -86,7 +86,7 @@ public final class KeyLoader {
 
     /**
      * Returns whether the value or deletion at a peer replaces the local value. Normally, the later change wins. If the
-     * time of the peer's change is unknown, it can win only for a key that was never changed on this server.
+     * time of the peer's change is unknown, the peer can win only for a key that was never changed on this server.
      */
     private boolean peerWins(PeerView peer, QualifiedKey key, ChangeTime atPeer, ChangeTime here) {
         if (atPeer.isExact()) {
@@ -133,9 +133,10 @@ public final class KeyLoader {
     }
 
     /**
-     * Gives keys the values and times of a peer, waits for the disk, and returns the keys that were stored.
+     * Copies the values and change times of some keys from a peer. Blocks until they are on disk, and returns the keys
+     * that were stored.
      *
-     * @param own the times on which the caller has based its decision
+     * @param own the local change times that the caller has seen. A key that has changed since is not copied.
      */
     private List<QualifiedKey> copy(
             PeerView peer, List<QualifiedKey> keys, KeyValues atPeer, KeyTimes own, RepairRound round) {

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A drain that is not sticky, as the rows of a peer show it. {@code topics} are the drained topics of the group. */
+/**
+ * A non-sticky drain at a peer, derived from the permissions of the group's topics there. {@code topics} are the
+ * drained topics of the group.
+ */
 record PeerDrain(String group, DrainExtent extent, Set<String> topics) {
 
     static PeerDrain of(PeerView peer, String group, GroupRows rows, RouteInfoManager routes) {
@@ -17,8 +20,8 @@ record PeerDrain(String group, DrainExtent extent, Set<String> topics) {
             Set<String> drained = rows.topics(group, TopicQueueEntry::isDrained);
             return new PeerDrain(group, DrainExtent.of(drained.size(), all.size()), drained);
         }
-        // Apache's server does not mark a drain. Its routes just lack a write permission that the broker has
-        // registered.
+        // Apache's server does not mark a drain. A topic counts as drained if it is read-only there, although the
+        // broker has registered it here as writable.
         Set<String> readOnly = rows.topics(group, queue -> !isWritable(queue.perm()));
         List<String> declaredWritable = all.stream()
                 .filter(topic -> queuesOf(routes, topic, group)

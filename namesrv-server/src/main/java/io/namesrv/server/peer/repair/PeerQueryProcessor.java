@@ -42,15 +42,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Responds to the queries of a {@link PeerClient}: provides the route tables with the data as the brokers registered it,
- * and the permission changes of operators separately.
+ * Responds to the queries of a {@link PeerClient}. Unlike routes for clients, the responses keep the registered
+ * permissions separate from the changes of operators.
  */
 public final class PeerQueryProcessor {
 
     /** The maximum number of names that one request processes. */
     static final int TOPICS_MAX = 1_000;
 
-    /** A response ends with the topic that reaches this number of queue entries. */
+    /** Once a response has this many queue entries, no further topics are added. */
     private static final int QUEUES_MAX = 10_000;
 
     private final RouteInfoManager routes;
@@ -161,7 +161,10 @@ public final class PeerQueryProcessor {
         return names;
     }
 
-    /** Returns the first topics, also unknown ones, with their mappings and the brokers that have filter servers. */
+    /**
+     * Returns the queues, mappings and filter servers of as many requested topics as fit into one response. Unknown
+     * topics are included without queues, so that the caller can count how many names were processed.
+     */
     private RemotingCommand topics(List<String> names, Predicate<String> groups) {
         List<Topic> topics = new ArrayList<>();
         List<TopicQueueMappingInfo> mappings = new ArrayList<>();

@@ -42,7 +42,10 @@ final class PeerReader {
     /** The queries per batch. Two batches are in flight, so that the peer works while this server handles responses. */
     private static final int BATCH_SIZE = ClientOptions.DEFAULT.pendingMax() / 2;
 
-    /** A longer list of groups could exceed a header limit. With so many groups, it would also save little. */
+    /**
+     * The maximum length of the header field that selects groups. A longer field could exceed a limit of the peer, so
+     * all groups are read instead.
+     */
     private static final int GROUPS_FIELD_MAX = 8_192;
 
     private final NamesrvConfig config;
@@ -128,7 +131,7 @@ final class PeerReader {
      * @param ownNamespaces the namespaces of this server. They are queried too, because Apache's server cannot list its own.
      */
     KeyValues keyValues(PeerView peer, Set<String> ownNamespaces) throws IOException {
-        // The times come first. In the other order, a key that is created in between would look like a deletion.
+        // Read the times before the values. Otherwise, a key that is created in between would look like a deletion.
         KeyTimes times = keyTimes(peer);
         PeerClient client = directory.client(peer.address());
         Set<String> namespaces = new TreeSet<>(config.get(ConfigKeys.BOOTSTRAP_NAMESPACES));

@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
  * Decides when this server loads from its peers. Thread-safe.
  *
  * <ul>
- *   <li>The start corrects the snapshot from the peers that respond in time. A failed peer never prevents the start.
+ *   <li>At startup, the restored routes are updated from the peers that respond in time. A failed peer never prevents
+ *       the start.
  *   <li>The keys and drains of each peer are merged once: at the start, or when the peer first responds.
  *   <li>After each poll, borrowed brokers and their drains are updated. {@code repairFromPeers} also borrows new ones.
  *   <li>{@code mqnamesrv sync} adds what is missing.
@@ -44,8 +45,8 @@ public final class PeerRepair implements AutoCloseable {
     private static final Duration TIMEOUT_WITH_SNAPSHOT = Duration.ofMillis(800);
 
     /**
-     * Once a peer has reported brokers, the start waits for the other peers for the bootstrap timeout divided by this
-     * number. By default, that is one second.
+     * Limits how long the start waits for slow peers after the first peer has reported brokers. The limit is the
+     * bootstrap timeout divided by this number: one second by default.
      */
     private static final int LATE_PEER_DIVISOR = 20;
 
@@ -136,7 +137,7 @@ public final class PeerRepair implements AutoCloseable {
         return new PeerReports(views.stream().filter(PeerView::responds).toList());
     }
 
-    /** Applies the latest poll to the leases, and lets the thread of the repair transfer the missing groups. */
+    /** Applies the latest poll to the leases, and schedules a transfer of the missing groups on the repair thread. */
     public void afterPoll() {
         if (peers.mayLoad()) {
             brokers.updateLeases(new PeerReports(peers.responding()), mode());
@@ -157,7 +158,7 @@ public final class PeerRepair implements AutoCloseable {
         PeerReports reports = new PeerReports(peers.mayLoad() ? peers.responding() : List.of());
         mergeOnce(reports.peers(), round);
         brokers.load(reports, round);
-        if (!round.brokers.isEmpty()) { // a transfer can take longer than the confirmation of the broker lasts
+        if (!round.brokers.isEmpty()) { // renew the new leases, which may have expired during a long transfer
             brokers.updateLeases(new PeerReports(peers.responding()), round.mode);
         }
         followDrainsOfBorrowedGroups(reports.peers(), round);
@@ -216,7 +217,7 @@ public final class PeerRepair implements AutoCloseable {
         return result.whenComplete((report, failure) -> syncing.set(false));
     }
 
-    /** Polls the peers, and returns those with a name or address. */
+    /** Polls the peers, and returns the peers that match {@code from}, or all peers if it is empty. */
     private List<PeerView> select(Optional<String> from) {
         if (!peers.mayLoad()) {
             throw new IllegalArgumentException(

@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>A registration counts only if its last heartbeat is later than every removal of that broker.
- *   <li>If several peers report the same broker, the peer with the latest heartbeat provides it.
- *   <li>If two members of a group have the same ID or address, the higher state version wins, as in a registration. With
- *       equal state versions, the later heartbeat wins.
+ *   <li>If several peers report the same broker, the broker is copied from the peer with the highest state version, or
+ *       else with the latest heartbeat.
+ *   <li>If two members of a group have the same ID or address, the higher state version wins, as in a registration.
+ *       With equal state versions, the later heartbeat wins.
  * </ol>
  */
 final class PeerReports {
@@ -125,7 +126,7 @@ final class PeerReports {
         return peers;
     }
 
-    /** Returns the live brokers that this peer provides. */
+    /** Returns the live brokers for which this peer was selected as the source. */
     List<BrokerOffer> offersOf(PeerView peer) {
         return alive.values().stream()
                 .flatMap(List::stream)
@@ -210,8 +211,8 @@ final class PeerReports {
     }
 
     /**
-     * Returns the provisional brokers of a peer on which all peers agree: no peer has registered or removed them, and
-     * every peer with brokers lists them. These brokers may be dead.
+     * Returns the brokers that are provisional at this peer and at all other peers that have brokers. Excludes brokers
+     * that any peer has removed. The returned brokers may be dead, because no peer hears them.
      */
     List<BrokerOffer> undisputedOf(PeerView peer) {
         List<BrokerOffer> offers = new ArrayList<>(peer.brokers().listed());

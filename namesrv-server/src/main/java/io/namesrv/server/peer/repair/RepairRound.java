@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class RepairRound {
     /** What a round may change. */
     enum Mode {
-        /** Corrects and completes the snapshot. */
+        /** Updates the restored routes at startup, and adds missing brokers. */
         START,
         /** Only keeps the borrowed brokers up to date. */
         RENEW,
@@ -72,7 +72,7 @@ final class RepairRound {
         failures.add("peer " + peer.address() + ": " + reason);
     }
 
-    /** Returns the author in the events of the changes that are copied from a peer. */
+    /** Returns the author that events show for a change that was copied from a peer. */
     static String authorOf(PeerView peer) {
         return "peer " + peer.address();
     }
@@ -82,7 +82,7 @@ final class RepairRound {
     }
 
     SyncReport report() {
-        // One peer can have an outdated drain, and another one a newer one.
+        // Do not report a drain as skipped if a newer drain of the group was copied from another peer.
         drains.forEach(drain -> skipped.remove(drainEndedHere(drain.name())));
         List<String> notes = new ArrayList<>(skipped.stream().limit(NOTES_MAX).toList());
         if (skipped.size() > NOTES_MAX) {

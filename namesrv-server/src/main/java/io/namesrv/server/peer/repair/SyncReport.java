@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * What a synchronization has loaded, or would load.
  *
- * @param skipped what the peer has and this server does not load, with the reason
+ * @param skipped the items of the peers that were not loaded, each with the reason
  * @param failures what could not be read or stored
  */
 public record SyncReport(

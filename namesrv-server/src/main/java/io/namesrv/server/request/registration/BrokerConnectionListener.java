@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes what happens to connections on to the leases of their brokers. A closed connection can end a lease, except
- * during shutdown, so that the route snapshot still contains the brokers. A connection whose requests this server delays
- * or skips counts as a heartbeat. Thread-safe.
+ * Updates the leases of brokers when their connections close or are throttled. A closed connection can end a lease.
+ * During shutdown it does not, so that the route snapshot still contains the brokers. If this server delays or skips a
+ * broker's request, that request counts as a heartbeat. Thread-safe.
  */
 public final class BrokerConnectionListener implements ConnectionListener {
     private static final Logger log = LoggerFactory.getLogger(BrokerConnectionListener.class);
@@ -106,7 +106,7 @@ public final class BrokerConnectionListener implements ConnectionListener {
         try {
             publisher.connectionsClosed(routes.connectionClosed(connections.keySet(), close), connections);
         } catch (RuntimeException | Error e) {
-            // No other thread would process the later connections.
+            // Keep going, because only this thread processes the pending connections.
             log.error("removal of brokers failed connections={}", connections.size(), e);
         }
     }
