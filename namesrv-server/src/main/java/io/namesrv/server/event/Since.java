@@ -29,7 +29,7 @@ public record Since(long seq, Optional<Instant> time, boolean relative) {
     private static final Pattern UNIX_SECONDS = Pattern.compile("\\d{10}");
 
     /** A date and an optional time without separators. A sequence number has 13 digits. */
-    private static final Pattern COMPACT_TIME = Pattern.compile("20\\d{6}(?:\\d{4}|\\d{6})?");
+    private static final Pattern COMPACT_TIME = Pattern.compile("20\\d{6}(?:\\d\\d){0,3}");
 
     private static final Pattern AGE_PART = Pattern.compile(
             "(\\d{1,9}) ?(S(?:EC(?:OND)?S?)?|M(?:IN(?:UTE)?S?)?|H(?:(?:OU)?RS?)?|D(?:AYS?)?|W(?:EEKS?)?) ?");
@@ -55,7 +55,7 @@ public record Since(long seq, Optional<Instant> time, boolean relative) {
                 .replace(',', '.');
         Matcher time = TIME.matcher(text);
         try {
-            if (UNIX_SECONDS.matcher(text).matches()) {
+            if (isUnixTime(text, now)) {
                 return new Since(0, Optional.of(Instant.ofEpochSecond(Long.parseLong(text))), false);
             } else if (COMPACT_TIME.matcher(text).matches()) {
                 LocalDateTime local = LocalDateTime.parse(
@@ -78,6 +78,13 @@ public record Since(long seq, Optional<Instant> time, boolean relative) {
         }
         throw new IllegalArgumentException(
                 "expected a sequence number, an age such as 30m or 1h30m, or a time such as today, 14:30 or 2026-01-31T14:30Z");
+    }
+
+    /** A date with an hour, such as 2026013114, has ten digits too. As a Unix time, it would be in the future. */
+    private static boolean isUnixTime(String text, ZonedDateTime now) {
+        return UNIX_SECONDS.matcher(text).matches()
+                && (Long.parseLong(text) <= now.toEpochSecond()
+                        || !COMPACT_TIME.matcher(text).matches());
     }
 
     private static ZonedDateTime readTime(Matcher parts, ZonedDateTime now) {
