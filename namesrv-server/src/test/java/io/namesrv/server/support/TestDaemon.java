@@ -32,7 +32,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -57,6 +59,10 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     private Clock wallClock = Clock.systemUTC();
     private final List<String> fatalErrors = new CopyOnWriteArrayList<>();
     private final BrokerHistory brokers = new BrokerHistory();
+
+    /** Without a reference, the garbage collector would close the socket of a connection that a test no longer uses. */
+    private final Queue<DaemonConnection> connections = new ConcurrentLinkedQueue<>();
+
     private Path home = Path.of("");
     private NamesrvController controller;
     private DaemonConnection connection;
@@ -100,6 +106,10 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
             assertThat(RouteInvariants.violations(routes())).isEmpty();
         } finally {
             stop();
+            for (DaemonConnection opened : connections) {
+                opened.close();
+            }
+            connections.clear();
             deleteHome();
         }
     }
@@ -245,8 +255,11 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
         return controller.port();
     }
 
+    /** Opens a connection, which is closed after the test at the latest. */
     public DaemonConnection connect() throws IOException {
-        return new DaemonConnection(new Socket(InetAddress.getLoopbackAddress(), port()), brokers);
+        DaemonConnection opened = new DaemonConnection(new Socket(InetAddress.getLoopbackAddress(), port()), brokers);
+        connections.add(opened);
+        return opened;
     }
 
     /** Sends a request over the connection that is open for the whole test, and returns the response. */
