@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.nio.channels.ClosedChannelException;
 import org.junit.jupiter.api.Test;
 
 class SocketErrorsTest {
@@ -36,5 +37,12 @@ class SocketErrorsTest {
                 .isEqualTo("Protokollfehler");
         assertThat(SocketErrors.describeBind(new BindException("Keine Berechtigung"), "127.0.0.1", 80))
                 .isEqualTo("Keine Berechtigung");
+    }
+
+    @Test
+    void errors_without_a_message_are_described() {
+        assertThat(SocketErrors.describe(new ClosedChannelException())).isEqualTo("connection closed");
+        assertThat(SocketErrors.describe(new ConnectException())).isEqualTo("Connection refused");
+        assertThat(SocketErrors.describe(new IOException())).isEqualTo("IOException");
     }
 }

@@ -200,4 +200,18 @@ class TypedNamesDaemonTest {
         assertThat(run("status", "--admin", "127.0.0.1:" + port).err()).contains("set NAMESRV_ADMIN_TOKEN");
         assertThat(run("events", "--kind", "access_refused").out().lines()).hasSize(1);
     }
+
+    @Test
+    void clients_of_a_topic_call_this_server_by_its_configured_name() throws Exception {
+        int listenPort = FreePorts.forServer();
+        daemon.with("listenPort", listenPort)
+                .with("comparePeers", "localhost:" + listenPort)
+                .restart();
+        daemon.register(TestBroker.master());
+
+        await().untilAsserted(() -> assertThat(
+                        run("clients", "--topic", "t1", "--json").out())
+                .contains("localhost:" + listenPort)
+                .doesNotContain("127.0.0.1:" + listenPort));
+    }
 }
