@@ -238,6 +238,16 @@ final class FrameDecoder extends ByteToMessageDecoder {
         return request != null && request.code() == RequestCode.REGISTER_BROKER;
     }
 
+    /** Returns whether unchecked bytes can be the incomplete start of a frame whose header has at most this length. */
+    static boolean isPartialHeader(ByteBuf in, int maximumLength) {
+        int available = in.readableBytes() - LENGTH_BYTES - HEADER_WORD_BYTES;
+        if (available < 0) {
+            return true;
+        }
+        int headerLength = in.getUnsignedMedium(in.readerIndex() + LENGTH_BYTES + 1);
+        return available < headerLength && headerLength <= maximumLength;
+    }
+
     /** Decodes the header at the start of unchecked bytes without consuming it. Returns null if there is none. */
     static @Nullable RemotingCommand peekHeader(ByteBuf in) {
         int available = in.readableBytes() - LENGTH_BYTES - HEADER_WORD_BYTES;

@@ -6,7 +6,6 @@ import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.netty.ConnectionLimiter.Admission;
 import io.namesrv.remoting.netty.internal.RejectedConnection;
 import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
-import io.namesrv.remoting.protocol.RequestHeader;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -53,12 +52,7 @@ final class ProxyProtocolDetector extends ByteToMessageDecoder {
         }
         if (first != VERSION_1 && first != VERSION_2) {
             String detail = "no PROXY header, which proxyProtocolFrom requires from this address";
-            RequestHeader request = FrameDecoder.peekHeader(in);
-            if (request != null || first == TlsDetector.HANDSHAKE) {
-                ctx.fireUserEventTriggered(new RejectedConnection(Cause.PROXY_HEADER, detail, request));
-            }
-            in.skipBytes(in.readableBytes());
-            ctx.fireUserEventTriggered(new CloseConnectionEvent(CloseReason.BAD_FRAME, detail));
+            ctx.pipeline().replace(this, null, new RejectionHandler(Cause.PROXY_HEADER, detail));
             return;
         }
         HeaderHandler handler = new HeaderHandler();

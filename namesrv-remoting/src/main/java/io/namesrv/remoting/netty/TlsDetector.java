@@ -1,18 +1,15 @@
 package io.namesrv.remoting.netty;
 
-import io.namesrv.remoting.CloseReason;
-import io.namesrv.remoting.netty.internal.RejectedConnection;
 import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
-import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.tls.TlsMode;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.haproxy.HAProxyMessageDecoder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -22,7 +19,7 @@ import java.util.function.Supplier;
  * itself from the pipeline, and adds a TLS handler if necessary.
  */
 final class TlsDetector extends ByteToMessageDecoder {
-    static final byte HANDSHAKE = 0x16;
+    private static final byte HANDSHAKE = 0x16;
 
     private final TlsMode mode;
     private final Supplier<SslContext> serverContext;
@@ -48,9 +45,18 @@ final class TlsDetector extends ByteToMessageDecoder {
         if (waiting) {
             return;
         }
-        boolean handshake = in.getByte(in.readerIndex()) == HANDSHAKE;
-        if (mode == (handshake ? TlsMode.DISABLED : TlsMode.ENFORCING)) {
-            reject(ctx, in, handshake);
+        if (HAProxyMessageDecoder.detectProtocol(in).detectedProtocol() != null) {
+            // ProxyProtocolDetector has already removed the header of a listed proxy.
+            reject(ctx, Cause.UNLISTED_PROXY, ForeignProtocol.describe(in).orElseThrow());
+            return;
+        }
+        boolean handshake = isHandshake(in);
+        if (handshake && mode == TlsMode.DISABLED) {
+            reject(ctx, Cause.TLS_DISABLED, "tls.server.mode=disabled, but the client uses TLS");
+            return;
+        }
+        if (!handshake && mode == TlsMode.ENFORCING) {
+            reject(ctx, Cause.TLS_REQUIRED, "tls.server.mode=enforcing, but the client does not use TLS");
             return;
         }
         if (!handshake) {
@@ -72,19 +78,12 @@ final class TlsDetector extends ByteToMessageDecoder {
                         ctx.executor());
     }
 
-    private void reject(ChannelHandlerContext ctx, ByteBuf in, boolean handshake) {
-        String detail = "tls.server.mode=" + mode.name().toLowerCase(Locale.ROOT)
-                + (handshake ? ", but the client uses TLS" : ", but the client does not use TLS");
-        RequestHeader request = FrameDecoder.peekHeader(in);
-        if (handshake) {
-            ctx.fireUserEventTriggered(new RejectedConnection(Cause.TLS_DISABLED, detail, null));
-        } else if (request != null) {
-            ctx.fireUserEventTriggered(new RejectedConnection(Cause.TLS_REQUIRED, detail, request));
-        } else {
-            detail = ForeignProtocol.describe(in).orElse(detail); // a port scan or a probe
-        }
-        in.skipBytes(in.readableBytes());
-        ctx.fireUserEventTriggered(new CloseConnectionEvent(CloseReason.BAD_FRAME, detail));
+    static boolean isHandshake(ByteBuf in) {
+        return in.isReadable() && in.getByte(in.readerIndex()) == HANDSHAKE;
+    }
+
+    private void reject(ChannelHandlerContext ctx, Cause cause, String detail) {
+        ctx.pipeline().replace(this, null, new RejectionHandler(cause, detail));
     }
 
     private void startTls(ChannelHandlerContext ctx, SslHandler handler, TlsHandshake tasks) {

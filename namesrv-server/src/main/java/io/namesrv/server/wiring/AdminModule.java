@@ -108,7 +108,7 @@ public final class AdminModule {
                 new Fallbacks(state, config)::evaluate,
                 reloadedSources(config, tls));
         sources = sources(peers.peers(), tls);
-        outages = new OutageFinder(sources, context.wallClock());
+        outages = new OutageFinder(sources, context.dynamicConfig()::current, context.wallClock());
         ServerChecks serverChecks = new ServerChecks(health, tls, routeModule.watchers(), server::connectionLimit);
         StandingChecks checks = new StandingChecks(sources, outages, serverChecks);
         inspector = new Inspector(

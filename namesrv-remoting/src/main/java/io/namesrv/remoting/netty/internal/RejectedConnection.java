@@ -18,6 +18,7 @@ public record RejectedConnection(
         TLS_DISABLED,
         TLS_HANDSHAKE,
         PROXY_HEADER,
+        UNLISTED_PROXY,
         CONNECTION_LIMIT
     }
 

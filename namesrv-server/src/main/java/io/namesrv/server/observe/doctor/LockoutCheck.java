@@ -1,6 +1,7 @@
 package io.namesrv.server.observe.doctor;
 
 import io.namesrv.remoting.PeerType;
+import io.namesrv.server.config.CheckName;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
@@ -24,11 +25,12 @@ final class LockoutCheck {
     }
 
     /** Finds rejected clients for {@code explain}. One query counts, because a new producer can give up after it. */
-    static void inspectClients(Inspection inspection, Findings findings) {
-        report(
-                inspection,
-                findings,
-                lockout -> lockout.sender() == PeerType.CLIENT || (lockout.isUnidentified() && lockout.isPersistent()));
+    static List<Finding> findClients(Inspection inspection, Predicate<Lockout> filter) {
+        Predicate<Lockout> isClient =
+                lockout -> lockout.sender() == PeerType.CLIENT || (lockout.isUnidentified() && lockout.isPersistent());
+        StandingCheck check = new StandingCheck(
+                CheckName.LOCKED_OUT, (current, findings) -> report(current, findings, isClient.and(filter)));
+        return check.run(inspection).findings();
     }
 
     private static void report(Inspection inspection, Findings findings, Predicate<Lockout> filter) {
@@ -73,6 +75,7 @@ final class LockoutCheck {
             case TLS_DISABLED -> Phrase.of("it uses TLS, which is disabled here");
             case TLS_HANDSHAKE -> Phrase.of("its handshake does not complete ({})", lockout.detail());
             case PROXY_HEADER -> Phrase.of("it sends no PROXY header");
+            case UNLISTED_PROXY -> Phrase.of("it sends a PROXY header, but its address is not in proxyProtocolFrom");
             case CONNECTION_LIMIT -> Phrase.of("too many connections are open ({})", lockout.detail());
         };
     }
@@ -86,6 +89,7 @@ final class LockoutCheck {
             case TLS_DISABLED -> Advice.ALLOW_TLS;
             case TLS_HANDSHAKE -> Advice.CORRECT_TLS;
             case PROXY_HEADER -> Advice.SEND_PROXY_HEADER;
+            case UNLISTED_PROXY -> Advice.LIST_PROXY;
             case CONNECTION_LIMIT -> Advice.RAISE_CONNECTION_LIMIT;
         };
     }

@@ -180,9 +180,6 @@ public final class StandingChecks {
         Inspection inspection =
                 new Inspection(sources, layout, ClusterBalance.allOf(layout), lostQueues, config, suggester, now);
         OF_ONE_TOPIC.forEach((name, body) -> results.put(name, new StandingCheck(name, body).run(inspection)));
-        results.put(
-                CheckName.LOCKED_OUT,
-                new StandingCheck(CheckName.LOCKED_OUT, LockoutCheck::inspectClients).run(inspection));
         return new TopicVerdicts(topic, inspection, results);
     }
 

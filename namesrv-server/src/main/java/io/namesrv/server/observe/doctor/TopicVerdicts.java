@@ -23,6 +23,7 @@ import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.doctor.finding.Verdict;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.request.access.AddressAllowlists;
+import io.namesrv.server.request.access.Lockout;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 final class TopicVerdicts {
 
     private static final int FINDINGS_MAX = 5;
+    private static final int LOCKOUTS_MAX = 3;
 
     /** The checks whose findings about a broker of a topic mean that requests can fail. */
     private static final Set<CheckName> FAILURES = EnumSet.of(
@@ -89,9 +92,7 @@ final class TopicVerdicts {
     }
 
     private boolean isRelated(CheckName check, Finding finding, Set<String> brokers) {
-        if (check == CheckName.LOCKED_OUT) {
-            return true;
-        } else if (FAILURES.contains(check) || MISSING_ROUTES.contains(check)) {
+        if (FAILURES.contains(check) || MISSING_ROUTES.contains(check)) {
             return brokers.contains(finding.object())
                     || !Collections.disjoint(finding.affected(), brokers)
                     || (queues.isEmpty() && lost.isEmpty() && MISSING_ROUTES.contains(check));
@@ -109,13 +110,11 @@ final class TopicVerdicts {
      */
     Verdict judge(Optional<TopicRouteData> route, @Nullable InetAddress client) {
         if (client == null) {
-            return judge(route);
+            relateLockouts(lockout -> lockout.mayUse(topic));
+            return withOtherLockouts(judge(route));
         }
         String host = NetUtil.toAddressString(client);
-        related.computeIfPresent(CheckName.LOCKED_OUT, (check, findings) -> {
-            findings.removeIf(finding -> !finding.object().startsWith(host + "/"));
-            return findings.isEmpty() ? null : findings;
-        });
+        relateLockouts(lockout -> lockout.host().equals(host));
         if (!AddressAllowlists.from(inspection.config()).allowsQueries(client)) {
             Phrase cause = Phrase.of("A client at {} gets no routes: its address is not in clientAllowCidrs.", host);
             return failure(
@@ -127,6 +126,29 @@ final class TopicVerdicts {
             related.putIfAbsent(CheckName.BROKER_ADDRESS_UNUSABLE, loopbacks);
         }
         return judge(route);
+    }
+
+    /** Warns of rejected clients of other topics. They do not make this topic fail, but its next client may be rejected too. */
+    private Verdict withOtherLockouts(Verdict verdict) {
+        List<Finding> lockouts = LockoutCheck.findClients(inspection, lockout -> !lockout.mayUse(topic));
+        if (!verdict.ok() || lockouts.isEmpty()) {
+            return verdict;
+        }
+        List<Phrase> sentences = new ArrayList<>(verdict.sentences());
+        lockouts.stream().limit(LOCKOUTS_MAX).forEach(finding -> sentences.add(finding.phrase()));
+        sentences.add(Phrase.ofAdvice(lockouts.get(0).advice()));
+        String severity =
+                verdict.severity().filter(Severity.ERROR.label()::equals).orElse(Severity.WARNING.label());
+        return new Verdict(true, Optional.of(severity), sentences, verdict.similar(), verdict.commands());
+    }
+
+    /** Adds only the first lockouts, so that the findings about the topic itself stay visible. */
+    private void relateLockouts(Predicate<Lockout> filter) {
+        List<Finding> lockouts = LockoutCheck.findClients(inspection, filter);
+        if (!lockouts.isEmpty()) {
+            related.put(
+                    CheckName.LOCKED_OUT, lockouts.stream().limit(LOCKOUTS_MAX).toList());
+        }
     }
 
     private Verdict judge(Optional<TopicRouteData> route) {
@@ -216,7 +238,7 @@ final class TopicVerdicts {
         Phrase summary = (ok || writers.isEmpty()) && Collections.disjoint(related.keySet(), FAILURES)
                 ? summary(!writers.isEmpty(), readable)
                 : Phrase.of("Clients get a route for {}, but their requests can fail.", topic);
-        if (ok && !writers.isEmpty() && related.containsKey(CheckName.LOCKED_OUT)) {
+        if (ok && related.containsKey(CheckName.LOCKED_OUT)) {
             summary = Phrase.of("{} has a route, but clients that this name server rejects do not get it.", topic);
             ok = false;
         }

@@ -4,12 +4,14 @@ import io.namesrv.core.MonotonicClock;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.RejectionPolicy;
 import io.namesrv.remoting.protocol.RequestHeader;
+import io.namesrv.remoting.protocol.UntrustedText;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Records the addresses whose requests or connections this server rejects, for the standing checks. Thread-safe. */
@@ -31,10 +33,12 @@ public final class Lockouts {
     /** Records a rejection. {@code request} is null if the server could not read it. */
     void record(
             InetSocketAddress remoteAddress, Lockout.Reason reason, @Nullable RequestHeader request, String detail) {
-        record(new Key(NetUtil.toAddressString(remoteAddress.getAddress()), reason, senderOf(request)), detail);
+        Key key = new Key(NetUtil.toAddressString(remoteAddress.getAddress()), reason, senderOf(request));
+        String topic = request == null ? null : request.extField("topic");
+        record(key, detail, topic == null ? null : UntrustedText.sanitizeForLog(topic));
     }
 
-    private synchronized void record(Key key, String detail) {
+    private synchronized void record(Key key, String detail, @Nullable String topic) {
         long now = clock.millis();
         Iterator<Lockout> oldestFirst = entries.values().iterator();
         while (oldestFirst.hasNext() && oldestFirst.next().hasEnded(now)) {
@@ -42,8 +46,10 @@ public final class Lockouts {
         }
         Lockout previous = entries.remove(key);
         if (entries.size() < ENTRIES_MAX) {
-            long first = previous == null || previous.hasEnded(now) ? now : previous.firstMillis();
-            entries.put(key, new Lockout(key.host(), key.reason(), key.sender(), detail, first, now));
+            if (previous == null || previous.hasEnded(now)) {
+                previous = new Lockout(key.host(), key.reason(), key.sender(), detail, Set.of(), now, now);
+            }
+            entries.put(key, previous.withRejection(detail, topic, now));
         }
     }
 

@@ -35,6 +35,7 @@ public final class RejectedConnectionRecorder implements RejectedConnection.List
             case TLS_DISABLED -> Reason.TLS_DISABLED;
             case TLS_HANDSHAKE -> Reason.TLS_HANDSHAKE;
             case PROXY_HEADER -> Reason.PROXY_HEADER;
+            case UNLISTED_PROXY -> Reason.UNLISTED_PROXY;
             case CONNECTION_LIMIT -> Reason.CONNECTION_LIMIT;
         };
         RequestHeader request = rejection.request();

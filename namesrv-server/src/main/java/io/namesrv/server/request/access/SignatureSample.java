@@ -46,7 +46,10 @@ record SignatureSample(
 
     @SuppressWarnings("EnumOrdinal") // the bits are never stored
     private static int kindBit(RequestHeader request) {
-        return 1 << RequestCode.kind(request.code()).ordinal();
+        // The queries of peers have the code of a tool's query, but need more permissions.
+        boolean needsAdmin = AccessPermission.requiredFor(request) == AccessPermission.ADMIN;
+        RequestCode.Kind kind = needsAdmin ? RequestCode.Kind.ADMINISTRATION : RequestCode.kind(request.code());
+        return 1 << kind.ordinal();
     }
 
     boolean covers(@Nullable Accounts current, RequestHeader request) {

@@ -287,6 +287,8 @@ export const CHINESE_DIAGNOSES = {
     '如果要求客户端证书，请为该程序配置受信任机构签发的证书（tls.client.certPath、tls.client.keyPath）。同时检查它是否信任本节点，并支持本节点的 tls.protocols 和 tls.ciphers。',
   'Make the proxy send PROXY headers, or remove its address from proxyProtocolFrom and restart.':
     '让代理发送 PROXY 头，或从 proxyProtocolFrom 中删除它的地址并重启。',
+  'If the proxy is yours, add its address to proxyProtocolFrom and restart, or switch its PROXY headers off.':
+    '如果这是你的代理，请把它的地址加入 proxyProtocolFrom 并重启，或关闭它的 PROXY 头。',
   'Search mqnamesrv clients for a program that leaks connections, or raise the limit and restart.':
     '用 mqnamesrv clients 查找泄漏连接的程序，或调高上限并重启。',
   'Check first whether the broker runs. If it does, correct the cause for which its connections are rejected.':
@@ -309,6 +311,8 @@ export const CHINESE_DIAGNOSES = {
   'it uses TLS, which is disabled here': '它使用了 TLS，而本节点已禁用 TLS',
   'its handshake does not complete ({})': '它的握手未能完成（{0}）',
   'it sends no PROXY header': '它没有发送 PROXY 头',
+  'it sends a PROXY header, but its address is not in proxyProtocolFrom':
+    '它发送了 PROXY 头，但它的地址不在 proxyProtocolFrom 中',
   'too many connections are open ({})': '连接数过多（{0}）',
   '{} It may be the program at {} that this name server rejects: {}.':
     '{0}它可能就是位于 {1}、被本节点拒绝的程序：{2}。',

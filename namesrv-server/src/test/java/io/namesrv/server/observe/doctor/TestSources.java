@@ -7,6 +7,7 @@ import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.admin.api.BrokerEndpoints;
 import io.namesrv.server.admin.api.RouteTableCache;
+import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
@@ -63,7 +64,8 @@ public final class TestSources {
         Mockito.when(inspector.submit(Mockito.any()))
                 .thenAnswer(call -> CompletableFuture.completedFuture(
                         call.<Supplier<?>>getArgument(0).get()));
-        OutageFinder outages = new OutageFinder(sources, Clock.systemUTC());
+        NamesrvConfig config = TestConfig.of();
+        OutageFinder outages = new OutageFinder(sources, () -> config, Clock.systemUTC());
         return new BrokerEndpoints(sources, cache, outages, inspector, eventLog);
     }
 

@@ -46,6 +46,8 @@ public enum Advice {
     CORRECT_TLS(
             "If client certificates are required, give the program one from a trusted authority (tls.client.certPath, tls.client.keyPath). Also check that it trusts this name server, and supports its tls.protocols and tls.ciphers."),
     SEND_PROXY_HEADER("Make the proxy send PROXY headers, or remove its address from proxyProtocolFrom and restart."),
+    LIST_PROXY(
+            "If the proxy is yours, add its address to proxyProtocolFrom and restart, or switch its PROXY headers off."),
     RAISE_CONNECTION_LIMIT(
             "Search mqnamesrv clients for a program that leaks connections, or raise the limit and restart."),
     ADMIT_FIRST(

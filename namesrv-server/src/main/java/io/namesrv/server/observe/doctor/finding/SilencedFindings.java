@@ -17,7 +17,7 @@ public final class SilencedFindings {
 
     private final Set<String> unused = new LinkedHashSet<>();
 
-    SilencedFindings(CheckName check, List<String> entries) {
+    public SilencedFindings(CheckName check, List<String> entries) {
         for (String entry : entries) {
             String[] parts = entry.split(":", 2);
             if (!parts[0].equals(check.label())) {

@@ -7,6 +7,10 @@ import io.namesrv.core.data.BrokerOffer;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.remoting.netty.HostPort;
+import io.namesrv.server.config.CheckName;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.observe.doctor.finding.SilencedFindings;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Outage.Evidence;
@@ -30,6 +34,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,10 +56,12 @@ public final class OutageFinder {
 
     private final ClusterSources sources;
     private final HeartbeatIntervals intervals = new HeartbeatIntervals();
+    private final Supplier<NamesrvConfig> config;
     private final Clock clock;
     private final long startMillis;
 
-    public OutageFinder(ClusterSources sources, Clock clock) {
+    public OutageFinder(ClusterSources sources, Supplier<NamesrvConfig> config, Clock clock) {
+        this.config = config;
         this.clock = clock;
         this.sources = sources;
         this.startMillis = sources.clock().millis();
@@ -76,10 +83,7 @@ public final class OutageFinder {
         }
         Map<String, String> sticky = sources.namespace(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED);
         List<PeerView> peers = sources.servers().peers();
-        List<Lockout> unidentified = sources.lockouts().current().stream()
-                .filter(Lockout::isUnidentified)
-                .sorted(Comparator.comparing(Lockout::name))
-                .toList();
+        List<Lockout> unidentified = unidentifiedLockouts();
         Set<List<String>> seen = new HashSet<>();
         List<Outage> outages = observe(brokers).stream()
                 .filter(own ->
@@ -141,6 +145,15 @@ public final class OutageFinder {
         }
         Instant since = now.minusMillis(millis - (silentSince == null ? lastSeen : silentSince));
         return Optional.of(new Observation(identity, kind, since, lateAfterMillis, ""));
+    }
+
+    /** Returns the lockouts that can belong to a broker. The operator silences those of probes. */
+    private List<Lockout> unidentifiedLockouts() {
+        var silences = new SilencedFindings(CheckName.LOCKED_OUT, config.get().get(ConfigKeys.CHECKS_SILENCED));
+        return sources.lockouts().current().stream()
+                .filter(lockout -> lockout.isUnidentified() && !silences.apply(lockout.name()))
+                .sorted(Comparator.comparing(Lockout::name))
+                .toList();
     }
 
     /**

@@ -10,6 +10,8 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.config.TlsOptionsLoader;
+import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LockoutDaemonTest {
     private static final Request QUERY =
             Request.of(RequestCode.GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
+    private static final byte[] TLS_RECORD = {0x16, 3, 1};
     private static final String ACCOUNTS = """
             accounts:
             - {accessKey: clients, secretKey: secret-1}
@@ -92,6 +95,12 @@ class LockoutDaemonTest {
             connection.writeBytes(bytes);
             assertThat(connection.isClosedByServer()).isTrue();
         }
+    }
+
+    private DaemonConnection connectFrom(String host) throws IOException {
+        DaemonConnection connection = daemon.connect();
+        connection.writeBytes(("PROXY TCP4 " + host + " 10.0.0.1 4000 9876\r\n").getBytes(UTF_8));
+        return connection;
     }
 
     private static Request query(@Nullable String account, String secret) {
@@ -165,8 +174,7 @@ class LockoutDaemonTest {
                 .restart();
         assertThat(run("explain", "t1", "--client", "203.0.113.1").out())
                 .startsWith("A client at 203.0.113.1 gets no routes: its address is not in clientAllowCidrs.");
-        DaemonConnection client = daemon.connect();
-        client.writeBytes("PROXY TCP4 203.0.113.1 10.0.0.1 4000 9876\r\n".getBytes(UTF_8));
+        DaemonConnection client = connectFrom("203.0.113.1");
 
         client.request(QUERY);
         clock.advance(30_000);
@@ -217,6 +225,79 @@ class LockoutDaemonTest {
         await().untilAsserted(() -> assertThat(run("status").out())
                 .contains("It may be the program at 127.0.0.1 that this name server rejects: " + reason)
                 .doesNotContain("Start the broker"));
+    }
+
+    @Test
+    void silenced_probe_does_not_change_the_advice_for_a_lost_broker() throws Exception {
+        daemon.with("checksSilenced", "locked_out:127.0.0.1/*");
+        restartWithTls("disabled", "none");
+        sendRejected(TLS_RECORD);
+        clock.advance(10_000);
+        sendRejected(TLS_RECORD);
+
+        daemon.register(TestBroker.master());
+        daemon.request(TestBroker.master().unregister());
+
+        await().untilAsserted(() -> assertThat(run("status").out()).contains("Start the broker"));
+    }
+
+    @Test
+    void rejected_client_fails_only_the_verdicts_on_its_topics_and_its_address() throws Exception {
+        restartWithAccounts(ACCOUNTS);
+
+        daemon.request(QUERY.with("topic", "other"));
+        CliInvocation.Result unrelated = run("explain", "t1", "--strict");
+        assertThat(unrelated.exitCode()).isZero();
+        assertThat(unrelated.out()).contains("only for admitted clients", "rejects a client at 127.0.0.1");
+        assertThat(run("explain", "t1", "--strict", "--client", "127.0.0.1").exitCode())
+                .isOne();
+
+        daemon.request(QUERY);
+        assertThat(run("explain", "t1", "--strict").exitCode()).isOne();
+    }
+
+    @Test
+    void explain_finds_a_rejected_consumer_of_a_read_only_topic_among_many() throws Exception {
+        daemon.with("proxyProtocolFrom", "127.0.0.1")
+                .with("aclEnable", true)
+                .with("aclFile", Files.writeString(directory.resolve("acl.yml"), ACCOUNTS))
+                .restart();
+        TestBroker readOnly =
+                TestBroker.master().topics(new TestBroker.Topic("t1").perm(4), new TestBroker.Topic("t2"));
+        connectFrom("10.0.0.1").request(readOnly.register().signed("brokers", "secret-3"));
+        for (int host = 0; host < Findings.LIMIT; host++) {
+            connectFrom("192.0.2." + host).request(QUERY);
+        }
+        connectFrom("203.0.113.1").request(QUERY);
+
+        CliInvocation.Result result = run("explain", "t1", "--strict", "--client", "203.0.113.1");
+
+        assertThat(result.out()).contains("rejects a client at 203.0.113.1").doesNotContain("192.0.2.");
+        assertThat(result.exitCode()).isOne();
+    }
+
+    @Test
+    void proxy_that_is_not_listed_is_named() throws Exception {
+        DaemonConnection client = connectFrom("203.0.113.1");
+        client.send(QUERY);
+
+        assertThat(client.isClosedByServer()).isTrue();
+        assertThat(causes())
+                .containsExactly(
+                        "This name server rejects a client at 127.0.0.1: it sends a PROXY header, but its address is not in proxyProtocolFrom.");
+    }
+
+    @Test
+    void clients_shows_that_the_account_of_a_peer_can_only_read() throws Exception {
+        restartWithAccounts(ACCOUNTS + "trusted: [{address: '*', namesrvPerm: ANY}]");
+        Request clusters = Request.of(RequestCode.GET_BROKER_CLUSTER_INFO);
+        DaemonConnection peer = daemon.connect();
+
+        peer.requestCode(clusters.signed("clients", "secret-1"));
+        peer.requestCode(
+                clusters.with(PeerQuery.TABLE_FIELD, PeerQuery.BROKERS.value()).signed("clients", "secret-1"));
+
+        await().untilAsserted(() -> assertThat(run("clients").out()).containsPattern("clients +no_permission"));
     }
 
     @Test
