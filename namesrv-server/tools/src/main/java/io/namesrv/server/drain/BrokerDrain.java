@@ -1,5 +1,6 @@
 package io.namesrv.server.drain;
 
+import io.namesrv.core.Plurals;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.MasterAddress;
@@ -180,18 +181,26 @@ public final class BrokerDrain implements AutoCloseable {
         return new DrainResult(broker, undo, List.copyOf(outcomes.values()), aliases, lastSuccess);
     }
 
-    /** Returns the topics in whose routes a broker is writable, by server address. Omits servers without such topics. */
-    public Map<String, TruncatedNames> writableTopics(String broker, ProgressListener progress)
-            throws InterruptedException {
+    /** Reads the routes again after a drain. Returns why the drain is not confirmed, by server address. */
+    public Map<String, String> checkAgain(String broker, ProgressListener progress) throws InterruptedException {
         servers.forEach(ServerProbe::reset);
-        Map<String, TruncatedNames> writable = new TreeMap<>();
+        Map<String, String> problems = new TreeMap<>();
         for (DrainState state :
                 DrainState.query(servers, options, broker, progress).values()) {
-            if (!state.permissions().writable().isEmpty()) {
-                writable.put(state.firstAddress(), sample(state.permissions().writable().stream()));
+            TruncatedNames writable = sample(state.permissions().writable().stream());
+            if (writable.total() > 0) {
+                problems.put(
+                        state.firstAddress(),
+                        "the drain has ended early for " + Plurals.count(writable.total(), "topic") + ": "
+                                + writable.examples());
+            } else if (state.failure().isPresent()) {
+                problems.put(
+                        state.firstAddress(),
+                        "cannot check that the drain has lasted: "
+                                + state.failure().get().summary());
             }
         }
-        return writable;
+        return problems;
     }
 
     private static TruncatedNames sample(Stream<String> topics) {

@@ -118,11 +118,9 @@ public final class DrainCommand extends ClusterCommand {
 
     /** Checks that the drain has lasted while the command was waiting, and returns the exit code. */
     private int checkAgain(BrokerDrain drain) throws InterruptedException {
-        Map<String, TruncatedNames> writable = drain.writableTopics(broker, progress());
-        writable.forEach((server, topics) -> terminal()
-                .error(server + ": the drain has ended early for " + Plurals.count(topics.total(), "topic") + ": "
-                        + topics.examples() + ". Repeat the command."));
-        return writable.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILURE;
+        Map<String, String> problems = drain.checkAgain(broker, progress());
+        problems.forEach((server, problem) -> terminal().error(server + ": " + problem + ". Repeat the command."));
+        return problems.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }
 
     private void warnAndConfirm(String warning) throws CliException {

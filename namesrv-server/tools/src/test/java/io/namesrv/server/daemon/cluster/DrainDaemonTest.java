@@ -348,21 +348,37 @@ class DrainDaemonTest {
     @Test
     void drain_that_ends_during_the_wait_is_a_failure() throws Exception {
         first.register(master());
-        // The command prints its result before it waits.
-        ByteArrayOutputStream endingTheDrain = new ByteArrayOutputStream() {
-            @Override
-            public void flush() {
-                first.routes().restoreWritePermOfBroker("b1", ConnectionId.NONE);
-            }
-        };
 
-        CliInvocation.Result result = new CliInvocation(first.home())
-                .maxPauses(0)
-                .captureOutput(endingTheDrain)
-                .run("drain", "b1", "-n", address(first), "--no-impact", "--wait");
+        CliInvocation.Result result =
+                drainAndWait(() -> first.routes().restoreWritePermOfBroker("b1", ConnectionId.NONE));
 
         assertThat(result.exitCode()).isOne();
         assertThat(result.err())
                 .endsWith(address(first) + ": the drain has ended early for 2 topics: t1, t2. Repeat the command.\n");
+    }
+
+    @Test
+    void server_that_stops_during_the_wait_is_a_failure() throws Exception {
+        first.register(master());
+        String address = address(first);
+
+        CliInvocation.Result result = drainAndWait(first.controller()::close);
+
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.err()).contains(address + ": cannot check that the drain has lasted: ");
+    }
+
+    private CliInvocation.Result drainAndWait(Runnable duringTheWait) {
+        // The command flushes its result before it waits.
+        ByteArrayOutputStream output = new ByteArrayOutputStream() {
+            @Override
+            public void flush() {
+                duringTheWait.run();
+            }
+        };
+        return new CliInvocation(first.home())
+                .maxPauses(0)
+                .captureOutput(output)
+                .run("drain", "b1", "-n", address(first), "--no-impact", "--wait");
     }
 }
