@@ -64,7 +64,8 @@ public record RouteModule(
         VersionTimestamps timestamps = new VersionTimestamps(context.wallClock());
         RemovalHistory removals =
                 new RemovalHistory(routes, context.eventLog(), context.wallClock(), heapMax / HEAP_PER_REMOVED_TOPIC);
-        DrainHistory drains = new DrainHistory(routes, context.clocks().steady());
+        DrainHistory drains =
+                new DrainHistory(routes, state.keyTimes(), context.clocks().steady());
         RouteChangePublisher changePublisher = new RouteChangePublisher(
                 new MinBrokerIdNotifier(routes, sender, context.dynamicConfig()),
                 List.of(

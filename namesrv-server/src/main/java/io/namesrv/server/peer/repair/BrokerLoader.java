@@ -210,7 +210,7 @@ public final class BrokerLoader {
     private void apply(PeerView peer, String group, List<BrokerOffer> offers, GroupRows rows, RepairRound round) {
         Set<String> absent = new HashSet<>(removals.deleted(group).keySet());
         Predicate<String> wasDeleted = deletedHere(peer, group, offers);
-        boolean ignoresDrain = drains.isLatest(DrainChange.Kind.UNDONE, group, peer);
+        boolean ignoresDrain = drains.isUndoneHere(group, peer);
         RouteSnapshot admitted = rows.of(
                 group,
                 topic -> {

@@ -9,6 +9,8 @@ import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.route.change.ChangeOrigin;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import io.namesrv.server.route.kv.ChangeTime;
+import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
+import io.namesrv.server.route.kv.KeyTimesFile;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,13 +23,15 @@ public final class DrainHistory implements RouteChangePublisher.Listener {
     private record Entry(DrainChange change, boolean isCopy) {}
 
     private final RouteInfoManager routes;
+    private final KeyTimesFile keyTimes;
     private final MonotonicClock steadyClock;
 
     /** group → its last change, the oldest first. */
     private final Map<String, Entry> entries = new LinkedHashMap<>();
 
-    public DrainHistory(RouteInfoManager routes, MonotonicClock steadyClock) {
+    public DrainHistory(RouteInfoManager routes, KeyTimesFile keyTimes, MonotonicClock steadyClock) {
         this.routes = routes;
+        this.keyTimes = keyTimes;
         this.steadyClock = steadyClock;
     }
 
@@ -100,6 +104,16 @@ public final class DrainHistory implements RouteChangePublisher.Listener {
             }
         });
         return groups;
+    }
+
+    /** Returns whether an operator has ended the drain here, and the peer has no later change. */
+    boolean isUndoneHere(String group, PeerView peer) {
+        DrainChange atPeer = peer.brokers().drainOf(group);
+        // Each undo also deletes the key of a sticky drain. Unlike this history, the time of the key outlasts a
+        // restart.
+        ChangeTime persisted = keyTimes.current().timeOf(QualifiedKey.ofDrain(group));
+        return isLatest(DrainChange.Kind.UNDONE, group, peer)
+                || (atPeer.kind() == DrainChange.Kind.DRAINED && persisted.isAfter(atPeer.time()));
     }
 
     /** Returns whether the last change here is of this kind, and the peer has no later one. */

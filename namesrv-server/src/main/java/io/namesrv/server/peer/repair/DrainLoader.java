@@ -98,7 +98,9 @@ public final class DrainLoader {
             return;
         }
         boolean isDrainedHere = own.kind() == DrainChange.Kind.DRAINED;
-        if (routes.topicCount(group) == 0 || (isDrainedHere && change.kind() == DrainChange.Kind.DRAINED)) {
+        if (routes.topicCount(group) == 0
+                || history.isUndoneHere(group, peer)
+                || (isDrainedHere && change.kind() == DrainChange.Kind.DRAINED)) {
             return;
         }
         PeerDrain drain = PeerDrain.of(peer, group, round.reader.rows(peer, Set.of(group)), routes);
@@ -140,7 +142,7 @@ public final class DrainLoader {
             if (!drain.isMissingIn(routes)) {
                 continue;
             }
-            if (history.isLatest(DrainChange.Kind.UNDONE, group, peer)) {
+            if (history.isUndoneHere(group, peer)) {
                 round.skipped.add(RepairRound.drainEndedHere(group));
                 continue;
             }

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * the current topics of the broker, and ends when the broker sends a changed registration. Request 327 restores the
  * permission even if {@code permWipeSticky} was changed during the drain.
  *
- * <p>If a sticky drain or its end cannot be saved, the routes change anyway. The response is then an error that says so,
+ * <p>If a sticky drain or its end cannot be saved, the routes change anyway. The response is then an error,
  * because a success would promise that the change survives a restart.
  */
 public final class WritePermProcessor {
@@ -124,14 +124,15 @@ public final class WritePermProcessor {
             boolean drained, String brokerName, WritePermResult result, String peer) {
         publisher.permissionChanged(brokerName, result, peer);
         RemotingCommand response = success(drained, result.topics());
-        return !drained
-                        && config.get(ConfigKeys.PERM_WIPE_STICKY)
-                        && validator.checkBroker(brokerName).isEmpty()
+        return !drained && validator.checkBroker(brokerName).isEmpty()
                 ? recordUndo(brokerName, response)
                 : CompletableFuture.completedFuture(response);
     }
 
-    /** Deletes a key that this server does not have. The time of the deletion prevents that a peer's older drain is copied. */
+    /**
+     * Deletes the key of a sticky drain although this server does not have it. The time of the deletion is persisted, so
+     * that the server does not copy a peer's older drain, even after a restart.
+     */
     private CompletionStage<RemotingCommand> recordUndo(String brokerName, RemotingCommand response) {
         return write(brokerName, null)
                 .handle((result, failure) ->

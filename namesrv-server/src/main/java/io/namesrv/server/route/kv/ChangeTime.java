@@ -4,7 +4,7 @@ import io.namesrv.server.process.ServerClocks;
 
 /**
  * When an operator changed a key or a drain, as far as this is known. {@link #isAfter} is the rule by which a server
- * decides between its own change and that of a peer.
+ * decides between its own change and a peer's change.
  *
  * <p>Times are on the {@linkplain ServerClocks#steady steady clock} of this server. Peers report the ages of their
  * changes, so the clocks of the servers need not agree.

@@ -42,7 +42,9 @@ public final class KVConfigFile implements KVConfigManager.Store {
     private volatile String currentChecksum = "";
 
     private volatile boolean fallback;
-    private volatile boolean failedToSave;
+
+    /** The settings that this server most recently read or wrote. */
+    private volatile Map<String, Map<String, String>> stored = Map.of();
 
     /** Creates an accessor that is only used to read the file. */
     public KVConfigFile(Path path) {
@@ -78,7 +80,8 @@ public final class KVConfigFile implements KVConfigManager.Store {
         if (!fallback) {
             compareChecksum();
         }
-        return loaded.get().value().configTable();
+        stored = loaded.get().value().configTable();
+        return stored;
     }
 
     /**
@@ -131,7 +134,6 @@ public final class KVConfigFile implements KVConfigManager.Store {
 
     @Override
     public void save(Map<String, Map<String, String>> configTable) throws IOException {
-        failedToSave = true;
         lock.requireWritable();
         byte[] content = KVConfigJson.encode(configTable);
         String newChecksum = checksum(content);
@@ -141,7 +143,7 @@ public final class KVConfigFile implements KVConfigManager.Store {
         }
         file.write(content);
         currentChecksum = newChecksum;
-        failedToSave = false;
+        stored = configTable;
     }
 
     /** Writes the checksums, but never overwrites an unrelated file. The settings can be saved without them. */
@@ -181,9 +183,9 @@ public final class KVConfigFile implements KVConfigManager.Store {
         return fallback;
     }
 
-    /** Returns whether the last call of {@link #save} has failed or is still running. */
-    boolean hasFailedToSave() {
-        return failedToSave;
+    /** Returns whether the file contains exactly these settings. */
+    boolean contains(Map<String, Map<String, String>> configTable) {
+        return stored.equals(configTable);
     }
 
     String checksum() {

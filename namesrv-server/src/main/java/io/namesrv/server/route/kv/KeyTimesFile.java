@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +51,9 @@ public final class KeyTimesFile implements KVConfigManager.Listener {
 
     /** The sum of the adjustments of the system clock since the start. Guarded by {@code this}. */
     private long clockShiftMillis;
+
+    /** The settings in memory if they could not be saved. Guarded by {@code this}. */
+    private @Nullable Map<String, Map<String, String>> unsaved;
 
     /** Reads the times of settings that have been loaded. */
     public KeyTimesFile(KVConfigFile settings, ServerClocks clocks) {
@@ -121,7 +125,9 @@ public final class KeyTimesFile implements KVConfigManager.Listener {
     }
 
     @Override
-    public void changed(Map<String, Map<String, String>> before, Map<String, Map<String, String>> after) {}
+    public synchronized void changed(Map<String, Map<String, String>> before, Map<String, Map<String, String>> after) {
+        unsaved = settings.contains(after) ? null : after;
+    }
 
     @Override
     public synchronized void written(Map<String, Set<String>> keys) {
@@ -172,7 +178,7 @@ public final class KeyTimesFile implements KVConfigManager.Listener {
     }
 
     private synchronized void save() {
-        if (settings.hasFailedToSave()) {
+        if (unsaved != null && !settings.contains(unsaved)) {
             return; // after a restart, the previous value of an unsaved drain would have the time of the new one
         }
         Content content = new Content(

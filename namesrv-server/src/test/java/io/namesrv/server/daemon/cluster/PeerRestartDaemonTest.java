@@ -16,6 +16,7 @@ import static org.awaitility.Awaitility.await;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.peer.repair.PeerRepair;
@@ -575,5 +576,41 @@ final class PeerRestartDaemonTest {
         change(daemon, UNDO);
         daemon.restart();
         assertThat(daemon.controller().kvConfig().all().get("WRITE_PERM_WIPED")).containsOnlyKeys("b5");
+    }
+
+    @Test
+    void undo_that_a_peer_has_missed_survives_a_restart_without_sticky_drains() throws Exception {
+        disableStickyDrains();
+        registerAtBoth(master());
+        change(peer, DRAIN);
+        change(daemon, DRAIN);
+        change(daemon, UNDO);
+
+        restartBeside(address(peer));
+        assertThat(perm()).isEqualTo(6);
+
+        daemon.register(master());
+        daemon.internals().repairNow();
+        assertThat(perm()).isEqualTo(6);
+    }
+
+    @Test
+    void time_of_an_undo_is_saved_after_an_unrelated_write_has_failed() throws Exception {
+        change(peer, DRAIN);
+        Path data = daemon.dataFile("");
+        Path moved = Files.move(data, daemon.home().resolve("moved"));
+        Files.createFile(data);
+        Request put = Request.of(PUT_KV_CONFIG)
+                .with("namespace", "n")
+                .with("key", "k")
+                .with("value", "1");
+        assertThat(daemon.request(put).code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
+        Files.delete(data);
+        Files.move(moved, data);
+
+        change(daemon, UNDO);
+        restartBeside(address(peer));
+
+        assertThat(daemon.controller().kvConfig().all()).isEmpty();
     }
 }
