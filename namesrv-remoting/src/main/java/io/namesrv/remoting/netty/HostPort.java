@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 public final class HostPort {
     private static final Pattern HOST_NAME = Pattern.compile("(?=.{1,254}$)(?:\\w[\\w-]*+\\.?)++");
     private static final Pattern MISTYPED_IPV4 = Pattern.compile("[0-9.]+|(?:[0-9]+\\.){3}[0-9][^.]*");
+    private static final Pattern ZONE = Pattern.compile("%[^\\]]*");
 
     private HostPort() {}
 
@@ -85,7 +86,8 @@ public final class HostPort {
      * name in lower case.
      */
     public static String canonicalHost(String host) {
-        InetAddress address = NetUtil.createInetAddressFromIpAddressString(host.replaceFirst("%[^\\]]*", ""));
+        InetAddress address =
+                NetUtil.createInetAddressFromIpAddressString(ZONE.matcher(host).replaceFirst(""));
         return address != null ? NetUtil.toAddressString(address) : host.toLowerCase(Locale.ROOT);
     }
 

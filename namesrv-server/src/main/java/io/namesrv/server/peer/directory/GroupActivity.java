@@ -1,10 +1,12 @@
 package io.namesrv.server.peer.directory;
 
-import io.namesrv.server.json.RecordJson;
-import java.nio.charset.StandardCharsets;
+import io.namesrv.remoting.json.JsonReader;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What has happened recently to a broker group at a name server. The maps contain ages in milliseconds by address,
@@ -27,19 +29,72 @@ public record GroupActivity(
         Map<String, Long> probedMillis,
         List<String> unresponsive) {
 
+    private static final int DEPTH_MAX = 8;
+
     static final GroupActivity UNKNOWN =
             new GroupActivity(0, Long.MAX_VALUE, "", Map.of(), Map.of(), Map.of(), List.of());
 
     /** Decodes the activity by group. Earlier releases respond with their cluster list; the result is then empty. */
     static Map<String, GroupActivity> decode(byte[] body) {
         Map<String, GroupActivity> groups = new HashMap<>();
-        if (RecordJson.parse(new String(body, StandardCharsets.UTF_8)).orElse(null) instanceof Map<?, ?> json) {
-            json.forEach((name, group) -> {
-                if (group instanceof Map<?, ?> members && members.containsKey("queueChanges")) {
-                    groups.put(String.valueOf(name), RecordJson.read(members, GroupActivity.class));
-                }
-            });
+        JsonReader json = new JsonReader(body, DEPTH_MAX);
+        json.beginObject();
+        while (json.nextNonNullMember()) {
+            String name = json.name();
+            read(json).ifPresent(activity -> groups.put(name, activity));
         }
         return groups;
+    }
+
+    private static Optional<GroupActivity> read(JsonReader json) {
+        OptionalLong queueChanges = OptionalLong.empty();
+        long drainAgeMillis = Long.MAX_VALUE;
+        String drainChange = "";
+        Map<String, Long> silentMillis = Map.of();
+        Map<String, Long> removedMillis = Map.of();
+        Map<String, Long> probedMillis = Map.of();
+        List<String> unresponsive = List.of();
+        json.beginObject();
+        while (json.nextNonNullMember()) {
+            switch (json.name()) {
+                case "queueChanges" -> queueChanges = OptionalLong.of(json.longValue());
+                case "drainAgeMillis" -> drainAgeMillis = json.longValue();
+                case "drainChange" -> drainChange = json.string();
+                case "silentMillis" -> silentMillis = readAges(json);
+                case "removedMillis" -> removedMillis = readAges(json);
+                case "probedMillis" -> probedMillis = readAges(json);
+                case "unresponsive" -> unresponsive = readAddresses(json);
+                default -> json.skip();
+            }
+        }
+        if (queueChanges.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new GroupActivity(
+                queueChanges.getAsLong(),
+                drainAgeMillis,
+                drainChange,
+                silentMillis,
+                removedMillis,
+                probedMillis,
+                unresponsive));
+    }
+
+    private static Map<String, Long> readAges(JsonReader json) {
+        Map<String, Long> ages = new HashMap<>();
+        json.beginObject();
+        while (json.nextNonNullMember()) {
+            ages.put(json.name(), json.longValue());
+        }
+        return ages;
+    }
+
+    private static List<String> readAddresses(JsonReader json) {
+        List<String> addresses = new ArrayList<>();
+        json.beginArray();
+        while (json.nextNonNullElement()) {
+            addresses.add(json.string());
+        }
+        return addresses;
     }
 }
