@@ -25,6 +25,11 @@ public final class BuildInfo {
                 + PROPERTIES.get("java") + ")";
     }
 
+    /** Returns the version and the commit, which identify the code. */
+    public static String id() {
+        return PROPERTIES.get("version") + " " + PROPERTIES.get("commit");
+    }
+
     /** Returns the values by name: {@code version}, {@code commit} and {@code java}. */
     public static Map<String, String> properties() {
         return PROPERTIES;

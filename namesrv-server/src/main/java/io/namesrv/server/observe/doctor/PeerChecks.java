@@ -17,6 +17,7 @@ import io.namesrv.server.peer.compare.PeerComparisonJob;
 import io.namesrv.server.peer.compare.ServerSummary;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.peer.repair.Disagreement;
+import io.namesrv.server.peer.repair.DisagreementFinder;
 import io.namesrv.server.peer.repair.DrainExtent;
 import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
 import java.util.ArrayList;
@@ -149,7 +150,7 @@ final class PeerChecks {
     /** Finds groups that are drained at only some name servers. */
     static void differingDrains(Inspection inspection, Findings findings) {
         latestComparison(inspection, findings).ifPresent(comparison -> {
-            for (Disagreement drain : disagreements(inspection, QualifiedKey::isDrain)) {
+            for (Disagreement drain : disagreements(inspection, findings, QualifiedKey::isDrain)) {
                 String group = UntrustedText.sanitizeForLog(drain.key().name());
                 List<Phrase> descriptions = drain.versions().stream()
                         .map(version -> describeDrain(nameOf(version.server(), comparison, inspection), version))
@@ -175,7 +176,7 @@ final class PeerChecks {
     /** Finds key/value settings that differ between name servers. */
     static void differingKeys(Inspection inspection, Findings findings) {
         latestComparison(inspection, findings).ifPresent(comparison -> {
-            for (Disagreement setting : disagreements(inspection, key -> !key.isDrain())) {
+            for (Disagreement setting : disagreements(inspection, findings, key -> !key.isDrain())) {
                 QualifiedKey key = setting.key();
                 String name = UntrustedText.sanitizeForLog(key.namespace() + "/" + key.name());
                 List<Phrase> descriptions = setting.versions().stream()
@@ -198,8 +199,12 @@ final class PeerChecks {
                 .orElseGet(() -> Phrase.of("{} has no value", server));
     }
 
-    private static List<Disagreement> disagreements(Inspection inspection, Predicate<QualifiedKey> filter) {
-        return inspection.sources().servers().comparisons().disagreements().stream()
+    private static List<Disagreement> disagreements(
+            Inspection inspection, Findings findings, Predicate<QualifiedKey> filter) {
+        DisagreementFinder.Result result =
+                inspection.sources().servers().comparisons().disagreements();
+        result.unreadPeers().stream().findFirst().ifPresent(peer -> findings.skip(peer + " returned no data"));
+        return result.disagreements().stream()
                 .filter(disagreement -> filter.test(disagreement.key()))
                 .toList();
     }

@@ -5,9 +5,9 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.peer.directory.PeerClient;
 import io.namesrv.server.peer.directory.PeerDirectory;
 import java.io.IOException;
-import java.util.LinkedHashMap;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,31 +25,41 @@ final class DigestComparator implements ServerComparator.TopicSelector {
     private static final Logger log = LoggerFactory.getLogger(DigestComparator.class);
 
     private final PeerDirectory directory;
+    private final Duration recheckDelay;
 
-    DigestComparator(PeerDirectory directory) {
+    /**
+     * Creates a comparator.
+     *
+     * @param recheckDelay the time after which differing digests are queried again. A broker's change does not reach all
+     *     servers at the same moment, and such a difference must not cause a fetch of all topics of its group.
+     */
+    DigestComparator(PeerDirectory directory, Duration recheckDelay) {
         this.directory = directory;
+        this.recheckDelay = recheckDelay;
     }
 
     @Override
-    public Optional<ServerComparator.Selection> select(List<String> servers) {
+    public Optional<ServerComparator.Selection> select(List<String> servers) throws InterruptedException {
         try {
-            Map<PeerClient, CompletableFuture<Optional<RouteDigests>>> responses = new LinkedHashMap<>();
+            List<PeerClient> clients = new ArrayList<>();
             for (String server : servers) {
-                PeerClient client = directory.client(server);
-                responses.put(client, DigestQuery.send(client));
+                clients.add(directory.client(server));
             }
-            List<RouteDigests> digests = responses.values().stream()
-                    .flatMap(response -> response.join().stream())
-                    .toList();
-            if (digests.isEmpty() || digests.size() < servers.size()) {
+            List<RouteDigests> digests = query(clients);
+            Set<String> groups = RouteDigests.differingGroups(digests);
+            if (!groups.isEmpty()) {
+                Thread.sleep(recheckDelay.toMillis());
+                digests = query(clients);
+                groups.retainAll(RouteDigests.differingGroups(digests));
+            }
+            if (digests.isEmpty()) {
                 return Optional.empty();
             }
-            Set<String> groups = RouteDigests.differingGroups(digests);
             if (2 * groups.size() > digests.get(0).byGroup().size()) {
                 return Optional.empty(); // the lists of so many groups would cost more than they save
             }
             Set<String> topics = new TreeSet<>();
-            for (PeerClient client : responses.keySet()) {
+            for (PeerClient client : clients) {
                 groups.forEach(group -> topics.addAll(client.topicsOf(group).join()));
             }
             return Optional.of(
@@ -59,5 +69,14 @@ final class DigestComparator implements ServerComparator.TopicSelector {
                     "cannot read digests, comparing all routes reason={}", UntrustedText.sanitizeForLog(e.toString()));
             return Optional.empty();
         }
+    }
+
+    /** Returns the digests of all servers; none if a server does not provide them. */
+    private static List<RouteDigests> query(List<PeerClient> clients) {
+        List<CompletableFuture<Optional<RouteDigests>>> responses =
+                clients.stream().map(DigestQuery::send).toList();
+        List<RouteDigests> digests =
+                responses.stream().flatMap(response -> response.join().stream()).toList();
+        return digests.size() == clients.size() ? digests : List.of();
     }
 }

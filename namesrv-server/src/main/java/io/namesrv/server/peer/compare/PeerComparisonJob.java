@@ -5,7 +5,6 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.peer.directory.PeerDirectory;
 import io.namesrv.server.peer.directory.PeerView;
-import io.namesrv.server.peer.repair.Disagreement;
 import io.namesrv.server.peer.repair.DisagreementFinder;
 import io.namesrv.server.process.JobScheduler;
 import io.netty.handler.ssl.SslContext;
@@ -27,8 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Compares this name server with its peers ({@code comparePeers}) periodically, on its own thread with low priority.
  * The job also queries this name server over the network, so that it compares the responses that clients get. It
- * fetches only the routes that {@link DigestComparator} selects. If no
- * peers are configured, the job does nothing.
+ * fetches only the routes that {@link DigestComparator} selects. If no peers are configured, the job does nothing.
  */
 public final class PeerComparisonJob implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PeerComparisonJob.class);
@@ -38,6 +36,8 @@ public final class PeerComparisonJob implements AutoCloseable {
      * then take longer, which is acceptable because they run in the background.
      */
     private static final int CONCURRENCY = 4;
+
+    private static final Duration DIGEST_RECHECK_DELAY = Duration.ofMillis(500);
 
     /**
      * The comparison results of one peer.
@@ -66,7 +66,7 @@ public final class PeerComparisonJob implements AutoCloseable {
             Optional<ComparisonResult> latest,
             Map<String, PeerResult> peers,
             Set<String> aliases,
-            List<Disagreement> disagreements) {}
+            DisagreementFinder.Result disagreements) {}
 
     /** The servers of a comparison with this one first, their IP addresses, and the account for them. */
     private record Setup(List<String> addresses, List<String> ips, Optional<Credentials> account) {}
@@ -79,7 +79,7 @@ public final class PeerComparisonJob implements AutoCloseable {
     private @Nullable Setup setup;
     private @Nullable ServerComparator comparator;
     private boolean closed;
-    private volatile State state = new State(Optional.empty(), Map.of(), Set.of(), List.of());
+    private volatile State state = new State(Optional.empty(), Map.of(), Set.of(), DisagreementFinder.Result.NONE);
 
     /** Creates a job without starting it. */
     public PeerComparisonJob(
@@ -124,7 +124,8 @@ public final class PeerComparisonJob implements AutoCloseable {
         try {
             Optional<ServerComparator> current = comparatorFor(new Setup(addresses, ips, directory.account()));
             if (current.isPresent()) {
-                recordResult(current.get().compare(new DigestComparator(directory), ProgressListener.NONE));
+                recordResult(current.get()
+                        .compare(new DigestComparator(directory, DIGEST_RECHECK_DELAY), ProgressListener.NONE));
             }
         } catch (IOException e) {
             log.warn("cannot read the account for peers, comparison skipped reason={}", e.getMessage());
@@ -174,18 +175,18 @@ public final class PeerComparisonJob implements AutoCloseable {
         }
     }
 
-    private List<Disagreement> findDisagreements(ComparisonResult comparison) {
+    private DisagreementFinder.Result findDisagreements(ComparisonResult comparison) {
         Set<String> groups = comparison.differences().stream()
                 .filter(difference -> difference.kind() == DifferenceKind.PERM)
                 .map(Difference::subject)
                 .collect(Collectors.toSet());
         boolean keysDiffer =
                 comparison.differences().stream().anyMatch(difference -> difference.kind() == DifferenceKind.KV);
-        return keysDiffer || !groups.isEmpty() ? disagreementFinder.find(groups) : List.of();
+        return keysDiffer || !groups.isEmpty() ? disagreementFinder.find(groups) : DisagreementFinder.Result.NONE;
     }
 
     /** Returns the keys and drains that differed in the latest comparison. */
-    public List<Disagreement> disagreements() {
+    public DisagreementFinder.Result disagreements() {
         return state.disagreements();
     }
 

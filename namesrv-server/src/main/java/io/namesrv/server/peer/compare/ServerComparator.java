@@ -47,7 +47,7 @@ public final class ServerComparator implements AutoCloseable {
     /** Narrows a comparison down before it fetches any route. */
     interface TopicSelector {
         /** Returns the selection for the responding servers; empty if all routes must be fetched. */
-        Optional<Selection> select(List<String> servers);
+        Optional<Selection> select(List<String> servers) throws InterruptedException;
     }
 
     private final CompareOptions options;

@@ -12,8 +12,13 @@ import io.namesrv.server.peer.repair.Disagreement.Version;
 import io.namesrv.server.route.kv.ChangeTime;
 import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -32,7 +37,20 @@ public final class DisagreementFinder {
     /** The maximum number of keys, and of drains, in a result. Further ones appear when these are repaired. */
     private static final int RESULTS_MAX = 100;
 
+    /**
+     * The keys and drains that differ.
+     *
+     * @param unreadPeers the addresses of the peers that could not be read, so that their differences are unknown
+     */
+    public record Result(List<Disagreement> disagreements, List<String> unreadPeers) {
+        public static final Result NONE = new Result(List.of(), List.of());
+    }
+
     private record PeerData(PeerView peer, KeyValues keys, GroupRows rows) {}
+
+    private interface Query<T> {
+        T read(PeerView peer, PeerReader reader) throws IOException;
+    }
 
     private final NamesrvConfig config;
     private final PeerDirectory directory;
@@ -58,36 +76,50 @@ public final class DisagreementFinder {
      *
      * @param groups the groups whose permissions differ in routes
      */
-    public List<Disagreement> find(Set<String> groups) {
+    public Result find(Set<String> groups) {
         directory.refresh(); // for the times of the latest drains
-        List<PeerData> peers = read(groups);
         KeyValues own = keys.own();
-        SortedSet<QualifiedKey> all = new TreeSet<>(own.values().keySet());
-        peers.forEach(peer -> all.addAll(peer.keys().values().keySet()));
-        Set<QualifiedKey> stored = Set.copyOf(all);
-        groups.forEach(group -> all.add(QualifiedKey.ofDrain(group)));
-        Stream<Disagreement> ofKeys =
-                all.stream().filter(key -> !key.isDrain()).flatMap(key -> compareKey(key, own, peers).stream());
-        Stream<Disagreement> ofDrains = all.stream()
+        List<PeerView> responding =
+                directory.current().stream().filter(PeerView::responds).toList();
+        Map<PeerView, KeyValues> keysByPeer = readEach(responding, keys::read);
+        SortedSet<QualifiedKey> stored = new TreeSet<>(own.values().keySet());
+        keysByPeer.values().forEach(settings -> stored.addAll(settings.values().keySet()));
+
+        // A sticky drain at one server equals a non-sticky drain at another, which only the rows show.
+        SortedSet<String> drained = new TreeSet<>(groups);
+        stored.stream()
                 .filter(QualifiedKey::isDrain)
-                .flatMap(key -> (groups.contains(key.name())
-                                ? compareDrain(key, stored.contains(key), own, peers)
-                                : compareKey(key, own, peers))
-                        .stream());
-        return Stream.concat(ofKeys.limit(RESULTS_MAX), ofDrains.limit(RESULTS_MAX))
-                .toList();
+                .filter(key -> keysByPeer.values().stream()
+                        .anyMatch(atPeer ->
+                                atPeer.values().containsKey(key) != own.values().containsKey(key)))
+                .forEach(key -> drained.add(key.name()));
+        Map<PeerView, GroupRows> rowsByPeer =
+                readEach(keysByPeer.keySet(), (peer, reader) -> reader.rows(peer, drained));
+        List<PeerData> peers = new ArrayList<>();
+        rowsByPeer.forEach(
+                (peer, rows) -> peers.add(new PeerData(peer, Objects.requireNonNull(keysByPeer.get(peer)), rows)));
+
+        Stream<Disagreement> ofKeys =
+                stored.stream().filter(key -> !key.isDrain()).flatMap(key -> compareKey(key, own, peers).stream());
+        Stream<Disagreement> ofDrains = drained.stream()
+                .map(QualifiedKey::ofDrain)
+                .flatMap(key -> compareDrain(key, stored.contains(key), own, peers).stream());
+        return new Result(
+                Stream.concat(ofKeys.limit(RESULTS_MAX), ofDrains.limit(RESULTS_MAX))
+                        .toList(),
+                responding.stream()
+                        .filter(peer -> !rowsByPeer.containsKey(peer))
+                        .map(PeerView::address)
+                        .toList());
     }
 
-    private List<PeerData> read(Set<String> groups) {
-        List<PeerData> peers = new ArrayList<>();
-        for (PeerView peer :
-                directory.current().stream().filter(PeerView::responds).toList()) {
-            PeerReader reader = new PeerReader(
-                    config,
-                    directory,
-                    config.get(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS).plus(PeerDirectory.TIMEOUT));
+    /** Returns the result of a query at each peer. Omits the peers at which it fails. */
+    private <T> Map<PeerView, T> readEach(Collection<PeerView> peers, Query<T> query) {
+        Duration timeout = config.get(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS).plus(PeerDirectory.TIMEOUT);
+        Map<PeerView, T> results = new LinkedHashMap<>();
+        for (PeerView peer : peers) {
             try {
-                peers.add(new PeerData(peer, keys.read(peer, reader), reader.rows(peer, groups)));
+                results.put(peer, query.read(peer, new PeerReader(config, directory, timeout)));
             } catch (IOException | RuntimeException e) {
                 log.warn(
                         "cannot read the keys and drains of a peer peer={} reason={}",
@@ -95,16 +127,12 @@ public final class DisagreementFinder {
                         UntrustedText.sanitizeForLog(String.valueOf(e.getMessage())));
             }
         }
-        return peers;
+        return results;
     }
 
     private Optional<Disagreement> compareKey(QualifiedKey key, KeyValues own, List<PeerData> peers) {
         List<Version> versions = new ArrayList<>(List.of(keyAt(directory.localAddress(), key, own)));
-        for (PeerData data : peers) {
-            if (!key.isDrain() || data.peer().brokers().providesTables()) { // Apache's server has no sticky drains
-                versions.add(keyAt(data.peer().address(), key, data.keys()));
-            }
-        }
+        peers.forEach(data -> versions.add(keyAt(data.peer().address(), key, data.keys())));
         return Disagreement.ifDifferent(key, versions);
     }
 

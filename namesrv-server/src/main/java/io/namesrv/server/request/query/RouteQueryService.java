@@ -142,8 +142,8 @@ public final class RouteQueryService {
      */
     public RouteDigests digests() {
         NamesrvConfig settings = config.current();
-        long context = Digest.of(BuildInfo.describe()
-                + RESPONSE_SETTINGS.stream().map(settings::get).toList());
+        long context = Digest.of(
+                BuildInfo.id() + RESPONSE_SETTINGS.stream().map(settings::get).toList());
         RouteDigests stored = routes.digests();
         Map<String, Long> byGroup = new HashMap<>(stored.byGroup());
         byGroup.replaceAll((group, digest) ->

@@ -57,7 +57,7 @@ final class DigestComparatorTest {
     }
 
     private DigestComparator digests() {
-        return new DigestComparator(first.internals().peers());
+        return new DigestComparator(first.internals().peers(), Duration.ZERO);
     }
 
     @Test
@@ -168,6 +168,7 @@ final class DigestComparatorTest {
                 next.topics(own.sysFlag(1), shared).register(),
                 next.topics(own, shared, new Topic("shared" + random.nextInt(5)))
                         .register(),
+                next.with("__ZONE_NAME", "z" + random.nextInt(2)).register(),
                 next.filterServers("10.0.0.9:1").register(),
                 next.queueMapping(mapping.formatted(own.name(), master.name())).register(),
                 next.addr(master.addr().replace(":10911", ":30911")).register(),

@@ -129,4 +129,17 @@ final class DisagreementsDaemonTest {
                             "adminAllowCidrs");
         }
     }
+
+    @MostlyWaits
+    @Test
+    void drain_that_is_not_sticky_repairs_the_difference_to_a_sticky_one() throws Exception {
+        peer.with("permWipeSticky", true).restart();
+        startBeside("127.0.0.1:" + peer.port());
+        change(peer, DRAIN);
+        await().untilAsserted(() -> assertThat(status()).contains("mqnamesrv drain b1 -n 'OWN;PEER'\n"));
+
+        change(daemon, DRAIN);
+
+        await().untilAsserted(() -> assertThat(status()).doesNotContain("b1 differs"));
+    }
 }
