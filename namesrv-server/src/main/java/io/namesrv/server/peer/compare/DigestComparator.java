@@ -56,7 +56,7 @@ final class DigestComparator implements ServerComparator.TopicSelector {
                 return Optional.empty();
             }
             if (2 * groups.size() > digests.get(0).byGroup().size()) {
-                return Optional.empty(); // the lists of so many groups would cost more than they save
+                return Optional.empty(); // with so many differing groups, fetching all routes is cheaper
             }
             Set<String> topics = new TreeSet<>();
             for (PeerClient client : clients) {

@@ -68,7 +68,7 @@ public final class PeerComparisonJob implements AutoCloseable {
             Set<String> aliases,
             DisagreementFinder.Result disagreements) {}
 
-    /** The servers of a comparison with this one first, their IP addresses, and the account for them. */
+    /** The servers to compare, their IP addresses, and the account that signs the queries. This server comes first. */
     private record Setup(List<String> addresses, List<String> ips, Optional<Credentials> account) {}
 
     private final NamesrvConfig config;
@@ -135,8 +135,8 @@ public final class PeerComparisonJob implements AutoCloseable {
     }
 
     /**
-     * Reuses the comparator if the setup is unchanged. It remembers denied queries, so peers do not log them
-     * repeatedly.
+     * Reuses the comparator if the setup is unchanged. A comparator does not repeat a denied query, so the peer logs
+     * the denial only once.
      */
     private synchronized Optional<ServerComparator> comparatorFor(Setup current) {
         if (!closed && !current.equals(setup)) {
@@ -195,7 +195,10 @@ public final class PeerComparisonJob implements AutoCloseable {
         return state.latest();
     }
 
-    /** Returns the peer addresses that lead to this server or to an earlier peer, as of the latest comparison. */
+    /**
+     * Returns the peer addresses that are aliases of this server or of another peer, according to the latest
+     * comparison.
+     */
     public Set<String> aliases() {
         return state.aliases();
     }

@@ -9,15 +9,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What has happened recently to a broker group at a name server. The maps contain ages in milliseconds by address,
- * because ages do not depend on synchronized clocks.
+ * What has happened recently to a broker group at a name server. Each map goes from a broker's address to the
+ * milliseconds since an event. Unlike timestamps, such ages need no synchronized clocks.
  *
  * @param queueChanges a number that changes with the topics of the group
  * @param drainAgeMillis the time since a drain has begun or ended; {@link Long#MAX_VALUE} if unknown
- * @param drainChange the name of that {@link DrainChange.Kind}
- * @param silentMillis the last heartbeat of each registered member
- * @param removedMillis the last time at which each removed member may have been alive, if known
- * @param probedMillis the last response to a probe, if the server probes the master
+ * @param drainChange the {@link DrainChange.Kind} of the last drain change, by name
+ * @param silentMillis the time since the last heartbeat of each registered member
+ * @param removedMillis the time since the removal of each removed member, or since its last heartbeat if it was
+ *     evicted. Unknown times are omitted.
+ * @param probedMillis the time since the last response to a probe, if the server probes the master
  * @param unresponsive the addresses of the members that do not respond
  */
 public record GroupActivity(

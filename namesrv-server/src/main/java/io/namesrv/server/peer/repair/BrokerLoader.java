@@ -65,7 +65,7 @@ public final class BrokerLoader {
         this.removals = removals;
     }
 
-    /** Passes the reports of the peers to the leases. Thread-safe, so it can run during a transfer. */
+    /** Confirms or ends leases according to the reports of the peers. Thread-safe, so it can run during a transfer. */
     void updateLeases(PeerReports reports, Mode mode) {
         List<BrokerLiveInfo> own = routes.brokers();
         Set<BrokerAddrInfo> confirmed = own.stream()
@@ -88,7 +88,10 @@ public final class BrokerLoader {
         }
     }
 
-    /** Corrects the snapshot, and completes it. The changes are not published, because no client has seen the tables. */
+    /**
+     * Updates the restored routes from the peers at startup, and adds missing brokers. The changes are not published,
+     * because no client has seen the tables.
+     */
     void start(PeerReports reports, RepairRound round, long timeoutMillis) {
         List<BrokerLiveInfo> restored = routes.brokers();
         BiFunction<PeerReports, PeerView, List<BrokerOffer>> offers = (current, peer) -> Stream.concat(
@@ -100,7 +103,8 @@ public final class BrokerLoader {
                                         Math.min(timeoutMillis, offer.member().remainingMillis())),
                         offer.heardAt()))
                 .toList();
-        // The members come first, so that a group keeps its topics if its only broker has a new address.
+        // Add the peers' brokers before removing outdated ones. Otherwise, a group whose only broker has a new address
+        // would become empty and lose its topics.
         for (PeerView peer : reports.peers()) {
             byGroup(offers.apply(reports, peer)).forEach((group, members) -> {
                 if (routes.topicCount(group) > 0) {
@@ -117,7 +121,7 @@ public final class BrokerLoader {
         load(reports, PeerReports::offersOf, round);
     }
 
-    /** Loads from all peers. If a transfer fails, the other peers provide what they can instead. */
+    /** Loads from all peers. If a transfer fails, repeats the loading without that peer. */
     private void load(
             PeerReports reports, BiFunction<PeerReports, PeerView, List<BrokerOffer>> offers, RepairRound round) {
         for (PeerView peer : reports.peers()) {
@@ -130,7 +134,7 @@ public final class BrokerLoader {
                     GroupRows rows = round.reader.rows(peer, groups.keySet());
                     groups.forEach((group, members) -> apply(peer, group, members, rows, round));
                 }
-            } catch (IOException | RuntimeException e) { // no response may prevent the start
+            } catch (IOException | RuntimeException e) { // an invalid response must not prevent the start
                 round.failed(peer, e.getMessage());
                 load(
                         new PeerReports(reports.peers().stream()
@@ -261,8 +265,8 @@ public final class BrokerLoader {
     }
 
     /**
-     * Returns a test for topics that must not be copied, because an operator has deleted them on this server. A deleted
-     * topic is copied again once the broker changes its topics, or the topic reappears at the peer.
+     * Returns a predicate for topics that must not be copied, because an operator has deleted them on this server. A
+     * deleted topic is copied again once the broker changes its topics, or the topic reappears at the peer.
      */
     private Predicate<String> deletedHere(PeerView peer, String group, List<BrokerOffer> offers) {
         Map<String, Instant> deleted = removals.deleted(group);

@@ -28,13 +28,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the details of the keys and drains in which a comparison has found differences, so that {@code status} can
- * suggest a repair. Changes nothing, and reads only peers that admit this server. Thread-safe.
+ * Reads the keys and drains of the peers after a comparison has found a difference. {@code status} uses their values
+ * and change times to suggest a repair. Changes nothing, and reads only peers that admit this server. Thread-safe.
  */
 public final class DisagreementFinder {
     private static final Logger log = LoggerFactory.getLogger(DisagreementFinder.class);
 
-    /** The maximum number of keys, and of drains, in a result. Further ones appear when these are repaired. */
+    /** A result contains at most this many keys and this many drains. */
     private static final int RESULTS_MAX = 100;
 
     /**
@@ -85,7 +85,8 @@ public final class DisagreementFinder {
         SortedSet<QualifiedKey> stored = new TreeSet<>(own.values().keySet());
         keysByPeer.values().forEach(settings -> stored.addAll(settings.values().keySet()));
 
-        // A sticky drain at one server equals a non-sticky drain at another, which only the rows show.
+        // If only some servers have a sticky drain, the others may have a non-sticky one. That is no difference, so
+        // read the group's topics to find out.
         SortedSet<String> drained = new TreeSet<>(groups);
         stored.stream()
                 .filter(QualifiedKey::isDrain)
@@ -174,7 +175,8 @@ public final class DisagreementFinder {
         if (sticky.value().isPresent()) {
             return sticky;
         }
-        // A reset does not show what the operator wants. Its cause can be a restart of the broker or a lost connection.
+        // A restart of the broker or a lost connection also ends a drain. Such a reset gets an inexact time, so that it
+        // never wins against an operator's change.
         boolean isByOperator = change.kind() == DrainChange.Kind.DRAINED || change.kind() == DrainChange.Kind.UNDONE;
         ChangeTime time =
                 isByOperator ? change.time() : ChangeTime.notAfter(change.time().latestMillis());

@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Records the last change of each drain that is not sticky, so that it can be compared with a peer's. Thread-safe. */
+/** Records when each non-sticky drain last began or ended, to decide whether a peer has a later change. Thread-safe. */
 public final class DrainHistory implements RouteChangePublisher.Listener {
     private static final int GROUPS_MAX = 2_000;
 
@@ -65,7 +65,7 @@ public final class DrainHistory implements RouteChangePublisher.Listener {
     }
 
     /**
-     * Records the change of a peer with its time there.
+     * Records a change that is copied from a peer. The change keeps its original time.
      *
      * @param expected the last change here when the caller decided to copy
      * @return false, without recording anything, if the drain has changed since
@@ -109,8 +109,8 @@ public final class DrainHistory implements RouteChangePublisher.Listener {
     /** Returns whether an operator has ended the drain here, and the peer has no later change. */
     boolean isUndoneHere(String group, PeerView peer) {
         DrainChange atPeer = peer.brokers().drainOf(group);
-        // Each undo also deletes the key of a sticky drain. Unlike this history, the time of the key outlasts a
-        // restart.
+        // This history is lost at a restart. However, each undo also deletes the group's sticky-drain key, and the time
+        // of that deletion is persisted.
         ChangeTime persisted = keyTimes.current().timeOf(QualifiedKey.ofDrain(group));
         return isLatest(DrainChange.Kind.UNDONE, group, peer)
                 || (atPeer.kind() == DrainChange.Kind.DRAINED && persisted.isAfter(atPeer.time()));

@@ -17,11 +17,12 @@ import java.util.stream.Collectors;
 /**
  * Copies the drains that are not sticky from the peers. Not thread-safe.
  *
- * <p>A server can have missed a drain or its undo while it was down, or while it borrows the group's master. For such a
- * group, it applies the latest change of its peers after each poll, until the master has registered here.
+ * <p>This server can miss a drain or its undo while it is down, or while it borrows the group's master. Such a group is
+ * <i>pending</i> until its master registers here. After each poll, this class applies the peers' latest change to each
+ * pending group.
  *
- * <p>A restart of the broker ends a drain, but does not change the data version. Without a connection to the broker, this
- * server cannot notice the restart. A copied drain therefore also ends when it ends at a peer.
+ * <p>A restart of the broker ends a drain, but does not change the data version. Without a connection to the broker,
+ * this server cannot notice the restart. A copied drain therefore also ends when it ends at a peer.
  */
 public final class DrainLoader {
 
@@ -62,7 +63,8 @@ public final class DrainLoader {
                 continue;
             }
             round.attempt(latest, () -> {
-                // Checked first, because the first registration can reset the drain while it is being copied.
+                // Check this before the copy. If the master registers during the copy, it resets the drain, and the
+                // group must stay pending.
                 boolean hasRegistered = hasRegisteredMaster(group);
                 // If a registration or removal has reset the local drain, the peer wins even with an older change. The
                 // reset may only mean that this server lost its connection to the broker.
@@ -81,8 +83,8 @@ public final class DrainLoader {
         return switch (peer.brokers().drainOf(group).kind()) {
             case NONE -> false;
             case UNDONE -> true;
-            case DRAINED -> peer.brokers().listsMasterOf(group); // otherwise, the peer would miss a restart
-            case RESET, UNKNOWN -> !isOwnDrain; // only an operator's undo at a peer ends an operator's drain here
+            case DRAINED -> peer.brokers().listsMasterOf(group); // without the master, its drain may be outdated
+            case RESET, UNKNOWN -> !isOwnDrain; // a reset at a peer must not end a drain that was made here
         };
     }
 
@@ -128,7 +130,7 @@ public final class DrainLoader {
      */
     void addMissing(PeerView peer, Predicate<String> isSticky, RepairRound round) throws IOException {
         Set<String> groups = peer.brokers().registered().stream()
-                .filter(offer -> offer.broker().isMaster()) // without a master, a route lacks the permission anyway
+                .filter(offer -> offer.broker().isMaster()) // a group without a master is read-only anyway
                 .map(offer -> offer.broker().brokerName())
                 .filter(group -> !isSticky.test(group) && routes.drainedTopicCount(group) < routes.topicCount(group))
                 .collect(Collectors.toCollection(TreeSet::new));

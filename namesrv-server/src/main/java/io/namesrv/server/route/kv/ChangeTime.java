@@ -26,7 +26,10 @@ public record ChangeTime(long earliestMillis, long latestMillis) {
         return earliestMillis == latestMillis;
     }
 
-    /** Returns whether this change is certainly the later one. If neither change is, both servers keep their values. */
+    /**
+     * Returns whether this change is certainly the later one. If the order is uncertain, both servers keep their
+     * values.
+     */
     public boolean isAfter(ChangeTime other) {
         return earliestMillis > other.latestMillis;
     }
