@@ -2,8 +2,8 @@ package io.namesrv.server.request.access;
 
 import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.protocol.RequestSignature;
-import io.namesrv.server.config.YamlMap;
-import io.namesrv.server.config.YamlMap.BadYamlException;
+import io.namesrv.server.config.yaml.YamlMap;
+import io.namesrv.server.config.yaml.YamlMap.BadYamlException;
 import io.namesrv.server.file.ReloadingFile.Source;
 import io.namesrv.server.file.TextFile;
 import io.namesrv.server.request.access.Accounts.Account;

@@ -1,8 +1,8 @@
 package io.namesrv.server.request.access;
 
 import io.namesrv.remoting.protocol.Credentials;
-import io.namesrv.server.config.YamlMap;
-import io.namesrv.server.config.YamlMap.BadYamlException;
+import io.namesrv.server.config.yaml.YamlMap;
+import io.namesrv.server.config.yaml.YamlMap.BadYamlException;
 import io.namesrv.server.file.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;

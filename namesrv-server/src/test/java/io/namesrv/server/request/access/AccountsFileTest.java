@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.namesrv.remoting.protocol.RequestSignature;
-import io.namesrv.server.config.Yaml11Number;
+import io.namesrv.server.config.yaml.Yaml11Number;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.Charset;

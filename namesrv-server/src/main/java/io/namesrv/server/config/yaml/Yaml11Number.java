@@ -1,4 +1,4 @@
-package io.namesrv.server.config;
+package io.namesrv.server.config.yaml;
 
 import java.math.BigInteger;
 import java.util.regex.Matcher;

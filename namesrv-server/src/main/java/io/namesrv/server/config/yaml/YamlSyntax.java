@@ -1,6 +1,6 @@
-package io.namesrv.server.config;
+package io.namesrv.server.config.yaml;
 
-import io.namesrv.server.config.YamlMap.BadYamlException;
+import io.namesrv.server.config.yaml.YamlMap.BadYamlException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

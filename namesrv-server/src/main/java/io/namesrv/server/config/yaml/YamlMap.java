@@ -1,7 +1,8 @@
-package io.namesrv.server.config;
+package io.namesrv.server.config.yaml;
 
 import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.config.SpellingSuggestion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.namesrv.server.config;
+package io.namesrv.server.config.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
