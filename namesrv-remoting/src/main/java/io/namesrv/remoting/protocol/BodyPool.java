@@ -19,9 +19,9 @@ public final class BodyPool {
 
     private final long bytesMax;
     private final Deque<WeakReference<byte[]>> idle = new ArrayDeque<>();
-    private long leasedBytes;
+    private long acquiredBytes;
 
-    /** Creates a pool whose leased and idle arrays together have at most {@code bytesMax} bytes. */
+    /** Creates a pool whose acquired and idle arrays together have at most {@code bytesMax} bytes. */
     public BodyPool(long bytesMax) {
         this.bytesMax = bytesMax;
     }
@@ -36,7 +36,7 @@ public final class BodyPool {
         byte[] pooled = acquire(length);
         byte[] array = pooled == null ? new byte[length] : pooled;
         writer.accept(array);
-        return pooled == null ? request.withBody(array) : request.withBody(new Lease(array, length));
+        return pooled == null ? request.withBody(array) : request.withBody(new PooledBody(array, length));
     }
 
     /** Reuses an idle array if one is large enough. Drops all idle arrays before it allocates a new one. */
@@ -44,21 +44,21 @@ public final class BodyPool {
         while (!idle.isEmpty()) {
             byte[] array = idle.pop().get();
             if (array != null && array.length >= length) {
-                leasedBytes += array.length;
+                acquiredBytes += array.length;
                 return array;
             }
         }
         long size = (length / SIZE_STEP + 1L) * SIZE_STEP;
-        if (leasedBytes + size > bytesMax) {
+        if (acquiredBytes + size > bytesMax) {
             return null;
         }
         byte[] array = new byte[Math.toIntExact(size)];
-        leasedBytes += size;
+        acquiredBytes += size;
         return array;
     }
 
     private synchronized void recycle(byte[] array) {
-        leasedBytes -= array.length;
+        acquiredBytes -= array.length;
         idle.push(new WeakReference<>(array));
     }
 
@@ -66,11 +66,11 @@ public final class BodyPool {
      * An array that holds the body of one request. Releasing the array waits until any read in progress has finished.
      * Reading a released array fails.
      */
-    final class Lease {
+    final class PooledBody {
         final int length;
         private byte @Nullable [] array;
 
-        private Lease(byte[] array, int length) {
+        private PooledBody(byte[] array, int length) {
             this.array = array;
             this.length = length;
         }

@@ -25,7 +25,7 @@ public final class RemotingCommand implements RequestHeader {
     private final @Nullable String remark;
     private final Map<String, String> extFields;
     private final byte[] body;
-    private final BodyPool.@Nullable Lease pooledBody;
+    private final BodyPool.@Nullable PooledBody pooledBody;
     private final @Nullable RemotingCommandException defect;
 
     RemotingCommand(
@@ -38,7 +38,7 @@ public final class RemotingCommand implements RequestHeader {
             @Nullable String remark,
             Map<String, String> extFields,
             byte[] body,
-            BodyPool.@Nullable Lease pooledBody,
+            BodyPool.@Nullable PooledBody pooledBody,
             @Nullable RemotingCommandException defect) {
         this.serializeType = serializeType;
         this.code = code;
@@ -216,9 +216,9 @@ public final class RemotingCommand implements RequestHeader {
                 serializeType, code, language, version, opaque, flag, remark, extFields, newBody, null, defect);
     }
 
-    RemotingCommand withBody(BodyPool.Lease lease) {
+    RemotingCommand withBody(BodyPool.PooledBody pooled) {
         return new RemotingCommand(
-                serializeType, code, language, version, opaque, flag, remark, extFields, NO_BODY, lease, defect);
+                serializeType, code, language, version, opaque, flag, remark, extFields, NO_BODY, pooled, defect);
     }
 
     /**

@@ -41,8 +41,8 @@ record ClientRoute(
     }
 
     /** Returns the version of the route, which does not depend on the zone or the view. */
-    RouteVersion version() {
-        return new RouteVersion(epoch, stored.version());
+    EpochVersion version() {
+        return new EpochVersion(epoch, stored.version());
     }
 
     /** Returns whether the view contains a broker of the topic. */

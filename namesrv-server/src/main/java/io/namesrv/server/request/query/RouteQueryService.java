@@ -155,8 +155,8 @@ public final class RouteQueryService {
         return config.get(ConfigKeys.ROUTE_ORDER);
     }
 
-    RouteVersion version(String topic) {
-        return new RouteVersion(epoch.current(), routes.topicVersion(topic));
+    EpochVersion version(String topic) {
+        return new EpochVersion(epoch.current(), routes.topicVersion(topic));
     }
 
     /**

@@ -26,7 +26,7 @@ final class RouteWatchRequest {
     private static final Pattern LINE = Pattern.compile("([!-~]{1,255}) ([!-~]{1,64})\n");
 
     /** A placeholder version that never equals the version of a route. */
-    private static final RouteVersion OUTDATED = new RouteVersion("", 0);
+    private static final EpochVersion OUTDATED = new EpochVersion("", 0);
 
     /** The estimated heap of a deferred request without its topics. */
     private static final int REQUEST_BYTES = 1024;
@@ -38,7 +38,7 @@ final class RouteWatchRequest {
     private final Supplier<AddressView> view;
     private final long id;
     private final List<String> topics = new ArrayList<>();
-    private final List<RouteVersion> knownVersions = new ArrayList<>();
+    private final List<EpochVersion> knownVersions = new ArrayList<>();
 
     RouteWatchRequest(RemotingCommand request, RouteQueryService queryService, Supplier<AddressView> view)
             throws RemotingCommandException {
@@ -55,7 +55,7 @@ final class RouteWatchRequest {
                 throw invalidLine("a topic, a blank, a version and a line feed");
             }
             String topic = line.group(1);
-            RouteVersion current = queryService.version(topic);
+            EpochVersion current = queryService.version(topic);
             topics.add(topic);
             knownVersions.add(format(current).equals(line.group(2)) ? current : OUTDATED);
         }
@@ -66,7 +66,7 @@ final class RouteWatchRequest {
                 ResponseCode.SYSTEM_ERROR, "line " + (topics.size() + 1) + " of the route watch: expected " + expected);
     }
 
-    private String format(RouteVersion version) {
+    private String format(EpochVersion version) {
         return version.number() < 0 ? "none" : version.textFor(view.get());
     }
 
@@ -98,7 +98,7 @@ final class RouteWatchRequest {
     RemotingCommand toResponse() {
         StringBuilder body = new StringBuilder();
         for (int i = 0; i < topics.size(); i++) {
-            RouteVersion current = queryService.version(topics.get(i));
+            EpochVersion current = queryService.version(topics.get(i));
             if (!current.isEquivalentTo(knownVersions.get(i))) {
                 body.append(topics.get(i)).append(' ').append(format(current)).append('\n');
             }

@@ -101,7 +101,7 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
      */
     Optional<DeferredResponse> tryWatch(
             RouteQuery query,
-            RouteVersion knownVersion,
+            EpochVersion knownVersion,
             Connection connection,
             Duration maxWait,
             Supplier<RemotingCommand> responseBuilder) {

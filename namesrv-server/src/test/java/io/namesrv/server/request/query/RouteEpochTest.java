@@ -39,13 +39,13 @@ class RouteEpochTest {
 
     @Test
     void versions_of_absent_topics_are_equivalent_within_an_epoch() {
-        RouteVersion absent = new RouteVersion("e", -1);
+        EpochVersion absent = new EpochVersion("e", -1);
 
-        assertThat(absent.isEquivalentTo(new RouteVersion("e", -7))).isTrue();
-        assertThat(absent.isEquivalentTo(new RouteVersion("f", -1))).isFalse();
-        assertThat(absent.isEquivalentTo(new RouteVersion("e", 1))).isFalse();
-        assertThat(new RouteVersion("e", 1).isEquivalentTo(new RouteVersion("e", 2)))
+        assertThat(absent.isEquivalentTo(new EpochVersion("e", -7))).isTrue();
+        assertThat(absent.isEquivalentTo(new EpochVersion("f", -1))).isFalse();
+        assertThat(absent.isEquivalentTo(new EpochVersion("e", 1))).isFalse();
+        assertThat(new EpochVersion("e", 1).isEquivalentTo(new EpochVersion("e", 2)))
                 .isFalse();
-        assertThat(new RouteVersion("e", 1)).hasToString("e-1");
+        assertThat(new EpochVersion("e", 1)).hasToString("e-1");
     }
 }

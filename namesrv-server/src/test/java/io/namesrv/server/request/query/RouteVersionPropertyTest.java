@@ -97,7 +97,7 @@ class RouteVersionPropertyTest {
         /** The response for each combination of topic, variant and version. */
         private final Map<String, String> responses = new HashMap<>();
 
-        private final Map<String, RouteVersion> knownVersions = new HashMap<>();
+        private final Map<String, EpochVersion> knownVersions = new HashMap<>();
         private final Map<String, DeferredResponse> deferredResponses = new HashMap<>();
         private int versionChanges;
 
@@ -126,7 +126,7 @@ class RouteVersionPropertyTest {
         }
 
         private void watch(String topic) {
-            RouteVersion version = queryService.version(topic);
+            EpochVersion version = queryService.version(topic);
             RouteQuery query = new RouteQuery(topic, VARIANTS.get(0), Optional.of(version.toString()));
             knownVersions.put(topic, version);
             deferredResponses.put(

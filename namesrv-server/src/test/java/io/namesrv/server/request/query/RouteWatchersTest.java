@@ -88,7 +88,7 @@ class RouteWatchersTest {
         Mockito.when(connection.isWritable()).thenReturn(writable);
     }
 
-    private Optional<DeferredResponse> tryWatch(String topic, RouteVersion knownVersion) {
+    private Optional<DeferredResponse> tryWatch(String topic, EpochVersion knownVersion) {
         RouteQuery query = new RouteQuery(topic, STANDARD, Optional.of(knownVersion.toString()));
         return watchers.tryWatch(query, knownVersion, connection, Duration.ofMinutes(1), () -> {
             ClientRoute route = queryService.pickup(topic, AddressView.NONE);
@@ -118,7 +118,7 @@ class RouteWatchersTest {
     @Test
     void query_with_an_outdated_version_is_not_deferred() {
         register(1);
-        RouteVersion knownVersion = queryService.version("t1");
+        EpochVersion knownVersion = queryService.version("t1");
         register(2);
 
         assertThat(tryWatch("t1", knownVersion)).isEmpty();
@@ -150,7 +150,7 @@ class RouteWatchersTest {
     @Test
     void new_topic_does_not_notify_watchers_of_other_topics() {
         DeferredResponse deferred = watch("t9");
-        RouteVersion previous = queryService.version("t9");
+        EpochVersion previous = queryService.version("t9");
 
         watchers.monitor().onRouteChange(register(1));
 

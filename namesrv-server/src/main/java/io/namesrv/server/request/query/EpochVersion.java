@@ -9,12 +9,12 @@ import io.namesrv.server.route.view.AddressView;
  * @param epoch the part of the version that all topics share, as in {@link RouteEpoch}
  * @param number the version number of the topic, as in {@link io.namesrv.core.data.VersionedRoute#version()}
  */
-record RouteVersion(String epoch, long number) {
+record EpochVersion(String epoch, long number) {
     /**
      * Returns whether the response is the same for both versions. Within an epoch, all negative version numbers are
      * equivalent, because they all mean that no broker has the topic.
      */
-    boolean isEquivalentTo(RouteVersion other) {
+    boolean isEquivalentTo(EpochVersion other) {
         boolean bothAbsent = number < 0 && other.number < 0;
         return (bothAbsent || number == other.number) && epoch.equals(other.epoch);
     }
