@@ -25,6 +25,18 @@ public final class ConfigKey<T> {
         String resolve(String path) throws ConfigException;
     }
 
+    /** The responses to clients and brokers that depend on a setting. */
+    public enum Effect {
+        /** The setting may differ between the name servers of a cluster. */
+        NONE,
+
+        /** Some responses depend on the setting, so name servers compare its value. */
+        SOME_RESPONSES,
+
+        /** Like {@link #SOME_RESPONSES}, and a change of the setting also gives every route a new version. */
+        ALL_ROUTES
+    }
+
     private final int index = NEXT_INDEX.getAndIncrement();
     private final String name;
     private final ValueType<T> type;
@@ -32,6 +44,7 @@ public final class ConfigKey<T> {
     private Optional<String> defaultProperty = Optional.empty();
     private boolean updatable;
     private boolean secret;
+    private Effect effect = Effect.NONE;
     private Map<String, String> unsupported = Map.of();
     private String doc = "";
 
@@ -45,6 +58,12 @@ public final class ConfigKey<T> {
     /** Allows changes at run time. Components must read the setting from {@link DynamicConfig} for each use. */
     ConfigKey<T> updatable() {
         updatable = true;
+        return this;
+    }
+
+    /** Declares which responses depend on the setting. */
+    ConfigKey<T> affects(Effect responses) {
+        effect = responses;
         return this;
     }
 
@@ -100,6 +119,10 @@ public final class ConfigKey<T> {
 
     public boolean isUpdatable() {
         return updatable;
+    }
+
+    Effect effect() {
+        return effect;
     }
 
     boolean isSecret() {

@@ -24,6 +24,7 @@ import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.UserText;
+import io.namesrv.server.config.ConfigKey.Effect;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,37 +71,46 @@ public final class ConfigKeys {
     // Routes
     public static final ConfigKey<Boolean> ORDER_MESSAGE_ENABLE = key("orderMessageEnable", BOOL, false)
             .updatable()
+            .affects(Effect.ALL_ROUTES)
             .doc("If true, the route of an order topic contains its order configuration.");
     public static final ConfigKey<RouteOrder> ROUTE_ORDER = key(
                     "routeOrder", oneOf(RouteOrder.class, "apache", "name"), "apache")
             .updatable()
+            .affects(Effect.ALL_ROUTES)
             .doc("Order of the brokers in a route. apache: the order of Apache's NameServer. name: alphabetical. "
                     + "Use the same value on all name servers. After a change, some clients send the ordered "
                     + "messages of a key to another broker.");
     public static final ConfigKey<Boolean> RETURN_ORDER_TOPIC_CONFIG_TO_BROKER = key(
                     "returnOrderTopicConfigToBroker", BOOL, true)
             .updatable()
+            .affects(Effect.SOME_RESPONSES)
             .doc("If true, the response to a broker's registration contains the configuration of all order topics.");
     public static final ConfigKey<Boolean> SUPPORT_ACTING_MASTER = key("supportActingMaster", BOOL, false)
             .updatable()
+            .affects(Effect.ALL_ROUTES)
             .doc("If true, routes show the slave with the smallest ID as master while the master is offline.");
     public static final ConfigKey<Boolean> NOTIFY_MIN_BROKER_ID_CHANGED = key("notifyMinBrokerIdChanged", BOOL, false)
             .updatable()
+            .affects(Effect.SOME_RESPONSES)
             .doc("If true, the brokers of a group are notified when the smallest broker ID of the group changes.");
     public static final ConfigKey<Boolean> DELETE_TOPIC_WITH_BROKER_REGISTRATION = key(
                     "deleteTopicWithBrokerRegistration", BOOL, false)
             .updatable()
+            .affects(Effect.SOME_RESPONSES)
             .doc("If true, a topic of a broker is deleted when the broker sends a registration that does "
                     + "not contain the topic.");
     public static final ConfigKey<Boolean> ENABLE_ALL_TOPIC_LIST = key("enableAllTopicList", BOOL, true)
             .updatable()
+            .affects(Effect.SOME_RESPONSES)
             .doc("If true, the server accepts queries for the list of all topics.");
     public static final ConfigKey<Boolean> ENABLE_TOPIC_LIST = key("enableTopicList", BOOL, true)
             .updatable()
+            .affects(Effect.SOME_RESPONSES)
             .doc("If true, the server accepts queries for the topics of a cluster and for the lists of unit "
                     + "topics.");
     public static final ConfigKey<Boolean> ROUTE_DIFF_ENABLE = key("routeDiffEnable", BOOL, true)
             .updatable()
+            .affects(Effect.ALL_ROUTES)
             .doc("If true, a route query can contain the version of the route that the caller already has. "
                     + "The response then contains the route only if its version is different. A query can also "
                     + "wait until the route changes. RocketMQ's own clients do not use these features.");
@@ -110,6 +120,7 @@ public final class ConfigKeys {
                             + "The server reloads the file after each change. Empty: all clients get the registered addresses.");
     public static final ConfigKey<Boolean> NEED_WAIT_FOR_SERVICE = key("needWaitForService", BOOL, false)
             .updatable()
+            .affects(Effect.SOME_RESPONSES)
             .doc("If true, the server rejects route queries for waitSecondsForService seconds after the "
                     + "start, so that brokers can register first.");
     public static final ConfigKey<Duration> WAIT_SECONDS_FOR_SERVICE = key(
@@ -118,6 +129,7 @@ public final class ConfigKeys {
             .doc("Seconds after the start during which route queries are rejected if needWaitForService is true.");
     public static final ConfigKey<Strictness> NAME_CHECK = key(
                     "nameCheck", oneOf(Strictness.class, "warn", "strict"), "warn")
+            .affects(Effect.SOME_RESPONSES)
             .doc("Which names of topics, brokers and clusters are valid. warn: all names that are not "
                     + "blank and contain no control characters, with a warning in the log for unusual names. "
                     + "strict: only names that consist of the characters % | A-Z a-z 0-9 _ - + . : @ #.");
@@ -129,6 +141,7 @@ public final class ConfigKeys {
                     + "warning is logged. strict: the change is rejected.");
     public static final ConfigKey<Boolean> PERM_WIPE_STICKY = key("permWipeSticky", BOOL, false)
             .updatable()
+            .affects(Effect.SOME_RESPONSES)
             .doc("If true, a drain (mqnamesrv drain or mqadmin wipeWritePerm) lasts until it is undone, even "
                     + "after a restart. If false, the drain also ends when the broker restarts or registers a change.");
 
@@ -140,22 +153,26 @@ public final class ConfigKeys {
                     "brokerExpiredTimeMillis",
                     millis(longIn(1000, Integer.MAX_VALUE)),
                     RouteInfoManager.DEFAULT_BROKER_EXPIRED_MILLIS)
+            .affects(Effect.SOME_RESPONSES)
             .doc("Milliseconds without a heartbeat after which a broker expires and is removed. If a "
                     + "broker sends a timeout of its own, that timeout is used instead.");
 
     public static final ConfigKey<Integer> EVICTION_MISSES = key("evictionMisses", intIn(1, 3), 1)
             .updatable()
+            .affects(Effect.SOME_RESPONSES)
             .doc("Number of consecutive scans that must find a broker expired before it is removed. 1: the "
                     + "first scan removes it, as in Apache's NameServer. 2: the first scan hides the broker "
                     + "from routes, and the second one removes it. 3: the first scan only logs a warning, the "
                     + "second one hides the broker, and the third one removes it.");
     public static final ConfigKey<Boolean> EVICTION_BRAKE = key("evictionBrake", BOOL, false)
             .updatable()
+            .affects(Effect.SOME_RESPONSES)
             .doc("If true and more than half of the brokers are overdue when the first one expires, each of them is "
                     + "removed 30 seconds later. This prevents wrong removals when the network of the name "
                     + "server itself fails. evictionBrake has no effect if there are fewer than four brokers.");
     public static final ConfigKey<Boolean> SILENT_BROKER_WRITE_STOP = key("silentBrokerWriteStop", BOOL, false)
             .updatable()
+            .affects(Effect.SOME_RESPONSES)
             .doc("If true, the server probes each master every few seconds, and shows the queues of a silent "
                     + "master as read-only until it responds again. Producers that hash keys over queues "
                     + "use other queues meanwhile.");
@@ -295,6 +312,7 @@ public final class ConfigKeys {
                     + "each change. Empty: conf/namesrv_acl.yml in rocketmqHome.");
     public static final ConfigKey<BrokerIdentityPolicy> BROKER_IDENTITY = key(
                     "brokerIdentity", oneOf(BrokerIdentityPolicy.class, "latest", "sticky"), "latest")
+            .affects(Effect.SOME_RESPONSES)
             .doc("What happens if a registration claims the ID, address or cluster of a live broker. latest: "
                     + "the latest registration wins. sticky: the registration is rejected, unless it has a newer "
                     + "data version.");
@@ -377,6 +395,7 @@ public final class ConfigKeys {
                     + "productEnvName in its cluster test mode.");
     public static final ConfigKey<Boolean> CLUSTER_TEST = key("clusterTest", BOOL, false)
             .rejects(true, "not supported: this name server has no cluster test mode; set it to false")
+            .affects(Effect.SOME_RESPONSES)
             .doc("Must be false, because this name server does not support the cluster test mode of "
                     + "Apache's NameServer.");
     public static final ConfigKey<Boolean> ENABLE_CONTROLLER_IN_NAMESRV = key("enableControllerInNamesrv", BOOL, false)
@@ -409,6 +428,13 @@ public final class ConfigKeys {
             ALL.stream().collect(Collectors.toMap(ConfigKey::name, key -> key));
 
     private ConfigKeys() {}
+
+    /** Returns the settings that have one of these effects, sorted by name. */
+    public static List<ConfigKey<?>> affecting(Effect... effects) {
+        return ALL.stream()
+                .filter(key -> List.of(effects).contains(key.effect()))
+                .toList();
+    }
 
     /** Returns the setting with this name. The name is case-sensitive. */
     public static Optional<ConfigKey<?>> find(String name) {

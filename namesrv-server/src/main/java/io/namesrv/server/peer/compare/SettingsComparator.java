@@ -1,54 +1,45 @@
 package io.namesrv.server.peer.compare;
 
+import io.namesrv.server.config.ConfigKey;
+import io.namesrv.server.config.ConfigKey.Effect;
+import io.namesrv.server.config.ConfigKeys;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Compares the name server settings that affect the responses to clients and brokers. */
 final class SettingsComparator {
-    static final String ORDER_MESSAGES = "orderMessageEnable";
-    static final String ACTING_MASTER = "supportActingMaster";
-    static final String ROUTE_ORDER = "routeOrder";
+    static final String ORDER_MESSAGES = ConfigKeys.ORDER_MESSAGE_ENABLE.name();
+    static final String ACTING_MASTER = ConfigKeys.SUPPORT_ACTING_MASTER.name();
+    static final String ROUTE_ORDER = ConfigKeys.ROUTE_ORDER.name();
+
+    private static final List<String> COMPARED = ConfigKeys.affecting(Effect.SOME_RESPONSES, Effect.ALL_ROUTES).stream()
+            .map(ConfigKey::name)
+            .toList();
 
     /**
-     * The compared settings that Apache's name servers also have, with their defaults. A server that does not return
-     * such a setting predates the setting, and behaves as if it had the default value.
+     * The defaults of Apache's name servers. A server that does not return one of these settings predates it, and
+     * behaves as if it had the default. Any other setting is compared only between the servers that return it.
      */
-    private static final Map<String, String> DEFAULTS = Map.of(
-            ORDER_MESSAGES,
-            "false",
-            ACTING_MASTER,
-            "false",
-            "returnOrderTopicConfigToBroker",
-            "true",
-            "deleteTopicWithBrokerRegistration",
-            "false",
-            "notifyMinBrokerIdChanged",
-            "false",
-            "enableAllTopicList",
-            "true",
-            "enableTopicList",
-            "true",
-            "needWaitForService",
-            "false",
-            "clusterTest",
-            "false");
+    private static final Map<String, String> APACHE_DEFAULTS = Map.ofEntries(
+            Map.entry(ORDER_MESSAGES, "false"),
+            Map.entry(ACTING_MASTER, "false"),
+            Map.entry("returnOrderTopicConfigToBroker", "true"),
+            Map.entry("deleteTopicWithBrokerRegistration", "false"),
+            Map.entry("notifyMinBrokerIdChanged", "false"),
+            Map.entry("enableAllTopicList", "true"),
+            Map.entry("enableTopicList", "true"),
+            Map.entry("needWaitForService", "false"),
+            Map.entry("clusterTest", "false"));
 
-    /** The compared settings that only this project's name servers have. Other servers are ignored. */
-    private static final Set<String> OWN_SETTINGS = Set.of(
-            "brokerExpiredTimeMillis",
-            "evictionMisses",
-            "evictionBrake",
-            "brokerIdentity",
-            "nameCheck",
-            "permWipeSticky",
-            "silentBrokerWriteStop",
-            ROUTE_ORDER);
+    /** The compared settings that only namesrv has. */
+    private static final List<String> OWN_SETTINGS =
+            COMPARED.stream().filter(name -> !APACHE_DEFAULTS.containsKey(name)).toList();
 
     private SettingsComparator() {}
 
@@ -67,10 +58,10 @@ final class SettingsComparator {
      */
     static SortedMap<String, Difference> compare(Map<String, SortedMap<String, String>> configs) {
         SortedMap<String, Difference> differences = new TreeMap<>();
-        Stream.concat(DEFAULTS.keySet().stream(), OWN_SETTINGS.stream()).forEach(key -> {
+        COMPARED.forEach(key -> {
             Map<String, String> values = new LinkedHashMap<>();
             configs.forEach((server, config) -> {
-                String value = config.containsKey(key) ? config.get(key) : DEFAULTS.get(key);
+                String value = config.containsKey(key) ? config.get(key) : APACHE_DEFAULTS.get(key);
                 if (value != null) {
                     values.put(server, value);
                 }

@@ -10,6 +10,7 @@ import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.config.ConfigKey;
+import io.namesrv.server.config.ConfigKey.Effect;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.NamesrvConfig;
@@ -32,12 +33,7 @@ import java.util.Optional;
  * data than its version indicates, but never older data.
  */
 public final class RouteQueryService {
-    /** The settings that affect all route responses. */
-    private static final List<ConfigKey<?>> RESPONSE_SETTINGS = List.of(
-            ConfigKeys.SUPPORT_ACTING_MASTER,
-            ConfigKeys.ORDER_MESSAGE_ENABLE,
-            ConfigKeys.ROUTE_DIFF_ENABLE,
-            ConfigKeys.ROUTE_ORDER);
+    private static final List<ConfigKey<?>> ROUTE_SETTINGS = ConfigKeys.affecting(Effect.ALL_ROUTES);
 
     private final RouteInfoManager routes;
     private final KVConfigManager kvConfig;
@@ -143,7 +139,7 @@ public final class RouteQueryService {
     public RouteDigests digests() {
         NamesrvConfig settings = config.current();
         long context = Digest.of(
-                BuildInfo.id() + RESPONSE_SETTINGS.stream().map(settings::get).toList());
+                BuildInfo.id() + ROUTE_SETTINGS.stream().map(settings::get).toList());
         RouteDigests stored = routes.digests();
         Map<String, Long> byGroup = new HashMap<>(stored.byGroup());
         byGroup.replaceAll((group, digest) ->
@@ -164,7 +160,7 @@ public final class RouteQueryService {
      */
     boolean onSettingsChanged(NamesrvConfig previous, NamesrvConfig current) {
         boolean affectsResponses =
-                RESPONSE_SETTINGS.stream().anyMatch(key -> !previous.get(key).equals(current.get(key)));
+                ROUTE_SETTINGS.stream().anyMatch(key -> !previous.get(key).equals(current.get(key)));
         if (affectsResponses) {
             epoch.next();
         }
