@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +53,36 @@ public final class OutageFinder {
      * @param since the time of the last contact, of the first silence, or of the removal
      * @param lateAfterMillis the time without a contact after which a peer misses the broker too
      */
-    private record Observation(BrokerIdentity broker, Kind kind, Instant since, long lateAfterMillis, String detail) {}
+    private record Observation(BrokerIdentity broker, Kind kind, Instant since, long lateAfterMillis, String detail) {
+        Observation withKind(Kind other) {
+            return new Observation(broker, other, since, lateAfterMillis, detail);
+        }
+
+        Outage toOutage(Evidence evidence, List<String> witnesses, @Nullable Lockout lockout) {
+            return new Outage(
+                    broker.brokerName(),
+                    broker.brokerId(),
+                    broker.brokerAddr(),
+                    kind,
+                    since,
+                    evidence,
+                    witnesses,
+                    detail,
+                    lockout);
+        }
+    }
+
+    /** What the latest poll of one peer shows about a broker. */
+    private enum PeerOpinion {
+        /** The peer has had contact with the broker later than this server. */
+        HEARS,
+        /** The peer does not list the broker, reports it as silent, or has had no recent contact. */
+        MISSES,
+        /** The peer has had no later contact, but may not have noticed the failure yet. */
+        UNDECIDED,
+        /** The broker may never have registered there, or the peer is Apache's server and reports no contact times. */
+        UNKNOWN
+    }
 
     private final ClusterSources sources;
     private final HeartbeatIntervals intervals = new HeartbeatIntervals();
@@ -88,7 +118,7 @@ public final class OutageFinder {
         List<Outage> outages = observe(brokers).stream()
                 .filter(own ->
                         seen.add(List.of(own.broker().brokerName(), own.broker().brokerAddr())))
-                .map(own -> ask(peers, own, possibleLockout(own, unidentified)))
+                .map(own -> consultPeers(peers, own, possibleLockout(own, unidentified)))
                 .toList();
         return new GroupStates(groups, sticky.keySet(), outages, Map.of());
     }
@@ -186,77 +216,76 @@ public final class OutageFinder {
     /**
      * Decides from the reports of the peers whether a broker is down, or only cut off from this server.
      *
-     * <p>A peer <i>misses</i> the broker if it does not list it, reports it as silent, or has had no recent contact. A
-     * peer <i>hears</i> the broker if its last contact is later than this server's. Any other peer may not have noticed
-     * the failure yet.
-     *
      * <p>The broker is alive if one peer hears it. It is down if most servers, including this one, miss it and no peer
-     * is still undecided. The decision does not wait for Apache's server, which reports no contact times.
+     * is still undecided.
      */
-    private Outage ask(List<PeerView> peers, Observation own, @Nullable Lockout lockout) {
-        BrokerIdentity broker = own.broker();
-        List<String> hearing = new ArrayList<>();
-        List<String> missing = new ArrayList<>();
-        boolean pending = false;
-        long lostAt = sources.clock().millis()
-                - Duration.between(own.since(), clock.instant()).toMillis();
-        boolean asks = own.kind() != Kind.UNCONFIRMED && own.kind() != Kind.REJECTED;
-        List<PeerView> responding =
-                peers.stream().filter(peer -> asks && peer.responds()).toList();
-        for (PeerView peer : responding) {
-            PeerBrokers view = peer.brokers();
-            List<BrokerOffer> known = view.offers().stream()
-                    .filter(offer -> offer.broker().brokerAddr().equals(broker.brokerAddr()))
-                    .toList();
-            if (known.isEmpty() && !own.kind().isRemoval()) {
-                continue; // the broker may never have registered there
-            }
-            Registration.Broker listed = known.stream()
-                    .filter(offer -> !offer.isRemoved())
-                    .map(BrokerOffer::broker)
-                    .findFirst()
-                    .orElse(null);
-            OptionalLong contact = listed == null ? OptionalLong.empty() : view.lastContact(listed);
-            // The last contact of an evicted or borrowed broker was at least one timeout earlier.
-            boolean expired = own.kind() == Kind.EVICTED || own.kind() == Kind.BORROWED;
-            long lastOwnContact = lostAt - (listed != null && expired ? listed.timeoutMillis() : 0);
-            if (listed == null
-                    || view.of(broker.brokerName()).unresponsive().contains(broker.brokerAddr())
-                    || view.queriedAt() - contact.orElse(view.queriedAt()) > own.lateAfterMillis()) {
-                missing.add(peer.address());
-            } else if (contact.orElse(Long.MIN_VALUE) > lastOwnContact + SAME_CONTACT_MILLIS) {
-                hearing.add(peer.address());
-            } else {
-                pending |= contact.isPresent();
-            }
+    private Outage consultPeers(List<PeerView> peers, Observation own, @Nullable Lockout lockout) {
+        if (own.kind() == Kind.UNCONFIRMED || own.kind() == Kind.REJECTED) {
+            // This server does not miss the broker, so the peers have nothing to confirm.
+            return own.toOutage(Evidence.UNDECIDED, List.of(), lockout);
         }
-        // A borrowed broker stays until it expires at its peer, which can be long after all peers have missed it.
-        boolean missedByAll = !missing.isEmpty() && missing.size() == responding.size();
-        Kind kind = own.kind() == Kind.BORROWED && missedByAll ? Kind.LATE : own.kind();
-        Evidence evidence = peers.isEmpty() ? Evidence.NO_PEERS : Evidence.UNDECIDED;
-        List<String> witnesses = List.of();
-        if (!asks) {
-            evidence = Evidence.UNDECIDED;
-        } else if (kind == Kind.BORROWED || !hearing.isEmpty()) {
-            evidence = Evidence.HEARD;
-            witnesses = hearing;
-        } else if (kind == Kind.SHUT_DOWN) {
-            evidence = Evidence.DOWN;
-        } else if (!pending && !missing.isEmpty() && 2 * (missing.size() + 1) > peers.size() + 1) {
-            evidence = Evidence.DOWN;
-            witnesses = missing;
-        }
+        Map<PeerOpinion, List<String>> peersByOpinion = peers.stream()
+                .filter(PeerView::responds)
+                .collect(Collectors.groupingBy(
+                        peer -> opinionOf(peer.brokers(), own),
+                        Collectors.mapping(PeerView::address, Collectors.toList())));
+        List<String> hearing = peersByOpinion.getOrDefault(PeerOpinion.HEARS, List.of());
+        List<String> missing = peersByOpinion.getOrDefault(PeerOpinion.MISSES, List.of());
 
-        String group = broker.brokerName();
-        return new Outage(
-                group,
-                broker.brokerId(),
-                broker.brokerAddr(),
-                kind,
-                own.since(),
-                evidence,
-                witnesses,
-                own.detail(),
-                lockout);
+        // A borrowed broker stays until it expires at its peer, which can be long after all peers have missed it.
+        boolean missedByAll = peersByOpinion.keySet().equals(Set.of(PeerOpinion.MISSES));
+        Observation observed = own.kind() == Kind.BORROWED && missedByAll ? own.withKind(Kind.LATE) : own;
+
+        if (observed.kind() == Kind.BORROWED || !hearing.isEmpty()) {
+            return observed.toOutage(Evidence.HEARD, hearing, lockout);
+        }
+        if (observed.kind() == Kind.SHUT_DOWN) {
+            return observed.toOutage(Evidence.DOWN, List.of(), lockout);
+        }
+        if (peers.isEmpty()) {
+            return observed.toOutage(Evidence.NO_PEERS, List.of(), lockout);
+        }
+        int servers = peers.size() + 1;
+        int missingServers = missing.size() + 1;
+        if (missingServers > servers / 2 && !peersByOpinion.containsKey(PeerOpinion.UNDECIDED)) {
+            return observed.toOutage(Evidence.DOWN, missing, lockout);
+        }
+        return observed.toOutage(Evidence.UNDECIDED, List.of(), lockout);
+    }
+
+    private PeerOpinion opinionOf(PeerBrokers peer, Observation own) {
+        String address = own.broker().brokerAddr();
+        List<BrokerOffer> offers = peer.offers().stream()
+                .filter(offer -> offer.broker().brokerAddr().equals(address))
+                .toList();
+        if (offers.isEmpty() && !own.kind().isRemoval()) {
+            return PeerOpinion.UNKNOWN;
+        }
+        Registration.Broker listed = offers.stream()
+                .filter(offer -> !offer.isRemoved())
+                .map(BrokerOffer::broker)
+                .findFirst()
+                .orElse(null);
+        if (listed == null || peer.of(own.broker().brokerName()).unresponsive().contains(address)) {
+            return PeerOpinion.MISSES;
+        }
+        OptionalLong contact = peer.lastContact(listed);
+        if (contact.isEmpty()) {
+            return PeerOpinion.UNKNOWN;
+        }
+        if (peer.queriedAt() - contact.getAsLong() > own.lateAfterMillis()) {
+            return PeerOpinion.MISSES;
+        }
+        long ownContactMillis = lastContactMillis(own, listed.timeoutMillis());
+        return contact.getAsLong() > ownContactMillis + SAME_CONTACT_MILLIS ? PeerOpinion.HEARS : PeerOpinion.UNDECIDED;
+    }
+
+    /** Returns the latest time at which this server can have heard from a broker, on the clock for broker timeouts. */
+    private long lastContactMillis(Observation own, long timeoutMillis) {
+        long ageMillis = Duration.between(own.since(), clock.instant()).toMillis();
+        long observedAtMillis = sources.clock().millis() - ageMillis;
+        // A broker is evicted or borrowed only after a whole timeout without contact.
+        boolean expired = own.kind() == Kind.EVICTED || own.kind() == Kind.BORROWED;
+        return expired ? observedAtMillis - timeoutMillis : observedAtMillis;
     }
 }
