@@ -19,6 +19,6 @@ public final class GroupQueues {
     public void add(TopicQueueEntry queue) {
         topics++;
         declaredPerms |= queue.declared().perm();
-        drained |= GroupStates.isWiped(queue);
+        drained |= queue.isDrained();
     }
 }

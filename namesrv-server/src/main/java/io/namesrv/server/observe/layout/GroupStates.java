@@ -4,7 +4,6 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.TopicQueueEntry;
-import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.server.observe.layout.Outage.Kind;
 import java.util.Collections;
 import java.util.Comparator;
@@ -145,11 +144,7 @@ public final class GroupStates {
 
     /** Returns whether the write permission of these queues was removed by an operator. */
     public boolean isDrained(TopicQueueEntry entry) {
-        return isWiped(entry) || stickyDrains.contains(entry.brokerName());
-    }
-
-    static boolean isWiped(TopicQueueEntry entry) {
-        return entry.permOverride() == PermOverride.WIPED || entry.permOverride() == PermOverride.ADDED_THEN_WIPED;
+        return entry.isDrained() || stickyDrains.contains(entry.brokerName());
     }
 
     /** Returns the number of topics that were added to the summary of a group. */

@@ -14,7 +14,6 @@ import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.RouteChange.QueuesAddition;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
-import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.server.event.EventDetails;
@@ -188,8 +187,8 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             } else if (edit.after().isEmpty()) {
                 recordTopic(
                         EventType.TOPIC_DELETED, () -> describeRemoval(entry).topic(edit.topic()));
-            } else if (isDrained(entry) != isDrained(before) || change.cause() == Cause.PERM_ADDED) {
-                (isDrained(entry) ? drainedTopics : restoredTopics).merge(broker, 1, Integer::sum);
+            } else if (entry.isDrained() != before.isDrained() || change.cause() == Cause.PERM_ADDED) {
+                (entry.isDrained() ? drainedTopics : restoredTopics).merge(broker, 1, Integer::sum);
             } else {
                 Supplier<String> text = () -> "changed from " + describeQueues(before) + " to " + describeQueues(entry);
                 recordQueues(EventType.TOPIC_CHANGED, edit.topic(), entry, text);
@@ -255,10 +254,6 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 && before.broker().equals(after.broker())
                 && before.dataVersion().counter() == after.dataVersion().counter()
                 && before.dataVersion().stateVersion() == after.dataVersion().stateVersion();
-    }
-
-    private static boolean isDrained(TopicQueueEntry entry) {
-        return entry.permOverride() == PermOverride.WIPED || entry.permOverride() == PermOverride.ADDED_THEN_WIPED;
     }
 
     private static String describeQueues(TopicQueueEntry entry) {
