@@ -6,6 +6,7 @@ import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.netty.ClientOptions;
 import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.server.client.internal.BodyParser;
 import io.namesrv.server.client.wire.QueryFields;
 import io.netty.handler.ssl.SslContext;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -183,9 +183,9 @@ public final class NamesrvClient implements AutoCloseable {
 
     /**
      * Like {@link #askEachForRoute(String)}, with a function that replaces {@link ResponseBodyParser#topicRoute}. A caller
-     * that queries many topics can use it to parse equal responses only once.
+     * that queries many topics can use it to parse equal responses only once. Not part of the public API.
      */
-    public CompletableFuture<Answers<RouteAnswer>> askEachForRoute(String topic, Function<byte[], TopicRoute> parser) {
+    public CompletableFuture<Answers<RouteAnswer>> askEachForRoute(String topic, BodyParser<TopicRoute> parser) {
         return servers.queryAll(RouteRequests.plain(topic, parser).with(viewFields));
     }
 

@@ -4,6 +4,7 @@ import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.client.internal.BodyParser;
 import io.namesrv.server.client.wire.QueryFields;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ final class RouteRequests {
         return plain(topic, ResponseBodyParser::topicRoute);
     }
 
-    static RequestSpec<RouteAnswer> plain(String topic, Function<byte[], TopicRoute> parser) {
+    static RequestSpec<RouteAnswer> plain(String topic, BodyParser<TopicRoute> parser) {
         return query(server -> fields(topic), RouteVersion.NONE, Duration.ZERO, parser);
     }
 
@@ -51,7 +52,7 @@ final class RouteRequests {
             Function<String, Map<String, String>> fields,
             RouteVersion knownVersion,
             Duration wait,
-            Function<byte[], TopicRoute> parser) {
+            BodyParser<TopicRoute> parser) {
         return new RequestSpec<>(
                 RequestCode.GET_ROUTEINFO_BY_TOPIC,
                 fields,
@@ -73,7 +74,7 @@ final class RouteRequests {
     }
 
     private static RouteAnswer read(
-            String server, RemotingCommand response, RouteVersion knownVersion, Function<byte[], TopicRoute> parser) {
+            String server, RemotingCommand response, RouteVersion knownVersion, BodyParser<TopicRoute> parser) {
         Optional<RouteVersion> version =
                 response.fields().optional(QueryFields.ROUTE_VERSION).map(text -> new RouteVersion(server, text));
         if (response.code() == ResponseCode.TOPIC_NOT_EXIST) {
@@ -81,7 +82,7 @@ final class RouteRequests {
         }
 
         if (!response.fields().bool(QueryFields.ROUTE_UNCHANGED)) {
-            return new RouteAnswer.Found(server, parser.apply(response.bodyBytes()), version);
+            return new RouteAnswer.Found(server, parser.parse(response.bodyBytes()), version);
         }
         if (!version.equals(Optional.of(knownVersion))) {
             throw new JsonFormatException("response is unchanged, but has another version than the request");
