@@ -1,0 +1,173 @@
+package io.namesrv.server.daemon.lifecycle;
+
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.event.Event;
+import io.namesrv.server.event.EventFile;
+import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.process.ServerClocks;
+import io.namesrv.server.route.kv.KVConfigFile;
+import io.namesrv.server.route.kv.KeyTimes;
+import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
+import io.namesrv.server.route.kv.KeyTimesFile;
+import io.namesrv.server.support.Checkout;
+import io.namesrv.server.support.Http;
+import io.namesrv.server.support.Reply;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestDaemon;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Starts the server on the files that release 1.0.0 left when it was killed. {@code responses.tsv} has the last responses
+ * of that server: in each line the request code, the name and value of a field, the response code and the body, with
+ * {@code -} for a missing part.
+ */
+final class StoredFilesDaemonTest {
+    private static final Path STORED = Checkout.root().resolve("namesrv-server/src/test/resources/stored/1.0.0");
+
+    @RegisterExtension
+    final TestDaemon daemon = new TestDaemon();
+
+    private Clock clock;
+
+    @BeforeEach
+    void startOneMinuteAfterTheKill() throws Exception {
+        long aliveMillis = Long.parseLong(read("routeinfo/alive").strip());
+        clock = Clock.fixed(Instant.ofEpochMilli(aliveMillis).plusSeconds(60), ZoneOffset.UTC);
+        daemon.stop();
+        copyStoredFiles(daemon.home());
+        daemon.with(clock)
+                .with(new FakeMonotonicClock(0))
+                .with("adminPort", FreePorts.forServer())
+                .with("aclEnable", true)
+                .with("routeSnapshotEnable", true)
+                .with("routeSnapshotDir", daemon.home().resolve("routeinfo"))
+                .with("addressViewsFile", daemon.home().resolve("conf/views.yml"))
+                .with("nsaddrFile", daemon.home().resolve("conf/nameservers.txt"))
+                .restart();
+    }
+
+    private static void copyStoredFiles(Path home) throws IOException {
+        try (Stream<Path> files = Files.walk(STORED)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path copy = home.resolve(STORED.relativize(file));
+                Files.createDirectories(copy.getParent());
+                Files.write(copy, Files.readAllBytes(file));
+            }
+        }
+    }
+
+    private static String read(String file) throws IOException {
+        return Files.readString(STORED.resolve(file));
+    }
+
+    private Reply requestAs(String account, Request request) throws IOException {
+        return daemon.request(request.signed(account, account + "-secret"));
+    }
+
+    @Test
+    void snapshot_keys_and_views_give_the_same_responses() throws IOException {
+        assertThat(read("responses.tsv").lines()).isNotEmpty().allSatisfy(line -> {
+            String[] columns = line.split("\t", -1);
+            Request request = Request.of(Integer.parseInt(columns[0]));
+            Reply reply = daemon.request(columns[1].equals("-") ? request : request.with(columns[1], columns[2]));
+
+            assertThat(reply.code()).isEqualTo(Integer.parseInt(columns[3]));
+            assertThat(reply.body())
+                    .isEqualTo(
+                            columns[4].equals("-") ? "" : Reply.json(columns[4]).body());
+        });
+    }
+
+    @Test
+    void snapshot_restores_the_details_that_routes_do_not_show() {
+        BrokerLiveInfo master = daemon.routes().membersOfGroup("broker-a").get(0);
+
+        assertThat(master.broker().haServerAddr()).isEqualTo("127.0.1.1:10912");
+        assertThat(master.broker().timeoutMillis()).isEqualTo(90_000);
+        assertThat(master.dataVersion()).isEqualTo(new DataVersion(0, 1_700_000_000_000L, 1));
+        assertThat(daemon.routes().drainedTopicCount("broker-c")).isEqualTo(3);
+    }
+
+    @Test
+    void every_key_has_its_time() throws IOException {
+        JSONObject stored =
+                JSON.parseObject(read("namesrv/kvConfig.json.times")).getJSONObject("keys");
+        Map<QualifiedKey, Long> expected = new HashMap<>();
+        for (String namespace : stored.keySet()) {
+            JSONObject times = stored.getJSONObject(namespace);
+            times.keySet().forEach(key -> expected.put(new QualifiedKey(namespace, key), times.getLong(key)));
+        }
+        daemon.stop();
+        KVConfigFile keys = new KVConfigFile(daemon.dataFile("kvConfig.json"));
+        keys.load();
+
+        KeyTimesFile file = new KeyTimesFile(keys, ServerClocks.of(clock, new FakeMonotonicClock(0)));
+
+        assertThat(file.current()).isEqualTo(new KeyTimes(0, expected));
+    }
+
+    @Test
+    void saved_settings_are_in_effect() throws IOException {
+        assertThat(requestAs("operators", Request.of(GET_NAMESRV_CONFIG)).body().lines())
+                .containsAll(read("namesrv/namesrv.properties").lines().toList());
+    }
+
+    @Test
+    void accounts_have_their_permissions() throws IOException {
+        Request registration = TestBroker.master().register();
+
+        assertThat(requestAs("readers", Request.of(GET_BROKER_CLUSTER_INFO)).code())
+                .isEqualTo(ResponseCode.SUCCESS);
+        assertThat(requestAs("readers", registration).code()).isEqualTo(ResponseCode.NO_PERMISSION);
+        assertThat(requestAs("brokers", registration).code()).isEqualTo(ResponseCode.SUCCESS);
+        assertThat(requestAs("brokers", Request.of(GET_NAMESRV_CONFIG)).code()).isEqualTo(ResponseCode.NO_PERMISSION);
+    }
+
+    @Test
+    void list_of_name_servers_is_served() throws Exception {
+        assertThat(new Http(daemon.controller().adminPort())
+                        .get("/rocketmq/nsaddr")
+                        .body())
+                .isEqualTo("192.0.2.1:9876;ns2.example.com:9876\n");
+    }
+
+    @Test
+    void every_event_is_read_with_all_its_fields() throws IOException {
+        Path log = STORED.resolve("namesrv_events.log");
+        List<String> lines = Files.readAllLines(log);
+        EventFile file = new EventFile("127.0.0.1:9876", clock);
+
+        // A read has a time limit, which a busy machine can exceed.
+        List<Event> events = await().until(() -> file.readTail(List.of(log)), tail -> tail.size() == lines.size());
+
+        assertThat(events).isNotEmpty().zipSatisfy(lines, (event, line) -> {
+            Map<String, Object> stored = JSON.parseObject(line);
+            stored.remove("server");
+            assertThat(JSON.parseObject(RecordJson.toText(event.toJson()))).containsAllEntriesOf(stored);
+        });
+    }
+}
