@@ -73,6 +73,7 @@ import org.jspecify.annotations.Nullable;
  * rows or copies. Code under the lock only calculates and changes maps; the caller uses the result to log, notify and
  * close connections. An operation makes all decisions before its first change, so a rejected request changes nothing.
  */
+@SuppressWarnings("InlineMeSuggester") // this module does not depend on the annotations of Error Prone
 public final class RouteInfoManager {
     /** A broker expires after 120 seconds without a heartbeat, unless it or the server's settings state a timeout. */
     public static final long DEFAULT_BROKER_EXPIRED_MILLIS = 120_000;
@@ -468,12 +469,7 @@ public final class RouteInfoManager {
 
     // ---- versions and sizes
 
-    /** Returns the version of the last change; 0 if there was none. */
-    public long version() {
-        return read(() -> tables.version);
-    }
-
-    /** Returns the version without the lock. It includes every operation whose method has returned. */
+    /** Returns the version of the last completed change, or 0 if there was none. Takes no lock. */
     public long publishedVersion() {
         return published.version();
     }
@@ -630,11 +626,6 @@ public final class RouteInfoManager {
                 && read(() -> BorrowOperation.lacks(tables, offer, includeRestored, now));
     }
 
-    /** Returns whether a registered broker has sent no heartbeat for half of its timeout. */
-    public boolean hasOverdueBrokers() {
-        return brokers().stream().anyMatch(live -> live.lease().isOverdue(clock.millis()));
-    }
-
     /**
      * Adds or updates the members of one group that this server {@link #lacks}. They are provisional until they
      * register, and expire unless {@link #keepBorrowed} renews them. If one of them has the smallest id of the group,
@@ -706,16 +697,6 @@ public final class RouteInfoManager {
 
     // ---- short forms of the methods above
 
-    public RegisterBrokerResult registerBroker(
-            Registration registration, ConnectionId connection, boolean deleteMissing) {
-        return registerBroker(registration, connection, "", deleteMissing, null);
-    }
-
-    public RegisterBrokerResult registerBroker(
-            Registration registration, ConnectionId connection, boolean deleteMissing, @Nullable Object fingerprint) {
-        return registerBroker(registration, connection, "", deleteMissing, fingerprint);
-    }
-
     /** Returns the route sorted by broker name, or an empty result if clients see no broker that has the topic. */
     public Optional<TopicRouteData> pickupTopicRouteData(String topic, boolean supportActingMaster) {
         return versionedRoute(topic, supportActingMaster).route();
@@ -729,49 +710,95 @@ public final class RouteInfoManager {
         return scanNotActiveBroker(evictionMisses, count -> false).orElseThrow();
     }
 
-    public BrokerRemovalResult connectionClosed(ConnectionId connection) {
-        return connectionClosed(Set.of(connection));
-    }
-
-    /** Records a heartbeat of the first broker at this address. Brokers on different machines can share an address. */
-    public HeartbeatResult heartbeat(String cluster, String addr) {
-        return heartbeat(() -> tables.brokersAt(cluster, addr).findFirst());
-    }
-
     public SystemTopics systemTopicList() {
         return systemTopicList(RouteOrder.APACHE);
     }
 
-    public List<String> unitTopics() {
-        return topicsWithSysFlag(TopicSysFlag::isUnit, RouteOrder.APACHE);
-    }
-
-    public List<String> hasUnitSubTopicList() {
-        return topicsWithSysFlag(TopicSysFlag::hasUnitSub, RouteOrder.APACHE);
-    }
-
-    public List<String> hasUnitSubUnUnitTopicList() {
-        return topicsWithSysFlag(TopicSysFlag::hasUnitSubUnUnit, RouteOrder.APACHE);
-    }
+    // ---- deprecated methods, which the server does not use
 
     /** @deprecated Use {@link #scanNotActiveBroker(int, Predicate)}. */
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public Optional<ScanResult> scanUnless(int evictionMisses, Predicate<ExpiredBrokerCount> postpones) {
         return scanNotActiveBroker(evictionMisses, postpones);
     }
 
     /** @deprecated Use {@link #connectionClosed(Set)}. */
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public BrokerRemovalResult connectionsClosed(Set<ConnectionId> connections) {
         return connectionClosed(connections);
     }
 
     /** @deprecated Use {@link #tryPickupTopicRouteData}. */
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public Optional<VersionedRoute> tryRoute(RouteLayout layout, boolean supportActingMaster) {
         return tryPickupTopicRouteData(layout, supportActingMaster, RouteOrder.NAME);
+    }
+
+    /**
+     * Returns the version of the last change; 0 if there was none.
+     *
+     * @deprecated Use {@link #publishedVersion}.
+     */
+    @Deprecated
+    public long version() {
+        return read(() -> tables.version);
+    }
+
+    /**
+     * Returns whether a registered broker has sent no heartbeat for half of its timeout.
+     *
+     * @deprecated Use {@link #brokers} and {@link BrokerLiveInfo#silentMillis}.
+     */
+    @Deprecated
+    public boolean hasOverdueBrokers() {
+        return brokers().stream().anyMatch(live -> live.lease().isOverdue(clock.millis()));
+    }
+
+    /** @deprecated Use {@link #registerBroker(Registration, ConnectionId, String, boolean, Object)}. */
+    @Deprecated
+    public RegisterBrokerResult registerBroker(
+            Registration registration, ConnectionId connection, boolean deleteMissing) {
+        return registerBroker(registration, connection, "", deleteMissing, null);
+    }
+
+    /** @deprecated Use {@link #registerBroker(Registration, ConnectionId, String, boolean, Object)}. */
+    @Deprecated
+    public RegisterBrokerResult registerBroker(
+            Registration registration, ConnectionId connection, boolean deleteMissing, @Nullable Object fingerprint) {
+        return registerBroker(registration, connection, "", deleteMissing, fingerprint);
+    }
+
+    /** @deprecated Use {@link #connectionClosed(Set)}. */
+    @Deprecated
+    public BrokerRemovalResult connectionClosed(ConnectionId connection) {
+        return connectionClosed(Set.of(connection));
+    }
+
+    /**
+     * Records a heartbeat of the first broker at this address. Brokers on different machines can share an address.
+     *
+     * @deprecated Use {@link #heartbeat(String, String, String)}.
+     */
+    @Deprecated
+    public HeartbeatResult heartbeat(String cluster, String addr) {
+        return heartbeat(() -> tables.brokersAt(cluster, addr).findFirst());
+    }
+
+    /** @deprecated Use {@link #topicsWithSysFlag} with {@link TopicSysFlag#isUnit}. */
+    @Deprecated
+    public List<String> unitTopics() {
+        return topicsWithSysFlag(TopicSysFlag::isUnit, RouteOrder.APACHE);
+    }
+
+    /** @deprecated Use {@link #topicsWithSysFlag} with {@link TopicSysFlag#hasUnitSub}. */
+    @Deprecated
+    public List<String> hasUnitSubTopicList() {
+        return topicsWithSysFlag(TopicSysFlag::hasUnitSub, RouteOrder.APACHE);
+    }
+
+    /** @deprecated Use {@link #topicsWithSysFlag} with {@link TopicSysFlag#hasUnitSubUnUnit}. */
+    @Deprecated
+    public List<String> hasUnitSubUnUnitTopicList() {
+        return topicsWithSysFlag(TopicSysFlag::hasUnitSubUnUnit, RouteOrder.APACHE);
     }
 }

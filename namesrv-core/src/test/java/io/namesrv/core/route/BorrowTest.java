@@ -103,7 +103,7 @@ class BorrowTest {
     @Test
     void removed_broker_is_lacking_only_after_a_later_heartbeat_at_the_peer() {
         own.register(master());
-        own.routes.connectionClosed(CONNECTION);
+        own.routes.connectionClosed(Set.of(CONNECTION));
 
         pass(1_000);
         peer.register(master());
@@ -142,7 +142,7 @@ class BorrowTest {
     void only_the_last_2000_removals_are_reported() {
         for (int number = 0; number <= 2_000; number++) {
             peer.register(master().name("broker-" + number));
-            peer.routes.connectionClosed(CONNECTION);
+            peer.routes.connectionClosed(Set.of(CONNECTION));
         }
 
         assertThat(peer.routes.offers())

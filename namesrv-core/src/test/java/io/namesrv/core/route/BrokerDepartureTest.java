@@ -60,7 +60,8 @@ class BrokerDepartureTest {
         assertThat(removal.change().peer()).contains(CONNECTION);
         assertThat(tables.routes.sizes()).isEqualTo(new RouteTableSizes(0, 0, 0, 0));
         assertThat(tables.routes.pickupTopicRouteData("orders", false)).isEmpty();
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion()).isEmpty();
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion())
+                .isEmpty();
     }
 
     @Test
@@ -147,7 +148,7 @@ class BrokerDepartureTest {
         tables.register(otherMaster(), CONNECTION);
         tables.register(slave(), OTHER_CONNECTION);
 
-        BrokerRemovalResult removal = tables.routes.connectionClosed(CONNECTION);
+        BrokerRemovalResult removal = tables.routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(keys(removal))
                 .containsExactlyInAnyOrder(
@@ -164,7 +165,7 @@ class BrokerDepartureTest {
         tables.register(otherMaster(), CONNECTION);
         tables.register(master(), OTHER_CONNECTION);
 
-        BrokerRemovalResult removal = tables.routes.connectionClosed(CONNECTION);
+        BrokerRemovalResult removal = tables.routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(keys(removal)).containsExactly(new BrokerAddrInfo(CLUSTER, THIRD_ADDR));
         assertThat(tables.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR));
@@ -175,7 +176,7 @@ class BrokerDepartureTest {
         tables.register(master(), CONNECTION);
         tables.register(master(), OTHER_CONNECTION);
 
-        tables.routes.connectionClosed(OTHER_CONNECTION);
+        tables.routes.connectionClosed(Set.of(OTHER_CONNECTION));
 
         assertThat(tables.members(BROKER)).isEmpty();
     }
@@ -183,10 +184,10 @@ class BrokerDepartureTest {
     @Test
     void heartbeat_does_not_change_the_connection_of_a_broker() {
         tables.register(master(), CONNECTION);
-        tables.routes.heartbeat(CLUSTER, MASTER_ADDR);
-        tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion();
+        tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
+        tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion();
 
-        tables.routes.connectionClosed(CONNECTION);
+        tables.routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(tables.members(BROKER)).isEmpty();
     }
@@ -196,7 +197,7 @@ class BrokerDepartureTest {
         tables.register(master(), CONNECTION);
         QueryResults before = tables.queryAll();
 
-        BrokerRemovalResult removal = tables.routes.connectionClosed(OTHER_CONNECTION);
+        BrokerRemovalResult removal = tables.routes.connectionClosed(Set.of(OTHER_CONNECTION));
 
         assertThat(removal.brokers()).isEmpty();
         assertThat(removal.orphanedConnections()).isEmpty();
@@ -256,10 +257,10 @@ class BrokerDepartureTest {
         switch (operation) {
             case "register" -> tables.register(master().timeoutMillis(8_000));
             case "heartbeat" ->
-                assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).broker())
+                assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).broker())
                         .isPresent();
             default ->
-                assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion())
+                assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion())
                         .contains(VERSION);
         }
         tables.ticker.advance(8_000);
@@ -349,8 +350,10 @@ class BrokerDepartureTest {
 
     @Test
     void heartbeat_does_not_register_an_unknown_broker() {
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).broker()).isEmpty();
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion()).isEmpty();
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).broker())
+                .isEmpty();
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion())
+                .isEmpty();
         assertThat(tables.routes.sizes()).isEqualTo(new RouteTableSizes(0, 0, 0, 0));
     }
 
@@ -358,8 +361,9 @@ class BrokerDepartureTest {
     void heartbeat_with_another_cluster_has_no_effect() {
         tables.register(master());
 
-        assertThat(tables.routes.heartbeat(OTHER_CLUSTER, MASTER_ADDR).broker()).isEmpty();
-        assertThat(tables.routes.heartbeat(OTHER_CLUSTER, MASTER_ADDR).dataVersion())
+        assertThat(tables.routes.heartbeat(OTHER_CLUSTER, BROKER, MASTER_ADDR).broker())
+                .isEmpty();
+        assertThat(tables.routes.heartbeat(OTHER_CLUSTER, BROKER, MASTER_ADDR).dataVersion())
                 .isEmpty();
     }
 

@@ -22,6 +22,7 @@ import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests DLedger nodes, which register with the id -1 until they have a role. */
@@ -52,7 +53,7 @@ class BrokerWithoutRoleTest {
         tables.register(candidate());
         tables.register(slave().acting());
 
-        assertThat(tables.routes.connectionClosed(OTHER_CONNECTION).minBrokerIdChanges())
+        assertThat(tables.routes.connectionClosed(Set.of(OTHER_CONNECTION)).minBrokerIdChanges())
                 .extracting(MinBrokerIdChange::minBrokerAddr)
                 .containsExactly(SLAVE_ADDR);
         assertThat(tables.actingRoute("orders").brokerDatas().get(0).brokerAddrs())
@@ -76,7 +77,7 @@ class BrokerWithoutRoleTest {
     void candidate_does_not_change_the_topics_that_the_master_has_registered() {
         tables.register(master(), OTHER_CONNECTION);
         tables.register(candidate());
-        tables.routes.connectionClosed(OTHER_CONNECTION);
+        tables.routes.connectionClosed(Set.of(OTHER_CONNECTION));
 
         tables.registerDeletingMissing(candidate().topics(new TopicConfig("orders", 1, 1, 6, 0), topic("a")));
 

@@ -29,6 +29,7 @@ import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -56,8 +57,9 @@ class ClusterMoveTest {
 
         assertThat(tables.routes.clusterInfo())
                 .isEqualTo(oneGroup(OTHER_CLUSTER, addrs(0, MASTER_ADDR, 1, SLAVE_ADDR)));
-        assertThat(tables.routes.heartbeat(CLUSTER, SLAVE_ADDR).broker()).isEmpty();
-        assertThat(tables.routes.heartbeat(OTHER_CLUSTER, SLAVE_ADDR).dataVersion())
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, SLAVE_ADDR).broker())
+                .isEmpty();
+        assertThat(tables.routes.heartbeat(OTHER_CLUSTER, BROKER, SLAVE_ADDR).dataVersion())
                 .contains(VERSION);
         assertThat(result.first()).isFalse();
         assertThat(result.conflicts())
@@ -106,7 +108,8 @@ class ClusterMoveTest {
         Registered result = tables.register(master().cluster(OTHER_CLUSTER).addr(THIRD_ADDR));
 
         assertThat(tables.routes.clusterInfo()).isEqualTo(oneGroup(OTHER_CLUSTER, addrs(0, THIRD_ADDR)));
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).broker()).isEmpty();
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).broker())
+                .isEmpty();
         assertThat(result.conflicts())
                 .containsExactly(
                         new RegistrationConflict(Kind.ID_TAKEN_OVER, BROKER + "/0", MASTER_ADDR, THIRD_ADDR),
@@ -131,7 +134,7 @@ class ClusterMoveTest {
         tables.register(slave(), OTHER_CONNECTION);
         tables.register(master().cluster(OTHER_CLUSTER), CONNECTION);
 
-        tables.routes.connectionClosed(OTHER_CONNECTION);
+        tables.routes.connectionClosed(Set.of(OTHER_CONNECTION));
 
         assertThat(tables.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR));
     }

@@ -27,6 +27,7 @@ import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,7 +85,7 @@ class EvictionStatesTest {
         Optional<?> route = tables.routes.pickupTopicRouteData("orders", false);
         scanTimes(stage, evictionMisses);
 
-        HeartbeatResult heartbeat = tables.routes.heartbeat(CLUSTER, MASTER_ADDR);
+        HeartbeatResult heartbeat = tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
 
         assertThat(heartbeat.change().cause()).isEqualTo(Cause.RECOVERED);
         assertThat(heartbeat.change().edits())
@@ -132,7 +133,7 @@ class EvictionStatesTest {
         tables.register(master());
         scanTimes(1, 3);
 
-        assertThat(tables.routes.connectionClosed(CONNECTION).brokers()).hasSize(1);
+        assertThat(tables.routes.connectionClosed(Set.of(CONNECTION)).brokers()).hasSize(1);
     }
 
     @Test
@@ -152,13 +153,13 @@ class EvictionStatesTest {
     void suspect_broker_stays_visible() {
         tables.register(master());
         Optional<?> route = tables.routes.pickupTopicRouteData("orders", false);
-        long version = tables.routes.version();
+        long version = tables.routes.publishedVersion();
 
         scanTimes(1, 3);
 
         assertThat(tables.routes.pickupTopicRouteData("orders", false)).isEqualTo(route);
         assertThat(members()).containsExactly(MASTER_ADDR);
-        assertThat(tables.routes.version()).isEqualTo(version + 1);
+        assertThat(tables.routes.publishedVersion()).isEqualTo(version + 1);
     }
 
     @Test
@@ -204,7 +205,7 @@ class EvictionStatesTest {
         });
         assertThat(members()).containsExactly(SLAVE_ADDR);
 
-        tables.routes.heartbeat(CLUSTER, MASTER_ADDR);
+        tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
 
         assertThat(tables.routes.pickupTopicRouteData("orders", true)).hasValueSatisfying(route -> {
             assertThat(route.brokerDatas().get(0).brokerAddrs()).containsOnlyKeys(0L, 1L);
@@ -230,7 +231,7 @@ class EvictionStatesTest {
 
         ScanResult hidden = tables.routes.scanNotActiveBroker(3);
         ScanResult reported = tables.routes.scanNotActiveBroker(3);
-        HeartbeatResult returned = tables.routes.heartbeat(CLUSTER, MASTER_ADDR);
+        HeartbeatResult returned = tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
 
         assertThat(hidden.removal().minBrokerIdChanges()).isEmpty();
         assertThat(reported.removal().minBrokerIdChanges())

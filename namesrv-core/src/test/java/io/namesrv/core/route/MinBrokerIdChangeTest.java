@@ -19,6 +19,7 @@ import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -81,7 +82,7 @@ class MinBrokerIdChangeTest {
         tables.register(slaveOne(), OTHER_CONNECTION);
         tables.register(actingMaster(), CONNECTION);
 
-        BrokerRemovalResult removal = tables.routes.connectionClosed(CONNECTION);
+        BrokerRemovalResult removal = tables.routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(removal.minBrokerIdChanges())
                 .containsExactly(new MinBrokerIdChange(
@@ -212,7 +213,7 @@ class MinBrokerIdChangeTest {
         tables.register(slaveOne(), CONNECTION);
         tables.register(actingMaster(), CONNECTION);
 
-        BrokerRemovalResult removal = tables.routes.connectionClosed(CONNECTION);
+        BrokerRemovalResult removal = tables.routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(removal.minBrokerIdChanges())
                 .containsExactly(new MinBrokerIdChange(

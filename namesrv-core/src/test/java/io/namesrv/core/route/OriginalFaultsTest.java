@@ -39,6 +39,7 @@ import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -61,13 +62,14 @@ class OriginalFaultsTest {
         tables.register(master().filterServers("10.0.0.1:1"), CONNECTION);
         tables.register(master().addr(THIRD_ADDR).filterServers(FilterServers.UNSPECIFIED), OTHER_CONNECTION);
 
-        BrokerRemovalResult closed = tables.routes.connectionClosed(CONNECTION);
+        BrokerRemovalResult closed = tables.routes.connectionClosed(Set.of(CONNECTION));
         tables.ticker.advance(119_000);
         BrokerRemovalResult scanned = tables.routes.scanNotActiveBroker(1).removal();
 
         assertThat(closed.brokers()).isEmpty();
         assertThat(scanned.brokers()).isEmpty();
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion()).isEmpty();
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion())
+                .isEmpty();
         assertThat(tables.routes.sizes()).isEqualTo(new RouteTableSizes(1, 1, 1, 2));
         assertThat(tables.route("orders")).isEqualTo(route(ORDERS.queuesOn(BROKER), group(addrs(0, THIRD_ADDR))));
     }
@@ -109,7 +111,7 @@ class OriginalFaultsTest {
         tables.register(master(), CONNECTION);
         tables.register(master().cluster(OTHER_CLUSTER), CONNECTION);
 
-        tables.routes.connectionClosed(CONNECTION);
+        tables.routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(tables.routes.pickupTopicRouteData("orders", false)).isEmpty();
         assertThat(tables.routes.sizes()).isEqualTo(new RouteTableSizes(0, 0, 0, 0));
@@ -121,7 +123,7 @@ class OriginalFaultsTest {
             tables.register(master().name("broker-" + number).addr("10.0.1." + number + ":10911"), CONNECTION);
         }
 
-        BrokerRemovalResult removal = tables.routes.connectionClosed(CONNECTION);
+        BrokerRemovalResult removal = tables.routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(removal.brokers()).hasSize(16);
         assertThat(tables.routes.sizes()).isEqualTo(new RouteTableSizes(0, 0, 0, 0));
@@ -132,8 +134,8 @@ class OriginalFaultsTest {
         tables.register(master(), CONNECTION);
         tables.register(master(), OTHER_CONNECTION);
 
-        tables.routes.connectionClosed(CONNECTION);
-        tables.routes.connectionClosed(CONNECTION);
+        tables.routes.connectionClosed(Set.of(CONNECTION));
+        tables.routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(tables.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR));
         assertThat(tables.perm("orders")).contains(6);
@@ -144,7 +146,7 @@ class OriginalFaultsTest {
         tables.register(master().timeoutMillis(8_000));
         tables.ticker.advance(8_001);
 
-        tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion();
+        tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion();
         BrokerRemovalResult removal = tables.routes.scanNotActiveBroker(1).removal();
 
         assertThat(removal.brokers()).isEmpty();
@@ -178,7 +180,7 @@ class OriginalFaultsTest {
         tables.register(otherMaster(), CONNECTION);
 
         tables.routes.unregisterBroker(CLUSTER, "nobody", MASTER_ADDR, CONNECTION);
-        BrokerRemovalResult removal = tables.routes.connectionClosed(CONNECTION);
+        BrokerRemovalResult removal = tables.routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(removal.brokers()).hasSize(2);
         assertThat(tables.topics()).isEmpty();
@@ -281,7 +283,7 @@ class OriginalFaultsTest {
         }
 
         for (int number = 1; number <= count; number++) {
-            tables.routes.connectionClosed(new ConnectionId(number));
+            tables.routes.connectionClosed(Set.of(new ConnectionId(number)));
         }
 
         assertThat(tables.routes.sizes()).isEqualTo(new RouteTableSizes(0, 0, 0, 0));

@@ -21,6 +21,7 @@ import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,7 @@ class PauseTest {
 
     @Test
     void pause_does_not_count_towards_the_timeout() {
-        routes.registerBroker(master().build(), CONNECTION, false);
+        routes.registerBroker(master().build(), CONNECTION, "", false, null);
         run(70_000);
         pause(150_000);
 
@@ -52,10 +53,10 @@ class PauseTest {
 
     @Test
     void no_broker_is_evicted_in_the_grace_period() {
-        routes.registerBroker(master().timeoutMillis(1_000).build(), CONNECTION, false);
+        routes.registerBroker(master().timeoutMillis(1_000).build(), CONNECTION, "", false, null);
         pause(6_000);
         run(1_000);
-        routes.heartbeat(CLUSTER, MASTER_ADDR);
+        routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
 
         run(29_000);
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).isEmpty();
@@ -66,10 +67,10 @@ class PauseTest {
 
     @Test
     void connection_that_closes_before_the_first_tick_after_a_pause_keeps_its_brokers() {
-        routes.registerBroker(master().build(), CONNECTION, false);
+        routes.registerBroker(master().build(), CONNECTION, "", false, null);
         ticker.advance(6_000);
 
-        BrokerRemovalResult removal = routes.connectionClosed(CONNECTION);
+        BrokerRemovalResult removal = routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(removal.brokers()).isEmpty();
         assertThat(removal.orphanedConnections()).isEmpty();
@@ -81,10 +82,10 @@ class PauseTest {
 
     @Test
     void provisional_broker_is_removed_after_the_grace_period() {
-        routes.registerBroker(master().build(), CONNECTION, false);
+        routes.registerBroker(master().build(), CONNECTION, "", false, null);
         pause(6_000);
         run(20_000);
-        routes.connectionClosed(CONNECTION);
+        routes.connectionClosed(Set.of(CONNECTION));
 
         run(10_000);
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).isEmpty();
@@ -96,27 +97,27 @@ class PauseTest {
 
     @Test
     void provisional_broker_is_alive_after_registering_again() {
-        routes.registerBroker(master().build(), CONNECTION, false);
+        routes.registerBroker(master().build(), CONNECTION, "", false, null);
         pause(6_000);
-        routes.connectionClosed(CONNECTION);
+        routes.connectionClosed(Set.of(CONNECTION));
 
-        Registered registered = (Registered) routes.registerBroker(master().build(), OTHER_CONNECTION, false);
+        Registered registered = (Registered) routes.registerBroker(master().build(), OTHER_CONNECTION, "", false, null);
         run(30_001);
 
         assertThat(registered.first()).isFalse();
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).isEmpty();
-        assertThat(routes.connectionClosed(CONNECTION).brokers()).isEmpty();
-        assertThat(routes.connectionClosed(OTHER_CONNECTION).brokers()).hasSize(1);
+        assertThat(routes.connectionClosed(Set.of(CONNECTION)).brokers()).isEmpty();
+        assertThat(routes.connectionClosed(Set.of(OTHER_CONNECTION)).brokers()).hasSize(1);
     }
 
     @Test
     void heartbeats_keep_a_provisional_broker() {
-        routes.registerBroker(master().build(), CONNECTION, false);
+        routes.registerBroker(master().build(), CONNECTION, "", false, null);
         pause(6_000);
-        routes.connectionClosed(CONNECTION);
+        routes.connectionClosed(Set.of(CONNECTION));
 
         run(29_000);
-        assertThat(routes.heartbeat(CLUSTER, MASTER_ADDR).broker()).isPresent();
+        assertThat(routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).broker()).isPresent();
         run(120_000);
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).isEmpty();
         run(1);
@@ -126,24 +127,24 @@ class PauseTest {
 
     @Test
     void provisional_broker_has_no_data_version_so_that_it_registers() {
-        routes.registerBroker(master().build(), CONNECTION, false);
-        assertThat(routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion()).contains(VERSION);
+        routes.registerBroker(master().build(), CONNECTION, "", false, null);
+        assertThat(routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion()).contains(VERSION);
         pause(6_000);
-        routes.connectionClosed(CONNECTION);
+        routes.connectionClosed(Set.of(CONNECTION));
 
-        assertThat(routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion()).isEmpty();
+        assertThat(routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion()).isEmpty();
 
-        routes.registerBroker(master().build(), OTHER_CONNECTION, false);
-        assertThat(routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion()).contains(VERSION);
+        routes.registerBroker(master().build(), OTHER_CONNECTION, "", false, null);
+        assertThat(routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion()).contains(VERSION);
     }
 
     @Test
     void provisional_broker_is_not_visible_to_its_group() {
         routes.registerBroker(
-                master().topics(topic("orders"), topic(MEMBERS_TOPIC)).build(), CONNECTION, false);
-        routes.registerBroker(slave().build(), OTHER_CONNECTION, false);
+                master().topics(topic("orders"), topic(MEMBERS_TOPIC)).build(), CONNECTION, "", false, null);
+        routes.registerBroker(slave().build(), OTHER_CONNECTION, "", false, null);
         pause(6_000);
-        routes.connectionClosed(CONNECTION);
+        routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(routes.brokerMemberGroup(CLUSTER, BROKER).brokerAddrs()).isEqualTo(addrs(1, SLAVE_ADDR));
         assertThat(routes.pickupTopicRouteData(MEMBERS_TOPIC, false)
@@ -151,10 +152,10 @@ class PauseTest {
                         .brokerDatas())
                 .singleElement()
                 .satisfies(group -> assertThat(group.brokerAddrs()).isEqualTo(addrs(1, SLAVE_ADDR)));
-        Registered slave = (Registered) routes.registerBroker(slave().build(), OTHER_CONNECTION, false);
+        Registered slave = (Registered) routes.registerBroker(slave().build(), OTHER_CONNECTION, "", false, null);
         assertThat(slave.master()).isEmpty();
 
-        routes.connectionClosed(OTHER_CONNECTION);
+        routes.connectionClosed(Set.of(OTHER_CONNECTION));
         assertThat(routes.brokerMemberGroup(CLUSTER, BROKER).brokerAddrs()).isEmpty();
         assertThat(routes.pickupTopicRouteData(MEMBERS_TOPIC, false)).isEmpty();
         assertThat(routes.pickupTopicRouteData("orders", false).orElseThrow().brokerDatas())
@@ -164,9 +165,9 @@ class PauseTest {
 
     @Test
     void unregister_works_in_the_grace_period() {
-        routes.registerBroker(master().build(), CONNECTION, false);
+        routes.registerBroker(master().build(), CONNECTION, "", false, null);
         pause(6_000);
-        routes.connectionClosed(CONNECTION);
+        routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(routes.unregisterBroker(CLUSTER, BROKER, MASTER_ADDR, OPERATOR)
                         .brokers())
@@ -176,11 +177,11 @@ class PauseTest {
 
     @Test
     void closing_a_connection_removes_its_brokers_after_the_grace_period() {
-        routes.registerBroker(master().build(), CONNECTION, false);
+        routes.registerBroker(master().build(), CONNECTION, "", false, null);
         pause(6_000);
         run(30_001);
 
-        assertThat(routes.connectionClosed(CONNECTION).brokers()).hasSize(1);
+        assertThat(routes.connectionClosed(Set.of(CONNECTION)).brokers()).hasSize(1);
     }
 
     /** Simulates a pause, which the next reading of the clock detects. */

@@ -39,6 +39,7 @@ import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -72,7 +73,8 @@ class RegisterBrokerOperationTest {
                         new TreeMap<>(Map.of(CLUSTER, new TreeSet<>(List.of(BROKER))))));
         assertThat(tables.route("orders")).isEqualTo(route(ORDERS.queuesOn(BROKER), group));
         assertThat(tables.route("TBW102")).isEqualTo(route(TBW102.queuesOn(BROKER), group));
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion()).contains(VERSION);
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion())
+                .contains(VERSION);
         assertThat(tables.routes.sizes()).isEqualTo(new RouteTableSizes(1, 1, 1, 2));
     }
 
@@ -101,7 +103,8 @@ class RegisterBrokerOperationTest {
 
         assertThat(tables.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR));
         assertThat(tables.topics()).isEmpty();
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion()).contains(TopicTable.NONE.dataVersion());
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion())
+                .contains(TopicTable.NONE.dataVersion());
     }
 
     @Test
@@ -123,7 +126,8 @@ class RegisterBrokerOperationTest {
         Registered result = tables.register(slave().id(0));
 
         assertThat(tables.members(BROKER)).isEqualTo(addrs(0, SLAVE_ADDR));
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).broker()).isEmpty();
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).broker())
+                .isEmpty();
         assertThat(result.conflicts())
                 .containsExactly(new RegistrationConflict(Kind.ID_TAKEN_OVER, BROKER + "/0", MASTER_ADDR, SLAVE_ADDR));
     }
@@ -136,7 +140,8 @@ class RegisterBrokerOperationTest {
 
         assertThat(result.first()).isFalse();
         assertThat(tables.members(BROKER)).isEqualTo(addrs(0, THIRD_ADDR));
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).broker()).isEmpty();
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).broker())
+                .isEmpty();
         assertThat(result.conflicts())
                 .containsExactly(new RegistrationConflict(Kind.ID_TAKEN_OVER, BROKER + "/0", MASTER_ADDR, THIRD_ADDR));
     }
@@ -156,7 +161,8 @@ class RegisterBrokerOperationTest {
 
         tables.register(master().version(stateVersion(1)));
 
-        assertThat(tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion()).contains(stateVersion(1));
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion())
+                .contains(stateVersion(1));
     }
 
     @Test
@@ -203,7 +209,7 @@ class RegisterBrokerOperationTest {
         tables.register(master(), CONNECTION);
         tables.register(master(), OTHER_CONNECTION);
 
-        tables.routes.connectionClosed(CONNECTION);
+        tables.routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(tables.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR));
     }
@@ -253,7 +259,8 @@ class RegisterBrokerOperationTest {
 
         assertThat(result).isEqualTo(new StaleStateVersion(MASTER_ADDR, 2, 1));
         assertThat(tables.queryAll()).isEqualTo(before);
-        assertThat(tables.routes.heartbeat(CLUSTER, THIRD_ADDR).broker()).isEmpty();
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, THIRD_ADDR).broker())
+                .isEmpty();
     }
 
     @Test
@@ -265,7 +272,8 @@ class RegisterBrokerOperationTest {
 
         assertThat(result).isEqualTo(new StaleStateVersion(MASTER_ADDR, 2, 1));
         assertThat(tables.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR, 1, SLAVE_ADDR));
-        assertThat(tables.routes.heartbeat(CLUSTER, SLAVE_ADDR).broker()).isPresent();
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, SLAVE_ADDR).broker())
+                .isPresent();
     }
 
     @Test
@@ -274,7 +282,7 @@ class RegisterBrokerOperationTest {
         tables.register(slave().version(stateVersion(1)), CONNECTION);
         tables.offer(slave().id(0).version(stateVersion(1)));
 
-        tables.routes.connectionClosed(OTHER_CONNECTION);
+        tables.routes.connectionClosed(Set.of(OTHER_CONNECTION));
 
         assertThat(tables.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR, 1, SLAVE_ADDR));
     }

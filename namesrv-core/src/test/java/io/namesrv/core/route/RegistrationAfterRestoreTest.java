@@ -16,6 +16,7 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests the first registrations after the tables were restored from a snapshot. */
@@ -81,7 +82,7 @@ class RegistrationAfterRestoreTest {
         RegistrationBuilder acting = slave().acting().topics(MORE_ORDERS, TBW102);
         tables.register(acting);
         tables.register(master().acting(), OTHER_CONNECTION);
-        tables.routes.connectionClosed(OTHER_CONNECTION);
+        tables.routes.connectionClosed(Set.of(OTHER_CONNECTION));
 
         tables.register(acting);
 

@@ -121,12 +121,16 @@ class RegistrationRenewalPropertyTest {
             renewals += renewal.isPresent() ? 1 : 0;
             RegisterBrokerResult result = renewal.<RegisterBrokerResult>map(RegistrationRenewal::result)
                     .orElseGet(() -> caching.registerBroker(
-                            operation.registration(), operation.connection(), operation.deleteMissing(), fingerprint));
+                            operation.registration(),
+                            operation.connection(),
+                            "",
+                            operation.deleteMissing(),
+                            fingerprint));
             assertSame(
                     context,
                     result,
                     decoding.registerBroker(
-                            operation.registration(), operation.connection(), operation.deleteMissing()));
+                            operation.registration(), operation.connection(), "", operation.deleteMissing(), null));
         }
 
         private void compare(String context) {
@@ -139,7 +143,8 @@ class RegistrationRenewalPropertyTest {
         }
 
         private static List<Object> queryAll(RouteInfoManager routes) {
-            List<Object> queryAll = new ArrayList<>(List.of(routes.version(), routes.sizes(), routes.clusterInfo()));
+            List<Object> queryAll =
+                    new ArrayList<>(List.of(routes.publishedVersion(), routes.sizes(), routes.clusterInfo()));
             for (String topic : RandomRouteOperations.TOPICS) {
                 queryAll.add(routes.versionedRoute(topic, false));
                 queryAll.add(routes.versionedRoute(topic, true));
@@ -169,7 +174,7 @@ class RegistrationRenewalPropertyTest {
                 return routes.unregisterBroker(s.cluster(), s.name(), s.addr(), OPERATOR);
             }
             if (operation instanceof Close s) {
-                return routes.connectionClosed(s.connection());
+                return routes.connectionClosed(Set.of(s.connection()));
             }
             if (operation instanceof Scan s) {
                 run(timePasses ? s.millisLater() : 0);

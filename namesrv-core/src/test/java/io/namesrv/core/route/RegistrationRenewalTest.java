@@ -56,7 +56,7 @@ class RegistrationRenewalTest {
 
     private RegisterBrokerResult register(RegistrationBuilder broker) {
         Registration registration = broker.build();
-        return routes.registerBroker(registration, CONNECTION, false, registration);
+        return routes.registerBroker(registration, CONNECTION, "", false, registration);
     }
 
     private Optional<RegistrationRenewal> renew(RegistrationBuilder broker) {
@@ -83,7 +83,7 @@ class RegistrationRenewalTest {
 
         Registered result = renewal.result();
         assertThat(result.change().isEmpty()).isTrue();
-        assertThat(result.change().version()).isEqualTo(routes.version());
+        assertThat(result.change().version()).isEqualTo(routes.publishedVersion());
         assertThat(result.change().cause()).isEqualTo(Cause.REGISTER);
         assertThat(result.change().peer()).contains(CONNECTION);
         assertThat(result.first()).isFalse();
@@ -156,7 +156,7 @@ class RegistrationRenewalTest {
     @Test
     void registration_without_a_fingerprint_prevents_renewal() {
         register(master());
-        routes.registerBroker(master().build(), CONNECTION, false);
+        routes.registerBroker(master().build(), CONNECTION, "", false, null);
 
         assertThat(renew(master())).isEmpty();
     }
@@ -196,7 +196,7 @@ class RegistrationRenewalTest {
 
         assertThat(renew(master())).isPresent();
         assertThat(renew(slave())).isPresent();
-        routes.heartbeat(CLUSTER, MASTER_ADDR);
+        routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
         assertThat(renew(master())).isPresent();
     }
 
@@ -226,9 +226,9 @@ class RegistrationRenewalTest {
         changes.put("member with filter servers", () -> register(slave().filterServers("10.0.0.2:1")));
         changes.put("member with another zone", () -> register(slave().zone("z1")));
         changes.put("member removed", () -> routes.unregisterBroker(CLUSTER, BROKER, SLAVE_ADDR, CONNECTION));
-        changes.put("connection of a member closed", () -> routes.connectionClosed(OTHER_CONNECTION));
+        changes.put("connection of a member closed", () -> routes.connectionClosed(Set.of(OTHER_CONNECTION)));
         changes.put("member of the group moved", () -> register(slave().cluster(OTHER_CLUSTER)));
-        changes.put("own connection closed", () -> routes.connectionClosed(CONNECTION));
+        changes.put("own connection closed", () -> routes.connectionClosed(Set.of(CONNECTION)));
         changes.put("unregistered", () -> routes.unregisterBroker(CLUSTER, BROKER, MASTER_ADDR, CONNECTION));
         changes.put("id taken over", () -> register(master().addr(THIRD_ADDR)));
         changes.put("address taken over", () -> register(otherMaster().addr(MASTER_ADDR)));
@@ -243,11 +243,11 @@ class RegistrationRenewalTest {
         changes.put("found expired, then heartbeat", () -> {
             run(120_001);
             routes.scanNotActiveBroker(3);
-            routes.heartbeat(CLUSTER, MASTER_ADDR);
+            routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
         });
         changes.put("connection closed after a pause", () -> {
             ticker.advance(6_000);
-            routes.connectionClosed(CONNECTION);
+            routes.connectionClosed(Set.of(CONNECTION));
         });
         changes.put("restart", () -> {
             RouteSnapshot snapshot = routes.snapshot();
@@ -265,7 +265,7 @@ class RegistrationRenewalTest {
     private void assertNotRenewedAfter(Runnable change) {
         routes = new RouteInfoManager(clock, RouteTableLimits.NONE);
         Registration slave = slave().build();
-        routes.registerBroker(slave, OTHER_CONNECTION, false, slave);
+        routes.registerBroker(slave, OTHER_CONNECTION, "", false, slave);
         register(master());
         assertThat(renew(master())).isPresent();
 

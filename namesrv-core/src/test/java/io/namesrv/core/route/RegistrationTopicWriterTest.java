@@ -156,13 +156,15 @@ class RegistrationTopicWriterTest {
         }
 
         routes.registerBroker(
-                master().topics(topic("a"), topic("b")).version(NEXT_VERSION).build(), CONNECTION, false);
+                master().topics(topic("a"), topic("b")).version(NEXT_VERSION).build(), CONNECTION, "", false, null);
         routes.registerBroker(
                 master().topics(topic("c"), topicWithPerm("d", 4))
                         .version(NEXT_VERSION)
                         .build(),
                 CONNECTION,
-                false);
+                "",
+                false,
+                null);
 
         assertThat(routes.pickupTopicRouteData("d", false).orElseThrow().queueDatas())
                 .containsExactly(topicWithPerm("d", 4).queuesOn(BROKER));
@@ -244,8 +246,8 @@ class RegistrationTopicWriterTest {
         tables.routes.wipeWritePermOfBroker(BROKER, OPERATOR);
 
         tables.register(master());
-        tables.routes.heartbeat(CLUSTER, MASTER_ADDR);
-        tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion();
+        tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
+        tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion();
 
         assertThat(tables.perm("orders")).contains(4);
     }
@@ -372,15 +374,15 @@ class RegistrationTopicWriterTest {
         restored.restore(tables.routes.snapshot(), 120_000);
         Registration slave = slave().topics(TBW102, topic("new")).build();
 
-        restored.registerBroker(slave, CONNECTION, true);
+        restored.registerBroker(slave, CONNECTION, "", true, null);
 
         assertThat(restored.allTopicList()).containsExactlyInAnyOrder("TBW102", "orders", "new");
 
         tables.ticker.advance(60_000);
-        restored.registerBroker(slave, CONNECTION, true);
+        restored.registerBroker(slave, CONNECTION, "", true, null);
         tables.ticker.advance(60_001);
         restored.scanNotActiveBroker(1);
-        restored.registerBroker(slave, CONNECTION, true);
+        restored.registerBroker(slave, CONNECTION, "", true, null);
 
         assertThat(restored.allTopicList()).containsExactlyInAnyOrder("TBW102", "new");
     }

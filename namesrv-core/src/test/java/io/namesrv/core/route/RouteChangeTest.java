@@ -45,6 +45,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests the edits of a change, and which versions it increases. */
@@ -58,7 +59,7 @@ class RouteChangeTest {
         tables.routes.collectChanges(100);
 
         tables.register(master());
-        tables.routes.heartbeat(CLUSTER, MASTER_ADDR);
+        tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
         tables.routes.deleteTopic("orders", OPERATOR);
 
         assertThat(tables.routes.pendingChanges()).isEqualTo(5);
@@ -71,7 +72,7 @@ class RouteChangeTest {
         tables.register(master().topics(ORDERS, TBW102));
         tables.routes.collectChanges(100);
 
-        RouteChange change = tables.routes.connectionClosed(CONNECTION).change();
+        RouteChange change = tables.routes.connectionClosed(Set.of(CONNECTION)).change();
 
         assertThat(change.edits())
                 .hasExactlyElementsOfTypes(MemberEdit.class, GroupQueuesRemoval.class, GroupEdit.class);
@@ -144,7 +145,7 @@ class RouteChangeTest {
                 master().topics().mappings(mapping("orders", BROKER, 1)).filterServers("f");
         tables.register(broker);
 
-        RouteChange change = tables.routes.connectionClosed(CONNECTION).change();
+        RouteChange change = tables.routes.connectionClosed(Set.of(CONNECTION)).change();
 
         assertThat(change)
                 .isEqualTo(new RouteChange(
@@ -169,7 +170,7 @@ class RouteChangeTest {
                 .change();
 
         assertThat(change).isEqualTo(new RouteChange(1, Cause.REGISTER, Optional.of(OTHER_CONNECTION), List.of()));
-        assertThat(tables.routes.version()).isEqualTo(1);
+        assertThat(tables.routes.publishedVersion()).isEqualTo(1);
     }
 
     @Test
@@ -186,7 +187,7 @@ class RouteChangeTest {
     @Test
     void every_changed_attribute_of_a_member_has_an_edit() {
         tables.register(slave());
-        long before = tables.routes.version();
+        long before = tables.routes.publishedVersion();
 
         tables.register(slave().haServerAddr("10.0.0.2:10912"));
         tables.register(slave().haServerAddr("10.0.0.2:10912").timeoutMillis(5_000));
@@ -197,7 +198,7 @@ class RouteChangeTest {
                 .acting()
                 .zone("z1"));
 
-        assertThat(tables.routes.version() - before).isEqualTo(4);
+        assertThat(tables.routes.publishedVersion() - before).isEqualTo(4);
     }
 
     @Test
@@ -205,10 +206,10 @@ class RouteChangeTest {
         tables.register(master());
         tables.ticker.advance(1_000);
 
-        tables.routes.heartbeat(CLUSTER, MASTER_ADDR);
-        tables.routes.heartbeat(CLUSTER, MASTER_ADDR).dataVersion();
+        tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
+        tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion();
 
-        assertThat(tables.routes.version()).isEqualTo(1);
+        assertThat(tables.routes.publishedVersion()).isEqualTo(1);
     }
 
     @Test
@@ -217,7 +218,7 @@ class RouteChangeTest {
 
         tables.offer(otherMaster().topics(ORDERS));
 
-        assertThat(tables.routes.version()).isEqualTo(1);
+        assertThat(tables.routes.publishedVersion()).isEqualTo(1);
     }
 
     @Test
@@ -240,7 +241,10 @@ class RouteChangeTest {
                                 .unregisterBroker(CLUSTER, BROKER, SLAVE_ADDR, CONNECTION)
                                 .change()
                                 .version(),
-                        tables.routes.connectionClosed(CONNECTION).change().version()))
+                        tables.routes
+                                .connectionClosed(Set.of(CONNECTION))
+                                .change()
+                                .version()))
                 .containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L);
     }
 
@@ -384,7 +388,7 @@ class RouteChangeTest {
 
         tables.register(master().version(NEXT_VERSION));
 
-        assertThat(tables.routes.version()).isEqualTo(2);
+        assertThat(tables.routes.publishedVersion()).isEqualTo(2);
         assertThat(tables.routes.topicVersion("orders")).isEqualTo(1);
     }
 

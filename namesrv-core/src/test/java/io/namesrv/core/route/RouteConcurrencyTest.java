@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -59,7 +60,7 @@ class RouteConcurrencyTest {
             List<Callable<?>> events = new ArrayList<>();
             for (int number = 0; number < BROKERS; number++) {
                 int n = number;
-                events.add(() -> tables.routes.connectionClosed(new ConnectionId(100 + n)));
+                events.add(() -> tables.routes.connectionClosed(Set.of(new ConnectionId(100 + n))));
                 events.add(() -> tables.register(broker(n), new ConnectionId(200 + n)));
             }
 
@@ -84,8 +85,10 @@ class RouteConcurrencyTest {
             List<Callable<?>> events = new ArrayList<>();
             for (int number = 0; number < BROKERS; number++) {
                 int n = number;
-                events.add(() ->
-                        tables.routes.heartbeat(CLUSTER, addr(n)).dataVersion().isPresent());
+                events.add(() -> tables.routes
+                        .heartbeat(CLUSTER, "broker-" + n, addr(n))
+                        .dataVersion()
+                        .isPresent());
             }
             events.add(() -> tables.routes.scanNotActiveBroker(1).removal());
 
@@ -167,11 +170,11 @@ class RouteConcurrencyTest {
         TestTables tables = new TestTables();
         Registration registration = master().build();
 
-        tables.routes.registerBroker(registration, OPERATOR, false, registration);
+        tables.routes.registerBroker(registration, OPERATOR, "", false, registration);
 
         boolean accepted = tables.routes.read(() -> CompletableFuture.supplyAsync(
                         () -> tables.routes
-                                        .heartbeat(CLUSTER, MASTER_ADDR)
+                                        .heartbeat(CLUSTER, BROKER, MASTER_ADDR)
                                         .broker()
                                         .isPresent()
                                 && tables.routes
@@ -194,8 +197,9 @@ class RouteConcurrencyTest {
             brokers.add(() -> {
                 for (int round = 0; round < 100; round++) {
                     changes.add(tables.register(broker(n), new ConnectionId(n)).change());
-                    changes.add(
-                            tables.routes.connectionClosed(new ConnectionId(n)).change());
+                    changes.add(tables.routes
+                            .connectionClosed(Set.of(new ConnectionId(n)))
+                            .change());
                 }
                 return true;
             });
@@ -208,7 +212,7 @@ class RouteConcurrencyTest {
                 .sorted((a, b) -> Long.compare(a.version(), b.version()))
                 .forEach(replica::apply);
         replica.assertEqualTo(new RouteTableModel());
-        assertThat(tables.routes.version()).isEqualTo(changes.size());
+        assertThat(tables.routes.publishedVersion()).isEqualTo(changes.size());
     }
 
     private static RegistrationBuilder broker(int number) {

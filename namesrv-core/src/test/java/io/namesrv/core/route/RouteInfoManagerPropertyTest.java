@@ -24,11 +24,13 @@ import io.namesrv.core.data.RouteChange.OrderEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.RouteChange.QueuesAddition;
 import io.namesrv.core.data.RouteChange.WritePermEdit;
+import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.ScanResult;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
+import io.namesrv.core.data.TopicSysFlag;
 import io.namesrv.core.data.WritePermResult;
 import io.namesrv.core.route.RandomRouteOperations.Add;
 import io.namesrv.core.route.RandomRouteOperations.Close;
@@ -128,13 +130,13 @@ class RouteInfoManagerPropertyTest {
             }
             Map<String, VersionedRoutes> before = topicRoutes;
             Map<String, List<String>> brokersBefore = brokers();
-            long versionBefore = routes.version();
+            long versionBefore = routes.publishedVersion();
 
             Optional<RouteChange> change = apply(operation);
 
             long expectedVersion =
                     versionBefore + (change.filter(c -> !c.isEmpty()).isPresent() ? 1 : 0);
-            assertSame("version", routes.version(), expectedVersion);
+            assertSame("version", routes.publishedVersion(), expectedVersion);
             change.ifPresent(replica::apply);
             replica.assertEqualTo(model);
             compareQueries();
@@ -152,7 +154,7 @@ class RouteInfoManagerPropertyTest {
             RestoreResult result = routes.restore(snapshot, 120_000);
             model.restart(clock.millis());
             assertSame("skipped entries", result.skipped(), 0);
-            replica.restart(model, routes.version());
+            replica.restart(model, routes.publishedVersion());
             routesByVersion.clear(); // versions start again after a restart
             replica.assertEqualTo(model);
             compareQueries();
@@ -176,7 +178,7 @@ class RouteInfoManagerPropertyTest {
             }
             if (operation instanceof Close s) {
                 return compareRemoval(
-                        routes.connectionClosed(s.connection()),
+                        routes.connectionClosed(Set.of(s.connection())),
                         model.close(s.connection(), clock.millis()),
                         Cause.CONNECTION_CLOSED);
             }
@@ -307,9 +309,14 @@ class RouteInfoManagerPropertyTest {
                 assertSameNames(routes.topicsByCluster(cluster), model.topicsOfCluster(cluster));
             }
             assertSameNames(routes.allTopicList(), model.topicNames());
-            assertSameNames(routes.unitTopics(), model.topicsWithSysFlag(1, 0));
-            assertSameNames(routes.hasUnitSubTopicList(), model.topicsWithSysFlag(2, 0));
-            assertSameNames(routes.hasUnitSubUnUnitTopicList(), model.topicsWithSysFlag(2, 1));
+            assertSameNames(
+                    routes.topicsWithSysFlag(TopicSysFlag::isUnit, RouteOrder.APACHE), model.topicsWithSysFlag(1, 0));
+            assertSameNames(
+                    routes.topicsWithSysFlag(TopicSysFlag::hasUnitSub, RouteOrder.APACHE),
+                    model.topicsWithSysFlag(2, 0));
+            assertSameNames(
+                    routes.topicsWithSysFlag(TopicSysFlag::hasUnitSubUnUnit, RouteOrder.APACHE),
+                    model.topicsWithSysFlag(2, 1));
             assertSame("system names", routes.systemTopicList().names(), model.systemNames());
             assertSame("address of a registered broker", model.isValid(routes.systemTopicList()), true);
         }
@@ -366,7 +373,7 @@ class RouteInfoManagerPropertyTest {
                     assertSame(
                             "version of " + topic,
                             current.exists() ? current.version() : 0,
-                            current.exists() ? routes.version() : 0);
+                            current.exists() ? routes.publishedVersion() : 0);
                     assertSame("version of " + topic + " changed", current.version() != then.version(), true);
                 }
                 assertSame(

@@ -30,6 +30,7 @@ import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,7 @@ class RouteTableLimitsTest {
             LimitExceeded limit) {
         QueryResults before = tables.queryAll();
 
-        assertThat(tables.routes.registerBroker(broker.build(), connection, deleteMissing))
+        assertThat(tables.routes.registerBroker(broker.build(), connection, "", deleteMissing, null))
                 .isEqualTo(new LimitReached(limit));
         assertThat(tables.queryAll()).isEqualTo(before);
     }
@@ -245,7 +246,7 @@ class RouteTableLimitsTest {
         tables.register(slave().id(2).addr("10.0.0.9:10911"));
         tables.register(otherMaster().addr(MASTER_ADDR));
         assertThat(tables.routes.sizes().brokers()).isEqualTo(2);
-        tables.routes.connectionClosed(CONNECTION);
+        tables.routes.connectionClosed(Set.of(CONNECTION));
         tables.register(otherMaster().addr("10.0.0.8:10911"));
     }
 

@@ -89,6 +89,7 @@ class RouteTableQuotaPropertyTest {
     }
 
     private static RegisterBrokerResult register(RouteInfoManager routes, Register operation) {
-        return routes.registerBroker(operation.registration(), operation.connection(), operation.deleteMissing());
+        return routes.registerBroker(
+                operation.registration(), operation.connection(), "", operation.deleteMissing(), null);
     }
 }

@@ -280,16 +280,16 @@ final class SampleBrokers {
         }
 
         Registered register(RegistrationBuilder broker, ConnectionId connection) {
-            return accepted(routes.registerBroker(broker.build(), connection, false));
+            return accepted(routes.registerBroker(broker.build(), connection, "", false, null));
         }
 
         /** Registers a broker with {@code deleteTopicWithBrokerRegistration}. */
         Registered registerDeletingMissing(RegistrationBuilder broker) {
-            return accepted(routes.registerBroker(broker.build(), CONNECTION, true));
+            return accepted(routes.registerBroker(broker.build(), CONNECTION, "", true, null));
         }
 
         RegisterBrokerResult offer(RegistrationBuilder broker) {
-            return routes.registerBroker(broker.build(), OTHER_CONNECTION, false);
+            return routes.registerBroker(broker.build(), OTHER_CONNECTION, "", false, null);
         }
 
         private static Registered accepted(RegisterBrokerResult result) {
@@ -348,7 +348,7 @@ final class SampleBrokers {
                 versions.put(topic, routes.topicVersion(topic));
             }
             return new QueryResults(
-                    routes.version(),
+                    routes.publishedVersion(),
                     routes.sizes(),
                     routes.clusterInfo(),
                     plain,

@@ -21,6 +21,7 @@ import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,8 @@ class StickyIdentityTest {
 
     @BeforeEach
     void register_master() {
-        assertThat(routes.registerBroker(master().build(), CONNECTION, false)).isInstanceOf(Registered.class);
+        assertThat(routes.registerBroker(master().build(), CONNECTION, "", false, null))
+                .isInstanceOf(Registered.class);
     }
 
     @AfterEach
@@ -42,7 +44,7 @@ class StickyIdentityTest {
     }
 
     private RegisterBrokerResult claim(RegistrationBuilder registration) {
-        return routes.registerBroker(registration.build(), OTHER_CONNECTION, false);
+        return routes.registerBroker(registration.build(), OTHER_CONNECTION, "", false, null);
     }
 
     private void assertRejected(RegistrationBuilder claimant) {
@@ -86,7 +88,7 @@ class StickyIdentityTest {
 
     @Test
     void expired_broker_loses_its_identity() {
-        routes.connectionClosed(CONNECTION);
+        routes.connectionClosed(Set.of(CONNECTION));
 
         assertThat(List.of(claim(master().addr(THIRD_ADDR)), claim(slave())))
                 .allSatisfy(result -> assertThat(result).isInstanceOf(Registered.class));

@@ -87,9 +87,12 @@ class TopicListQueriesTest {
                         topicWithSysFlag("unit-sub", 2),
                         topicWithSysFlag("both", 3)));
 
-        assertThat(tables.routes.unitTopics()).containsExactlyInAnyOrder("unit", "both");
-        assertThat(tables.routes.hasUnitSubTopicList()).containsExactlyInAnyOrder("unit-sub", "both");
-        assertThat(tables.routes.hasUnitSubUnUnitTopicList()).containsExactly("unit-sub");
+        assertThat(tables.routes.topicsWithSysFlag(TopicSysFlag::isUnit, RouteOrder.APACHE))
+                .containsExactlyInAnyOrder("unit", "both");
+        assertThat(tables.routes.topicsWithSysFlag(TopicSysFlag::hasUnitSub, RouteOrder.APACHE))
+                .containsExactlyInAnyOrder("unit-sub", "both");
+        assertThat(tables.routes.topicsWithSysFlag(TopicSysFlag::hasUnitSubUnUnit, RouteOrder.APACHE))
+                .containsExactly("unit-sub");
     }
 
     @Test
@@ -97,8 +100,10 @@ class TopicListQueriesTest {
         tables.register(otherMaster().topics(topicWithSysFlag("orders", 1), topic("else")));
         tables.register(master().topics(topicWithSysFlag("orders", 2), topic("else")));
 
-        assertThat(tables.routes.unitTopics()).containsExactly("orders");
-        assertThat(tables.routes.hasUnitSubTopicList()).isEmpty();
+        assertThat(tables.routes.topicsWithSysFlag(TopicSysFlag::isUnit, RouteOrder.APACHE))
+                .containsExactly("orders");
+        assertThat(tables.routes.topicsWithSysFlag(TopicSysFlag::hasUnitSub, RouteOrder.APACHE))
+                .isEmpty();
         assertThat(tables.routes.topicsWithSysFlag(TopicSysFlag::isUnit, RouteOrder.NAME))
                 .isEmpty();
         assertThat(tables.routes.topicsWithSysFlag(TopicSysFlag::hasUnitSub, RouteOrder.NAME))

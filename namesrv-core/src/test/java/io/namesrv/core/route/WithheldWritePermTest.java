@@ -71,7 +71,7 @@ class WithheldWritePermTest {
 
         tables.register(master().version(NEXT_VERSION));
         tables.registerTopic("new", List.of(new QueueData(BROKER, 2, 2, 6, 0)));
-        tables.routes.connectionClosed(CONNECTION);
+        tables.routes.connectionClosed(Set.of(CONNECTION));
         tables.register(master());
         tables.register(otherMaster());
         tables.registerTopic("newer", List.of(new QueueData(BROKER, 2, 2, 6, 0)));
@@ -184,18 +184,18 @@ class WithheldWritePermTest {
 
     private static void execute(Operation operation, RouteInfoManager routes, FakeMonotonicClock ticker) {
         if (operation instanceof RandomRouteOperations.Register s) {
-            routes.registerBroker(s.registration(), s.connection(), s.deleteMissing());
+            routes.registerBroker(s.registration(), s.connection(), "", s.deleteMissing(), null);
         } else if (operation instanceof RandomRouteOperations.Unregister s) {
             routes.unregisterBroker(s.cluster(), s.name(), s.addr(), OPERATOR);
         } else if (operation instanceof RandomRouteOperations.Close s) {
-            routes.connectionClosed(s.connection());
+            routes.connectionClosed(Set.of(s.connection()));
         } else if (operation instanceof RandomRouteOperations.Scan s) {
             ticker.advance(s.millisLater());
             routes.scanNotActiveBroker(1);
         } else if (operation instanceof RandomRouteOperations.Pause s) {
             ticker.advance(s.millis());
         } else if (operation instanceof RandomRouteOperations.Heartbeat s) {
-            routes.heartbeat(s.cluster(), s.addr());
+            routes.heartbeat(s.cluster(), s.name(), s.addr());
         } else if (operation instanceof RandomRouteOperations.Wipe s) {
             routes.wipeWritePermOfBroker(s.name(), OPERATOR);
         } else if (operation instanceof RandomRouteOperations.Add s) {

@@ -15,6 +15,6 @@ public record RouteTableDump(
         for (String topic : routes.allTopicList()) {
             byTopic.put(topic, routes.pickupTopicRouteData(topic, false).orElseThrow());
         }
-        return new RouteTableDump(routes.version(), routes.sizes(), routes.clusterInfo(), byTopic);
+        return new RouteTableDump(routes.publishedVersion(), routes.sizes(), routes.clusterInfo(), byTopic);
     }
 }

@@ -55,7 +55,7 @@ public class TableBenchmark {
     @Setup
     public void register() {
         for (int broker = 0; broker < 4; broker++) {
-            RegisterBrokerResult ignored = routes.registerBroker(registration(broker, 0), PEER, false);
+            RegisterBrokerResult ignored = routes.registerBroker(registration(broker, 0), PEER, "", false, null);
         }
         StringBuilder text = new StringBuilder(
                 "{\"topicConfigSerializeWrapper\":{\"dataVersion\":{\"counter\":1},\"topicConfigTable\":{");
@@ -113,6 +113,6 @@ public class TableBenchmark {
     /** Registers a broker with 1 % changed topics. Includes the creation of the registration object. */
     @Benchmark
     public RegisterBrokerResult registerChangedBroker() {
-        return routes.registerBroker(registration(1, ++counter), PEER, false);
+        return routes.registerBroker(registration(1, ++counter), PEER, "", false, null);
     }
 }

@@ -41,7 +41,9 @@ class RouteTableCacheTest {
                         table,
                         FilterServers.NONE),
                 new ConnectionId(1),
-                false);
+                "",
+                false,
+                null);
     }
 
     private void advance(Duration time) {

@@ -183,7 +183,7 @@ final class DigestComparatorTest {
     }
 
     private static void clear(TestDaemon server) {
-        server.routes().brokers().forEach(live -> server.routes().connectionClosed(live.connection()));
+        server.routes().brokers().forEach(live -> server.routes().connectionClosed(Set.of(live.connection())));
         KVConfigManager keys = server.controller().kvConfig();
         keys.all()
                 .forEach((namespace, table) -> table.keySet()

@@ -145,7 +145,9 @@ class RouteResponseCacheTest {
                         table,
                         FilterServers.NONE),
                 PEER,
-                false);
+                "",
+                false,
+                null);
     }
 
     @Test
@@ -387,7 +389,7 @@ class RouteResponseCacheTest {
                     ActingMasterSupport.UNSPECIFIED,
                     "",
                     120_000);
-            routes.registerBroker(new Registration(broker, table, FilterServers.NONE), PEER, false);
+            routes.registerBroker(new Registration(broker, table, FilterServers.NONE), PEER, "", false, null);
             if (member == 1023) {
                 assertThat(find("t1")).isNotNull();
             }

@@ -238,7 +238,7 @@ class RouteVersionPropertyTest {
                             Set.of("x"),
                             random.nextInt(10) == 0 ? List.of(mapping(name)) : List.of()),
                     pick(List.of(FilterServers.NONE, new FilterServers(true, List.of("f")))));
-            RegisterBrokerResult result = routes.registerBroker(registration, PEER, random.nextBoolean());
+            RegisterBrokerResult result = routes.registerBroker(registration, PEER, "", random.nextBoolean(), null);
             if (result instanceof Registered registered) {
                 publisher.registered(registered, "test");
             }

@@ -112,7 +112,7 @@ class RouteWatchersTest {
                 new Registration.Broker("c", "b", 0, "10.0.0.1:1", "", ActingMasterSupport.UNSPECIFIED, "", 120_000),
                 table,
                 FilterServers.NONE);
-        return ((Registered) routes.registerBroker(registration, new ConnectionId(1), false)).change();
+        return ((Registered) routes.registerBroker(registration, new ConnectionId(1), "", false, null)).change();
     }
 
     @Test

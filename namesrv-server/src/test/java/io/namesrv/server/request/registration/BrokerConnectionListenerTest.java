@@ -55,7 +55,8 @@ class BrokerConnectionListenerTest {
         Broker broker = new Broker(
                 "c", "b" + number, 0, "127.0.0.1:" + number, "", ActingMasterSupport.UNSPECIFIED, "", 120_000);
         TopicTable table = new TopicTable(new DataVersion(0, 0, 1), TOPICS, topics, Set.of(), List.of());
-        routes.registerBroker(new Registration(broker, table, FilterServers.NONE), new ConnectionId(connection), false);
+        routes.registerBroker(
+                new Registration(broker, table, FilterServers.NONE), new ConnectionId(connection), "", false, null);
     }
 
     private void close(long id) {
@@ -93,11 +94,11 @@ class BrokerConnectionListenerTest {
 
     @Test
     void connections_that_close_during_a_removal_share_one_transaction() {
-        long version = routes.version();
+        long version = routes.publishedVersion();
 
         duringFirstRemoval(() -> IntStream.of(2, 99, 3, 4).forEach(this::close));
 
-        assertThat(routes.version()).isEqualTo(version + 2);
+        assertThat(routes.publishedVersion()).isEqualTo(version + 2);
         assertThat(routes.sizes()).isEqualTo(new RouteTableSizes(0, 0, 0, 0));
         assertThat(recordedEvents())
                 .containsExactly(

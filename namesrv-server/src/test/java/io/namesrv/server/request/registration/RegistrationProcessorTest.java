@@ -228,7 +228,7 @@ class RegistrationProcessorTest {
                     "brokerId", "" + id, "brokerAddr", "10.0.0." + id + ":10911", "bodyCrc32", "" + crc32(body)));
             RemotingCommand request = request(header, body);
             Registration registration = decoder.decode(UndecodedRegistration.from(request), quota.newReservation());
-            if (alwaysDecoded.registerBroker(registration, new ConnectionId(id), false)
+            if (alwaysDecoded.registerBroker(registration, new ConnectionId(id), "", false, null)
                     instanceof RegisterBrokerResult.Registered) {
                 countDecodedBodies();
                 send(request, id);

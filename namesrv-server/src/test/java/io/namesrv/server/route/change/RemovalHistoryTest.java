@@ -62,7 +62,7 @@ class RemovalHistoryTest {
         Broker broker = new Broker("c", group, id, "h:" + port, "", ActingMasterSupport.UNSPECIFIED, "", 120_000);
         TopicTable table = new TopicTable(new DataVersion(0, 0, 1), 9, configs, Set.of(), List.of());
         Registration registration = new Registration(broker, table, FilterServers.NONE);
-        return ((Registered) routes.registerBroker(registration, new ConnectionId(port), false)).change();
+        return ((Registered) routes.registerBroker(registration, new ConnectionId(port), "", false, null)).change();
     }
 
     private void register(String group, long id, int port, String... topics) {

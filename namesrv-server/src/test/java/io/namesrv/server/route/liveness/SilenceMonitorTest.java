@@ -50,7 +50,9 @@ class SilenceMonitorTest {
             routes.registerBroker(
                     new Registration(master, Registration.TopicTable.NONE, Registration.FilterServers.NONE),
                     new ConnectionId(1),
-                    false);
+                    "",
+                    false,
+                    null);
             InetSocketAddress source = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
             monitor.start(connection -> Optional.of(new LinkState(source, cut.get())));
             await().until(() -> !monitor.observations().probed().isEmpty());

@@ -61,7 +61,7 @@ final class SnapshotInspectorTest {
         assertThat(snapshots.load(Duration.ofMinutes(2))).isFalse();
         snapshots.startRecording();
         snapshots.markServing();
-        routes.registerBroker(broker(), CONNECTION, false);
+        routes.registerBroker(broker(), CONNECTION, "", false, null);
         snapshots.close();
         SnapshotChangeLog changes = new SnapshotChangeLog(0);
         List<QueueData> queues = List.of(new QueueData("b1", 1, 1, 6, 0));

@@ -141,7 +141,7 @@ final class SnapshotTest {
     }
 
     private void register(int number, int topics) {
-        routes.registerBroker(broker(number, topics, table -> table), CONNECTION, false);
+        routes.registerBroker(broker(number, topics, table -> table), CONNECTION, "", false, null);
     }
 
     /** Advances the clock far enough to persist all changes. */
@@ -182,7 +182,9 @@ final class SnapshotTest {
         routes.registerBroker(
                 broker(1, 0, table -> new TopicTable(table.dataVersion(), topics.size(), topics, Set.of(), List.of())),
                 CONNECTION,
-                false);
+                "",
+                false,
+                null);
 
         runAfter(writer, 1_000);
 
@@ -206,7 +208,9 @@ final class SnapshotTest {
                                 table.skipped(),
                                 List.of(mapping(3)))),
                 CONNECTION,
-                false);
+                "",
+                false,
+                null);
         routes.wipeWritePermOfBroker("b1", CONNECTION);
         routes.addWritePermOfBroker("b2", CONNECTION);
 
@@ -245,7 +249,9 @@ final class SnapshotTest {
                             table -> new TopicTable(
                                     table.dataVersion(), table.size(), table.topics(), Set.of(), mappings)),
                     CONNECTION,
-                    false);
+                    "",
+                    false,
+                    null);
         }
         routes.deleteTopic("shared-0", "c0", CONNECTION);
         routes.unregisterBroker("c1", "b3", "10.0.0.3:10911", CONNECTION);
@@ -253,7 +259,9 @@ final class SnapshotTest {
         routes.registerBroker(
                 new Registration(first.broker().inCluster("c9"), TopicTable.NONE, FilterServers.UNSPECIFIED),
                 CONNECTION,
-                false);
+                "",
+                false,
+                null);
 
         flush(writer);
 
@@ -335,7 +343,7 @@ final class SnapshotTest {
 
         for (int i = 0; i < 10; i++) {
             register(1, 1);
-            routes.heartbeat("c1", "10.0.0.1:10911");
+            routes.heartbeat("c1", "b1", "10.0.0.1:10911");
             runAfter(writer, 700_000);
         }
         writer.writeFinalSnapshot();

@@ -53,7 +53,7 @@ final class SnapshotCommandTest {
         assertThat(snapshots.load(Duration.ofMinutes(2))).isFalse();
         snapshots.startRecording();
         snapshots.markServing();
-        routes.registerBroker(broker(), new ConnectionId(1), false);
+        routes.registerBroker(broker(), new ConnectionId(1), "", false, null);
         snapshots.close();
         assertThat(full).exists();
     }
