@@ -1,6 +1,7 @@
 package io.namesrv.server.observe.doctor;
 
 import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
@@ -41,7 +42,8 @@ final class StandingCheck {
             body.accept(inspection, findings);
             return findings.toResult(firstSeen, inspection.now());
         } catch (RuntimeException e) {
-            failures.error(log, "check failed name={} reason={}", name.label(), e.toString());
+            failures.error(
+                    log, "check failed name={} reason={}", name.label(), UntrustedText.sanitizeForLog(e.toString()));
             Findings failure = new Findings(name, silences);
             failure.skip("the check failed, see namesrv.log");
             failure.add(new Finding(name.label(), Phrase.of("The check {} failed, see namesrv.log.", name.label())));

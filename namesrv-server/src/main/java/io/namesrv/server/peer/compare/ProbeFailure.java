@@ -1,5 +1,6 @@
 package io.namesrv.server.peer.compare;
 
+import io.namesrv.remoting.internal.SocketErrors;
 import io.namesrv.remoting.netty.NoResponseException;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.client.RefusedException;
@@ -50,6 +51,6 @@ public final class ProbeFailure {
     /** Returns the reason for JSON and logs. */
     @Override
     public String toString() {
-        return context + UntrustedText.sanitizeForLog(String.valueOf(cause.getMessage()));
+        return context + UntrustedText.sanitizeForLog(SocketErrors.describe(cause));
     }
 }

@@ -13,11 +13,11 @@ import io.namesrv.server.client.ResponseBodyParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
  */
 final class GroupRows {
     private static final int QUEUE_BYTES = 8;
+    private static final int MAPPING_BYTES = 100;
     private static final int PARSED_BYTES_MAX = 4 << 20;
 
     private record Rows(List<String> topics, List<TopicQueueEntry> queues, List<TopicQueueMappingInfo> mappings) {}
@@ -54,8 +55,10 @@ final class GroupRows {
         for (Topic topic : part.topics()) {
             add(topic.topic(), topic.queues());
         }
-        part.mappings().forEach(this::add);
-        part.members().forEach(member -> filterServers.put(member.broker().brokerAddr(), member.filterServers()));
+        addMappings(part.mappings());
+        for (Member member : part.members()) {
+            addFilterServers(member.broker().brokerAddr(), member.filterServers());
+        }
     }
 
     /** Adds a route as clients get it. */
@@ -63,9 +66,13 @@ final class GroupRows {
         List<TopicQueueEntry> queues = parsed.get(ByteBuffer.wrap(routeBody));
         if (queues == null) {
             TopicRouteData route = ResponseBodyParser.topicRoute(routeBody).data();
-            route.topicQueueMappingByBroker().values().forEach(this::add);
-            filterServers.putAll(route.filterServerTable());
+            addMappings(route.topicQueueMappingByBroker().values());
+            for (Map.Entry<String, List<String>> servers :
+                    route.filterServerTable().entrySet()) {
+                addFilterServers(servers.getKey(), servers.getValue());
+            }
             queues = route.queueDatas().stream()
+                    .filter(data -> groups.containsKey(data.brokerName()))
                     .map(data -> sharedEntries.computeIfAbsent(
                             data, same -> new TopicQueueEntry(data, TopicQueueEntry.PermOverride.NONE)))
                     .toList();
@@ -78,23 +85,39 @@ final class GroupRows {
     }
 
     private void add(String topic, List<TopicQueueEntry> queues) throws IOException {
-        remainingBytes -= topic.length();
+        reserve(topic.length());
         for (TopicQueueEntry queue : queues) {
             Rows rows = groups.get(queue.brokerName());
             if (rows != null) {
                 rows.topics().add(topic);
                 rows.queues().add(queue);
-                remainingBytes -= QUEUE_BYTES;
+                reserve(QUEUE_BYTES);
             }
-        }
-        if (remainingBytes < 0) {
-            throw new IOException("the routes exceed routeTablesMax");
         }
     }
 
-    private void add(TopicQueueMappingInfo mapping) {
-        Optional.ofNullable(groups.get(mapping.bname()))
-                .ifPresent(rows -> rows.mappings().add(mapping));
+    private void addMappings(Collection<TopicQueueMappingInfo> mappings) throws IOException {
+        for (TopicQueueMappingInfo mapping : mappings) {
+            Rows rows = groups.get(mapping.bname());
+            if (rows != null) {
+                reserve(MAPPING_BYTES + (long) QUEUE_BYTES * mapping.currIdMap().size());
+                rows.mappings().add(mapping);
+            }
+        }
+    }
+
+    private void addFilterServers(String address, List<String> servers) throws IOException {
+        if (filterServers.putIfAbsent(address, servers) == null) {
+            reserve(address.length()
+                    + servers.stream().mapToLong(String::length).sum());
+        }
+    }
+
+    private void reserve(long bytes) throws IOException {
+        remainingBytes -= bytes;
+        if (remainingBytes < 0) {
+            throw new IOException("the routes exceed routeTablesMax");
+        }
     }
 
     /** Returns the topics of a group that pass a filter, each with only the queues of this group. */

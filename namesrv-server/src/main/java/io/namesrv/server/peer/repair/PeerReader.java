@@ -4,6 +4,7 @@ import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.remoting.internal.SocketErrors;
 import io.namesrv.remoting.netty.ClientOptions;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
@@ -181,7 +182,7 @@ final class PeerReader {
         try {
             return response.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
-            throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
+            throw new IOException(SocketErrors.describe(Objects.requireNonNullElse(e.getCause(), e)), e);
         } catch (TimeoutException e) {
             throw new IOException("not complete within bootstrapTimeoutSeconds", e);
         } catch (InterruptedException e) {

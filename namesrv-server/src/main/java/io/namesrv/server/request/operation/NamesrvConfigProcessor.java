@@ -87,7 +87,7 @@ public final class NamesrvConfigProcessor {
         ConfigFormatter previous = config.configValues();
         try {
             change.applyTo(config).forEach((key, value) -> {
-                String before = previous.displayValue(key);
+                String before = UntrustedText.sanitizeForLog(previous.displayValue(key));
                 String after = UntrustedText.sanitizeForLog(value);
                 log.info("setting changed key={} before={} after={} from={}", key, before, after, peer);
                 eventLog.record(EventDetails.of(EventType.CONFIG_CHANGED, key + " is now " + after + ", was " + before)
