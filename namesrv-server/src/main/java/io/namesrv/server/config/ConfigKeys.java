@@ -167,9 +167,9 @@ public final class ConfigKeys {
     public static final ConfigKey<Boolean> EVICTION_BRAKE = key("evictionBrake", BOOL, false)
             .updatable()
             .affects(Effect.SOME_RESPONSES)
-            .doc("If true and more than half of the brokers are overdue when the first one expires, each of them is "
-                    + "removed 30 seconds later. This prevents wrong removals when the network of the name "
-                    + "server itself fails. evictionBrake has no effect if there are fewer than four brokers.");
+            .doc("If true, evictions are delayed by 30 seconds when more than half of the brokers are overdue. "
+                    + "This prevents wrong removals when the network of the name server itself fails. evictionBrake "
+                    + "has no effect if there are fewer than four brokers.");
     public static final ConfigKey<Boolean> SILENT_BROKER_WRITE_STOP = key("silentBrokerWriteStop", BOOL, false)
             .updatable()
             .affects(Effect.SOME_RESPONSES)
@@ -198,9 +198,9 @@ public final class ConfigKeys {
             .doc("Maximum downtime of the server in minutes after which the saved routes are still loaded "
                     + "at startup.");
     public static final ConfigKey<List<String>> BOOTSTRAP_PEERS = key("bootstrapPeers", serversUpTo(15), "")
-            .doc("Further peers (host:port;host:port) that are not compared and may be gone, such as servers that "
-                    + "are being retired. The server loads routes and key/value settings from them too. Most clusters "
-                    + "need only comparePeers.");
+            .doc("Additional peers (host:port;host:port) from which the server loads routes and key/value "
+                    + "settings, such as servers that are being retired. They are not compared, and may be down. Most "
+                    + "clusters need only comparePeers.");
     public static final ConfigKey<Duration> BOOTSTRAP_TIMEOUT_SECONDS = key(
                     "bootstrapTimeoutSeconds", seconds(intIn(0, 600)), 20)
             .doc("Maximum time in seconds for loading from peers. 0: nothing is loaded from other name "
@@ -224,9 +224,8 @@ public final class ConfigKeys {
             .doc("Maximum number of route queries that wait for a thread. Further queries get the response "
                     + "\"busy\" (code 2).");
     public static final ConfigKey<Integer> DEFAULT_THREAD_POOL_NUMS = key("defaultThreadPoolNums", intIn(1, 4096), 16)
-            .doc("Number of threads for heartbeats, small registrations, lists and changes. If this setting is not "
-                    + "set but a configuration file contains serverWorkerThreads, as files of RocketMQ 4.9 do, "
-                    + "the default is the value of serverWorkerThreads, but at least 16.");
+            .doc("Number of threads for heartbeats, small registrations, lists and changes. Files of RocketMQ "
+                    + "4.9 set serverWorkerThreads instead. If that value is above 16, it becomes the default.");
     public static final ConfigKey<Integer> DEFAULT_THREAD_POOL_QUEUE_CAPACITY = key(
                     "defaultThreadPoolQueueCapacity", POSITIVE, 10_000)
             .doc("Maximum number of requests, except route queries, that wait for a thread. Further "
@@ -285,7 +284,7 @@ public final class ConfigKeys {
     public static final ConfigKey<CidrSet> PROXY_PROTOCOL_FROM = key("proxyProtocolFrom", NETS, "")
             .doc("Networks of load balancers, separated by commas. Connections from these networks must start "
                     + "with a PROXY protocol header (version 1 or 2), which contains the address of the client. "
-                    + "Connections from other networks must not. All other connections are closed.");
+                    + "Connections from other networks must not. A connection that breaks these rules is closed.");
     public static final ConfigKey<Boolean> ENABLE_SHUTDOWN_GRACEFULLY = key("enableShutdownGracefully", BOOL, false)
             .doc("If true, a server that is stopping keeps its port open and responds to requests for "
                     + "shutdownWaitTimeSeconds. During this time, /readyz reports that it is not ready.");
@@ -295,15 +294,16 @@ public final class ConfigKeys {
 
     // Access control
     public static final ConfigKey<CidrSet> CLIENT_ALLOW_CIDRS = key("clientAllowCidrs", NETS, "")
-            .doc("Networks from which clients can query routes, clusters and lists, separated by commas. "
-                    + "The networks in brokerAllowCidrs and adminAllowCidrs are allowed too. Empty: all networks. "
-                    + "Connections from the same machine are always allowed.");
+            .doc("Networks from which clients can query routes, clusters and lists, separated by commas. The "
+                    + "networks in brokerAllowCidrs and adminAllowCidrs are allowed too. Empty: all networks. "
+                    + "Loopback addresses are always allowed.");
     public static final ConfigKey<CidrSet> BROKER_ALLOW_CIDRS = key("brokerAllowCidrs", NETS, "")
-            .doc("Networks from which brokers can register, separated by commas. Empty: all networks. Connections "
-                    + "from the same machine are always allowed.");
+            .doc("Networks from which brokers can register, separated by commas. Empty: all networks. Loopback "
+                    + "addresses are always allowed.");
     public static final ConfigKey<CidrSet> ADMIN_ALLOW_CIDRS = key("adminAllowCidrs", NETS, "")
-            .doc("Networks from which operators and peers can make changes and read the settings, separated by "
-                    + "commas. Empty: all networks. Connections from the same machine are always allowed.");
+            .doc("Networks from which operators can make changes and read the settings, separated by commas. The "
+                    + "list must also contain the peers, or they cannot load data from this server. Empty: all "
+                    + "networks. Loopback addresses are always allowed.");
     public static final ConfigKey<Boolean> ACL_ENABLE = key("aclEnable", BOOL, false)
             .doc("If true, the server accepts a request only if it is signed with an account from aclFile, "
                     + "or if aclFile trusts the address or client certificate of the sender.");
@@ -319,10 +319,10 @@ public final class ConfigKeys {
 
     // Admin server, metrics and logs
     public static final ConfigKey<Integer> ADMIN_PORT = key("adminPort", PORT, 19876)
-            .doc("HTTP port of the admin server, which provides the console, the API and metrics, and "
-                    + "which commands such as mqnamesrv status use. 0: no admin server. If you set the port and "
-                    + "it is in use, the startup fails. If the default port is in use, also by listenPort or metricsPort, the name server starts "
-                    + "without the admin server.");
+            .doc("HTTP port of the admin server, which provides the console, the API and metrics, and which "
+                    + "commands such as mqnamesrv status use. 0: no admin server. If you set the port and it is in "
+                    + "use, the startup fails. If the default port is in use, the name server starts without the "
+                    + "admin server. The same applies if listenPort or metricsPort has that number.");
     public static final ConfigKey<String> ADMIN_BIND_ADDRESS = key("adminBindAddress", HOST, "127.0.0.1")
             .doc("IP address of the admin server. An address other than loopback requires an adminToken.");
     public static final ConfigKey<String> ADMIN_TOKEN = key("adminToken", TEXT, "")

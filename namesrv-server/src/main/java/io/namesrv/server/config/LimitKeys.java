@@ -21,7 +21,7 @@ public final class LimitKeys {
     public static final ConfigKey<Integer> FRAME_MAX_LENGTH = key("frameMaxLength", LIMIT, 16_777_216)
             .defaultFrom("com.rocketmq.remoting.frameMaxLength")
             .doc("Maximum size of a request in bytes. If a request is larger, its connection is closed. A "
-                    + "connected broker gets an error instead.");
+                    + "connected broker gets an error response, and keeps its connection.");
     public static final ConfigKey<Integer> HEADER_MAX_LENGTH = key("headerMaxLength", LIMIT, 1_048_576)
             .doc("Maximum size of a request header in bytes. If a header is larger, its connection is closed.");
     public static final ConfigKey<Integer> EXT_FIELDS_MAX = key("extFieldsMax", LIMIT, 256)
@@ -52,9 +52,9 @@ public final class LimitKeys {
 
     // Connections
     public static final ConfigKey<Integer> CONNECTIONS_MAX = key("connectionsMax", LIMIT, 20_000)
-            .doc("Maximum number of open connections. Further connections are closed, but brokers "
-                    + "can exceed the limit by 5 %. If the system limits the number of open files, the limit is "
-                    + "at most 85 % of that number, and at least 64 below the number of free files.");
+            .doc("Maximum number of open connections. Further connections are closed, but brokers can exceed the "
+                    + "limit by 5 %. The server lowers the limit to at most 85 % of the system's limit of open files, "
+                    + "and keeps at least 64 files free.");
     public static final ConfigKey<Integer> CONNECTIONS_PER_IP_MAX = key("connectionsPerIpMax", LIMIT, 10_000)
             .doc("Maximum number of open connections from one IP address. Further connections are closed, "
                     + "but brokers can exceed the limit by 5 %. The default is high because a whole cluster can "
@@ -99,9 +99,9 @@ public final class LimitKeys {
             .doc("Maximum number of clusters. A registration that would add a further cluster is rejected.");
     public static final ConfigKey<Long> ROUTE_TABLES_MAX = key("routeTablesMax", LONG_LIMIT, 536_870_912)
             .doc("Heap memory for the route tables in bytes, above which further topics are skipped, as for "
-                    + "topicsMax. Brokers and their known topics may use a quarter more. The memory is estimated: "
-                    + "about 200 bytes for each topic, 30 bytes for each broker group that has the topic, and 150 "
-                    + "bytes if no other topic of the group has the same queues and permission.");
+                    + "topicsMax. Brokers and their known topics may exceed the limit by 25 %. The memory is "
+                    + "estimated: about 200 bytes for each topic, 30 bytes for each broker group that has the topic, "
+                    + "and 150 bytes if no other topic of the group has the same queues and permission.");
     public static final ConfigKey<Integer> TOPIC_NAME_MAX = key("topicNameMax", LIMIT, 512)
             .doc("Maximum length of a topic name in bytes. Topics with longer names are ignored.");
     public static final ConfigKey<Integer> BROKER_NAME_MAX = key("brokerNameMax", LIMIT, 255)

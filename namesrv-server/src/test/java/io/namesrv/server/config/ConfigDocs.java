@@ -236,12 +236,12 @@ final class ConfigDocs {
             ```
 
             This works for the settings marked "at run time" below, unless a system property or environment variable
-            sets them. The change takes effect immediately and is saved in `configStorePath`. If that is not the
-            configuration file, the next start reads only such settings from it.
+            sets them. The change takes effect immediately and is saved in `configStorePath`. If that is a separate file,
+            the next start reads only run-time settings from it.
 
             Apache NameServer and `mqnamesrv -p` write `configStorePath` into every file, so copied files often contain
-            a wrong path. namesrv ignores the key, with a warning, if it names the file of another server. It also
-            ignores a path that ends like the default if the `-c` file is writable.
+            a wrong path. namesrv ignores the key, with a warning, if it names the file of another server. If the
+            `-c` file is writable, namesrv also ignores a path that ends in `namesrv/namesrv.properties`.
 
             ## Environment variables
 
