@@ -64,7 +64,7 @@ class AccessibilityBrowserTest {
         "#/connections, Clients",
         "#/clients, Clients",
         "#/events, Events",
-        "#/checks, '2 errors, 1 warning, 1 note, 3 checks skipped'",
+        "#/checks, '2 errors, 1 warning, 1 note, 5 checks skipped'",
         "#/impact/b1%2F0, Without b1/0",
         "#/compare, No name servers to compare",
         "#/divergence, No name servers to compare",
