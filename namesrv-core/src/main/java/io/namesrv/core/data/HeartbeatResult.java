@@ -7,7 +7,7 @@ import java.util.Optional;
  * The result of a heartbeat. If an expiration scan has found the broker expired, the heartbeat makes it alive again.
  *
  * @param broker the entry of the broker after the heartbeat; empty if the broker is not registered
- * @param change the changes of the tables; empty unless the heartbeat has made an expired broker alive again
+ * @param change the changes of the tables; empty unless the broker was borrowed or found expired
  * @param minBrokerIdChanges the groups whose smallest available broker id changed
  */
 public record HeartbeatResult(

@@ -19,11 +19,11 @@ public record RouteSnapshot(
     /**
      * A registered broker.
      *
-     * @param remainingMillis the maximum time in which the broker must register after it was restored. Limited for a
-     *     broker that was already provisional at the server that provided it.
+     * @param remainingMillis how long the broker has to register after it is restored. Normally {@link #UNLIMITED}. A
+     *     broker that was already provisional gets only the rest of its lease.
      */
     public record Member(Broker broker, DataVersion dataVersion, List<String> filterServers, long remainingMillis) {
-        /** The remaining time of a broker that gets the whole timeout. */
+        /** Sets no limit of its own, so the restored broker gets the whole timeout to register. */
         public static final long UNLIMITED = Long.MAX_VALUE;
 
         public Member(Broker broker, DataVersion dataVersion, List<String> filterServers) {

@@ -11,9 +11,36 @@ import org.jspecify.annotations.Nullable;
  * {@code on...}. If that method returns an empty result, the lease ends. docs/architecture.md shows these transitions
  * as a table.
  *
- * <p>Usually, the broker's own heartbeats renew the lease. If they stop while a peer still receives them, the lease
- * stores that peer's {@link Confirmation}. At the deadline, the broker then becomes <i>borrowed</i> instead of being
- * evicted. It stays for as long as the polls of the peers bring new confirmations.
+ * <p>Usually, the broker's own heartbeats renew the lease. A <i>borrowed</i> broker stays without them, because a peer
+ * (another name server) reports that the broker is registered there. Such a report is a {@link Confirmation}. In
+ * namesrv-server, {@code PeerDirectory} polls the peers every few seconds, {@code PeerReports} decides which reports
+ * count, and {@code BrokerLoader} applies them.
+ *
+ * <p><b>How borrowing starts.</b> The first confirmation needs the setting {@code repairFromPeers} or the command
+ * {@code mqnamesrv sync}; {@code PeerRepair} handles both. Loading from a peer at startup makes a broker only
+ * {@linkplain State#RESTORED restored}.
+ *
+ * <ul>
+ *   <li>If the broker is missing here, {@code BorrowOperation} adds it as borrowed, provided that
+ *       {@code RouteInfoManager.lacks} allows it. {@code sync} also borrows a restored broker in this way.
+ *   <li>If the broker is in the tables and a peer has a later heartbeat, {@link #onPeerConfirmation} stores the
+ *       confirmation. At the deadline, {@link #onScan} then makes the broker borrowed instead of evicting it.
+ * </ul>
+ *
+ * <p><b>What keeps the broker.</b> Each poll renews the confirmation while the broker is registered at any peer, even
+ * without {@code repairFromPeers}. The new deadline is the last heartbeat at the peer plus the broker's timeout.
+ * Apache's server reports no heartbeats, so its confirmation lasts at most 75 seconds. A peer cannot confirm a broker
+ * that it has only borrowed or restored itself.
+ *
+ * <p><b>How borrowing ends.</b> If the broker sends a heartbeat or registration to this server, it stays and is no
+ * longer borrowed. Otherwise, it is removed in any of these cases:
+ *
+ * <ul>
+ *   <li>The last confirmation expires. The next scan of {@code ExpiredBrokerScanner} evicts the broker.
+ *   <li>A peer has removed the broker, and no peer has heard from it since. {@code PeerReports.removedAmong} decides
+ *       this, and {@link #onPeerRemoval} ends the lease.
+ *   <li>The broker unregisters here, or another broker with its ID or address replaces it.
+ * </ul>
  *
  * <p>A lease is immutable, so a heartbeat can replace it under the read lock. Its times come from a
  * {@link PauseAwareClock}, which does not count the pauses of this server.
@@ -22,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasRegistered whether the broker has registered at this server since it was added to the tables
  * @param lastHeartbeatMillis the time of the broker's last heartbeat or registration at this server. If there was none,
  *     the time at which the broker was added.
- * @param confirmation a peer's report of a more recent heartbeat than this server has received; null if there is none
+ * @param confirmation the latest report that the broker is registered at a peer; null if there is none. A heartbeat at
+ *     this server clears it.
  * @param braked whether {@code evictionBrake} has extended the deadline since the last heartbeat
  * @param misses the number of scans since the deadline
  * @param hidden whether routes omit the broker, because the next scan will end the lease
@@ -42,8 +70,8 @@ public record Lease(
     public static final long RECONNECT_MILLIS = PauseAwareClock.GRACE_MILLIS;
 
     /**
-     * Apache's server reports no heartbeat times, but it evicts a dead broker within this time. A broker in its list has
-     * therefore sent a heartbeat at most this long ago.
+     * Apache's server reports no heartbeat times, but it evicts a dead broker within this time. A broker in its list
+     * has therefore sent a heartbeat at most this long ago.
      */
     public static final long APACHE_EVICTION_MILLIS = 135_000;
 
@@ -53,7 +81,7 @@ public record Lease(
     private static final long REGISTRATION_INTERVAL_MAX_MILLIS = 60_000;
     private static final long TWO_POLLS_MILLIS = 10_000;
 
-    /** The age of the last heartbeat at which only two polls remain before the default timeout. */
+    /** After this time without a heartbeat, a broker with the default timeout expires within two polls. */
     private static final long NEARLY_EXPIRED_MILLIS = 120_000 - TWO_POLLS_MILLIS;
 
     /** Why the broker is in the tables. */
@@ -113,7 +141,7 @@ public record Lease(
 
     // ---- transitions
 
-    /** Renews the lease. A request of the broker also counts as a heartbeat if this server delays or rejects it. */
+    /** Renews the lease. A broker's request counts as a heartbeat even if this server delays or rejects it. */
     public Lease onHeartbeat(long now) {
         State next = switch (state) {
             case REGISTERED, DETACHED, UNCONFIRMED -> state;
@@ -123,8 +151,9 @@ public record Lease(
     }
 
     /**
-     * Ends the lease if the broker has closed its connection. If this server was slow or paused, the broker gets time
-     * to reconnect instead.
+     * Handles a closed connection. If the broker has closed the connection, the lease normally ends. If this server was
+     * slow or paused, the broker gets time to reconnect instead. If this server has closed the connection, the deadline
+     * stays the same.
      */
     public Optional<Lease> onClose(Close close, PauseAwareClock.Reading now) {
         if (!isHeardHere() || close == Close.BY_SERVER) {
@@ -139,7 +168,9 @@ public record Lease(
     }
 
     /**
-     * Records that the broker is registered at a peer. The state of the lease does not change before its deadline.
+     * Records that the broker is registered at a peer. This moves the deadline of a borrowed broker. Any other lease
+     * only stores the confirmation for {@link #onScan}. The report is normally ignored unless the peer has a later
+     * heartbeat than this server.
      *
      * @param heardAt the time of the last heartbeat at the peer; empty for Apache's server
      */
@@ -254,7 +285,8 @@ public record Lease(
 
     /** Returns whether the deadline has passed. */
     public boolean isExpired(PauseAwareClock.Reading now) {
-        // After a closed connection, the deadline already contains the time to reconnect. Further pauses add nothing.
+        // An unconfirmed lease gets no extra time after a pause. If onClose has set its deadline, that deadline already
+        // includes the time to reconnect. If a heartbeat has set it, only the broker's timeout applies.
         return state == State.UNCONFIRMED ? now.millis() - deadlineMillis > 0 : hasPassed(deadlineMillis, now);
     }
 
@@ -271,12 +303,12 @@ public record Lease(
         return !isProvisional() && now - lastHeartbeatMillis > timeoutMillis / 2;
     }
 
-    /** Returns whether this server hears the broker itself. False for restored and borrowed brokers. */
+    /** Returns whether the lease relies on the broker's own requests. False for restored and borrowed brokers. */
     public boolean isHeardHere() {
         return state != State.RESTORED && state != State.BORROWED;
     }
 
-    /** Returns whether the broker is provisional: clients get its address, but the other brokers of its group do not. */
+    /** Returns whether the broker is provisional: clients get its address, but other brokers of its group do not. */
     public boolean isProvisional() {
         return state != State.REGISTERED && state != State.DETACHED;
     }
@@ -286,9 +318,9 @@ public record Lease(
     }
 
     /**
-     * Returns the time of the last heartbeat plus a margin. A broker sends each heartbeat to all name servers, and it
-     * arrives at slightly different times. If a peer reports a time beyond the margin, this server has missed a
-     * heartbeat.
+     * Returns the time of the last heartbeat at this server, plus a margin of a tenth of the timeout. This estimates
+     * the latest time at which the same heartbeat reached the peers. If a peer reports a later time, this server has
+     * missed a heartbeat.
      */
     public long lastHeartbeatAtPeersMillis() {
         return lastHeartbeatMillis + timeoutMillis / 10;

@@ -7,8 +7,8 @@ import java.util.TreeSet;
 
 /**
  * A {@link Digest} for each broker group. It covers everything that the group adds to routes: its topics with their
- * queues and permissions, its members, filter servers and static mappings. Two servers return the same route for a topic
- * if all groups that have the topic at either server have equal digests.
+ * queues and permissions, its members, filter servers and static mappings. A topic's route can differ between servers
+ * only if the digest of one of its groups differs.
  *
  * @param topics the number of all topics
  */

@@ -64,13 +64,19 @@ final class LeaseOperations {
         return Optional.empty();
     }
 
-    /** Applies a transition that keeps the state of a broker, and returns its entry. */
+    /**
+     * Applies a transition to a broker's lease, and returns the updated entry. The caller holds only the read lock, so
+     * the transition must not affect routes.
+     */
     static Optional<BrokerLiveInfo> extend(RouteTables tables, BrokerKey key, UnaryOperator<Lease> transition) {
         return Optional.ofNullable(tables.brokerLiveTable.computeIfPresent(
                 key, (same, live) -> live.withLease(transition.apply(live.lease()))));
     }
 
-    /** Applies a heartbeat, unless it would change the state of the broker. Returns the entry of the broker. */
+    /**
+     * Applies a heartbeat, and returns the broker's entry. Changes nothing if the broker is borrowed or a scan has
+     * found it expired. The caller must then call {@link #recover} under the write lock.
+     */
     static Optional<BrokerLiveInfo> extendByHeartbeat(RouteTables tables, @Nullable BrokerLiveInfo sender, long now) {
         if (sender == null || recoversByHeartbeat(sender.lease())) {
             return Optional.ofNullable(sender);
@@ -78,7 +84,7 @@ final class LeaseOperations {
         return extend(tables, BrokerKey.of(sender), lease -> lease.onHeartbeat(now));
     }
 
-    /** Returns whether a heartbeat changes the state of a broker, and therefore needs the write lock. */
+    /** Returns whether the broker is borrowed or was found expired. Its next heartbeat then needs the write lock. */
     static boolean recoversByHeartbeat(Lease lease) {
         return lease.misses() > 0 || lease.isBorrowed();
     }
@@ -146,8 +152,9 @@ final class LeaseOperations {
     }
 
     /**
-     * Removes a group's queues that come from the snapshot or a peer, and that no broker has registered since.
-     * Postpones this while the member with the smallest id is provisional, because that member may still register them.
+     * Removes a group's unconfirmed queues. These come from the snapshot or a peer, and no broker has registered them
+     * since. Postpones the removal while the member with the smallest id is provisional, because that member may still
+     * register them.
      */
     private static void removeUnconfirmedQueues(
             RouteTables tables, RouteTransaction transaction, String group, long now) {
@@ -178,7 +185,7 @@ final class LeaseOperations {
         return commit(tables, transaction, apply(transaction, brokers, transition), cause, peer);
     }
 
-    /** Returns the brokers whose leases have ended. */
+    /** Applies a transition to each broker. Removes and returns the brokers whose leases have ended. */
     private static List<BrokerLiveInfo> apply(
             RouteTransaction transaction, List<BrokerLiveInfo> brokers, Function<Lease, Optional<Lease>> transition) {
         List<BrokerLiveInfo> ended = new ArrayList<>();

@@ -58,7 +58,10 @@ final class RemovedBrokers {
         this.maxBytes = maxBytes;
     }
 
-    /** Records a removal. If the lease has not expired, the broker counts as alive until now. */
+    /**
+     * Records a removal, with the last time at which the broker may have been alive. That time is now, or the last
+     * heartbeat if the lease has expired. Both get a margin for delays at the peers.
+     */
     void add(BrokerLiveInfo live) {
         Lease lease = live.lease();
         long now = clock.millis();

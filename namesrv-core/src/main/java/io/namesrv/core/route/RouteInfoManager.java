@@ -645,7 +645,10 @@ public final class RouteInfoManager {
         return write(() -> new BorrowOperation(tables, null, now).apply(offers, rows, replaceOverrides));
     }
 
-    /** Records that a peer has these brokers. A broker is borrowed only when its own lease has expired. */
+    /**
+     * Records that these brokers are registered at a peer, which renews the borrowed ones. Any other broker in the
+     * tables becomes borrowed only when its lease expires.
+     */
     public BorrowResult keepBorrowed(String peer, List<BrokerOffer> offers) {
         long now = clock.millis();
         offers.forEach(offer -> read(() -> LeaseOperations.extend(

@@ -31,7 +31,7 @@ public final class BrokerComparator {
     /** Maps different spellings of the same address to the spelling that was seen first. Usually empty. */
     private final Map<String, String> firstForms = new HashMap<>();
 
-    /** @param clusterInfos the clusters and brokers of each server, by server address */
+    /** Compares the clusters and brokers. {@code clusterInfos} is keyed by server address. */
     public BrokerComparator(Map<String, ClusterInfo> clusterInfos) {
         this.clusterInfos = clusterInfos;
         Map<String, String> byValue = new HashMap<>();
@@ -82,7 +82,7 @@ public final class BrokerComparator {
                 .map(this::withSameForms);
     }
 
-    /** Returns the group with each address in the same form for all servers, so that texts can be compared. */
+    /** Returns the group with one common spelling for each address, so that addresses can be compared as strings. */
     BrokerData withSameForms(BrokerData group) {
         if (firstForms.isEmpty()) {
             return group;

@@ -20,8 +20,8 @@ import java.util.Set;
  *     only exist because a change has not reached all servers yet.
  * @param credentials the account that signs the requests, if any
  * @param view the address view that all servers apply; by default, they return the registered addresses
- * @param peerType the type of sender that the requests declare, so that servers do not count the sender as a client of
- *     the topics
+ * @param peerType how the requests identify their sender. Servers do not count admin tools and peers as clients of the
+ *     queried topics.
  */
 public record CompareOptions(
         Set<String> namespaces,
@@ -61,7 +61,7 @@ public record CompareOptions(
                 PeerType.ADMIN);
     }
 
-    /** Returns a copy that compares an address view, and also the given namespaces. */
+    /** Returns a copy with another address view and other key/value namespaces. */
     public CompareOptions withScope(String view, Set<String> namespaces) {
         return new CompareOptions(
                 namespaces, topics, concurrency, requestTimeout, secondPassDelay, credentials, view, peerType);

@@ -99,7 +99,10 @@ public record ComparisonResult(
         return notes.stream().anyMatch(note -> note.kind().isUnknown());
     }
 
-    /** Returns whether the comparison lacks data that affects clients and that servers normally provide. */
+    /**
+     * Returns whether the settings or the identity of a server are unknown. Unknown namespaces do not count, because
+     * Apache's server can never list them.
+     */
     public boolean isInconclusive() {
         return notes.stream()
                 .anyMatch(note -> note.kind().isUnknown() && note.kind() != DifferenceKind.NAMESPACES_UNKNOWN);

@@ -78,9 +78,8 @@ public record Difference(
     }
 
     /**
-     * Returns whether the servers with the addresses {@code one} and {@code other} have different values. Returns false
-     * if there is no value for the server {@code other}. A missing value for the server {@code one} counts as an empty
-     * text.
+     * Returns whether two servers, given by address, have different values. Returns false if {@code other} has no
+     * value. If {@code one} has no value, it is compared as an empty text.
      */
     public boolean isBetween(String one, String other) {
         return valuesByServer.containsKey(other)

@@ -17,7 +17,7 @@ final class DifferenceCollector {
     private final Map<Difference, NameSampler<String>> samples = new LinkedHashMap<>();
     private long omitted;
 
-    /** @param maximum the maximum number of distinct differences to keep */
+    /** Creates a collector that keeps at most {@code maximum} distinct differences. */
     DifferenceCollector(int maximum) {
         this.maximum = maximum;
     }

@@ -4,7 +4,7 @@ package io.namesrv.server.peer.compare;
 public enum DifferenceKind {
     /** A server did not respond, or its data is incomplete. */
     UNANSWERED,
-    /** No server has a topic or a namespace that the operator named. */
+    /** The operator named a topic or a namespace that no server has. */
     NOT_FOUND,
     /** Some servers do not have a cluster and its brokers. */
     CLUSTER,
@@ -47,7 +47,7 @@ public enum DifferenceKind {
     SETTING,
     /** Permissions differ only in the inherit flag, which only brokers use. */
     INHERIT_FLAG,
-    /** The order of groups differs, but only in a way in which Apache's servers can also differ from each other. */
+    /** The order of groups differs. The same difference can occur between two of Apache's servers. */
     UNDETERMINED_ORDER,
     /** A server did not return its settings, for example because only operators can read them. */
     SETTINGS_UNKNOWN,

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the topics whose routes can differ between this server and its peers, so that the periodic comparison fetches only
- * these. Servers that agree exchange one number per broker group.
+ * Finds the topics whose routes can differ between this server and its peers. The periodic comparison fetches only
+ * these routes. If the servers agree, they exchange only one digest per broker group.
  */
 final class DigestComparator implements ServerComparator.TopicSelector {
     private static final Logger log = LoggerFactory.getLogger(DigestComparator.class);
@@ -30,8 +30,8 @@ final class DigestComparator implements ServerComparator.TopicSelector {
     /**
      * Creates a comparator.
      *
-     * @param recheckDelay the time after which differing digests are queried again. A broker's change does not reach all
-     *     servers at the same moment, and such a difference must not cause a fetch of all topics of its group.
+     * @param recheckDelay the delay before differing digests are queried again. A broker's change reaches the servers
+     *     at slightly different times. The second query avoids fetching a group's routes for such a brief difference.
      */
     DigestComparator(PeerDirectory directory, Duration recheckDelay) {
         this.directory = directory;

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/** Both sides of the query {@link PeerQuery#DIGESTS}. The body maps the names of the groups to their digests. */
+/** Sends and handles the query {@link PeerQuery#DIGESTS}. The response maps group names to digests. */
 public final class DigestQuery {
     private static final String TOPICS_FIELD = "topicCount";
 

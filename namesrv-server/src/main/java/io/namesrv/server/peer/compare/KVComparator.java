@@ -45,7 +45,7 @@ final class KVComparator {
             Map<String, SortedMap<String, String>> tables = namespace.equals(NAMESPACE_ORDER_TOPIC_CONFIG)
                     ? inventories.orderConfs()
                     : ServerInventories.queryNamespace(servers, namespace, differences);
-            // A server that fails is reported once, and causes only one timeout.
+            // Skip a failed server for the remaining namespaces, so that it causes only one report and one timeout.
             servers.removeIf(server -> !tables.containsKey(server.address()));
             if (named.contains(namespace)
                     && inventories.unreachable().isEmpty()

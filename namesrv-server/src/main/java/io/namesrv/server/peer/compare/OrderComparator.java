@@ -24,7 +24,7 @@ final class OrderComparator {
     /**
      * Creates the comparator.
      *
-     * @param ownServers the addresses of the servers that are known to run namesrv
+     * @param ownServers the addresses of the servers that are known to run this implementation, not Apache's
      */
     OrderComparator(Set<String> ownServers) {
         this.ownServers = ownServers;
@@ -53,7 +53,11 @@ final class OrderComparator {
         return orders;
     }
 
-    /** @param extraEntries 1 if Apache's hash table may be resized one entry earlier than usual, otherwise 0 */
+    /**
+     * Returns the difference between the servers' orders for one list in a route.
+     *
+     * @param extraEntries 1 if Apache's hash table may be resized one entry earlier than usual, otherwise 0
+     */
     private Optional<Difference> compare(String subject, Map<String, List<String>> orders, int extraEntries) {
         Set<List<String>> distinct = new HashSet<>(orders.values());
         if (distinct.size() < 2 || !haveSameNames(distinct)) {

@@ -156,7 +156,7 @@ public final class PeerComparisonJob implements AutoCloseable {
     }
 
     private void recordResult(ComparisonResult comparison) {
-        // Only the appearance and the end of differences are logged, not the result of each comparison.
+        // Log only when the servers start to differ or agree again.
         boolean wasEqual = latest().map(ComparisonResult::equal).orElse(true);
         Map<String, PeerResult> peers = peers();
         peers.replaceAll((address, peer) -> peer.after(comparison, directory.localAddress(), address));

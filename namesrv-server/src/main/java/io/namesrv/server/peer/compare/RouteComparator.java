@@ -38,6 +38,8 @@ final class RouteComparator {
     private final OrderComparator orders;
 
     /**
+     * Creates a comparator for one pass of a comparison.
+     *
      * @param orderConfs the order configurations, grouped by server address and then by topic
      * @param configs the settings of the servers that returned them, by server address
      */

@@ -18,7 +18,7 @@ final class RouteParseCache {
     @SuppressWarnings("ArrayRecordComponent") // never compared as a record
     private record Entry(byte[] body, TopicRoute route) {}
 
-    /** The key is a CRC, because it is many times faster than {@link Arrays#hashCode}. */
+    /** CRC of a response body → its parsed route. A CRC is many times faster than {@link Arrays#hashCode}. */
     private final Map<Long, Entry> entries = new HashMap<>();
 
     private long bytes;

@@ -44,7 +44,7 @@ public final class ServerComparator implements AutoCloseable {
      */
     record Selection(Set<String> topics, int total) {}
 
-    /** Narrows a comparison down before it fetches any route. */
+    /** Selects the topics whose routes a comparison must fetch. */
     interface TopicSelector {
         /** Returns the selection for the responding servers; empty if all routes must be fetched. */
         Optional<Selection> select(List<String> servers) throws InterruptedException;
@@ -133,9 +133,10 @@ public final class ServerComparator implements AutoCloseable {
             DifferenceCollector differences) {}
 
     /**
-     * @param firstPass the result of the first pass, or empty if this is the first pass. The second pass compares only
-     *     the topics that differed in the first pass. If a server responds only in the second pass, that pass compares
-     *     all topics
+     * Runs one pass of the comparison. The second pass compares only the topics that differed in the first. If a server
+     * responds only in the second pass, that pass selects its topics anew.
+     *
+     * @param firstPass the result of the first pass; empty if this is the first pass
      */
     private Pass compareOnce(Optional<Pass> firstPass, TopicSelector selector, ProgressListener progress)
             throws InterruptedException {
@@ -154,7 +155,7 @@ public final class ServerComparator implements AutoCloseable {
         Map<String, SortedMap<String, String>> configs = ServerInventories.queryPart(
                 responding, ServerProbe::settings, DifferenceKind.SETTINGS_UNKNOWN, "its settings", differences::add);
         SettingsComparator.compare(configs).values().forEach(differences::add);
-        // Even servers that agree get one route query, because a server can reject all route queries.
+        // Query one route even if the digests agree. This detects a server that rejects all route queries.
         Collection<String> topics = routesAgree
                 ? List.of(DEFAULT_TOPIC)
                 : firstPass

@@ -69,7 +69,7 @@ final class ServerIdentity {
         return duplicates;
     }
 
-    /** Returns a name for the socket that accepts the connections to an address, or the address if it is unknown. */
+    /** Returns an identifier of the listening socket behind an address; the address itself if the socket is unknown. */
     private static String socket(String address, boolean tls) {
         InetSocketAddress server = HostPort.parse(address).orElseThrow();
         try {

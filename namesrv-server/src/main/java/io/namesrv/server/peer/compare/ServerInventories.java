@@ -96,7 +96,7 @@ public record ServerInventories(
                 missing);
     }
 
-    /** Returns a copy for servers that are known to have the same topics. */
+    /** Returns a copy in which every server has this number of topics. Used when the digests agree. */
     ServerInventories withTopicCount(int count) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         responding.forEach(server -> counts.put(server.address(), count));

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * route queries again. Thread-safe.
  */
 public final class ServerProbe implements AutoCloseable {
-    /** The number of consecutive route queries without a response after which the probe stops sending route queries. */
+    /** The probe stops querying routes after this many consecutive timeouts. */
     private static final int MAX_CONSECUTIVE_TIMEOUTS = 20;
 
     /** The number of route queries that measure the response time. */
@@ -118,7 +118,7 @@ public final class ServerProbe implements AutoCloseable {
     }
 
     /**
-     * Queries the timestamp with which the server's route versions begin; empty if the server has no route versions.
+     * Queries the server's start time, which is the prefix of its route versions; empty if it has no route versions.
      */
     CompletableFuture<Optional<String>> routeEpoch() {
         return client.route("TBW102", RouteVersion.NONE)
@@ -169,8 +169,8 @@ public final class ServerProbe implements AutoCloseable {
     }
 
     /**
-     * Measures route queries that are sent one at a time, until one fails. The queries of a comparison are not
-     * measured, because they delay each other.
+     * Measures the response times of route queries. Sends them one at a time, and stops at the first failure. The
+     * comparison's own queries are unsuitable for this, because they delay each other.
      */
     CompletableFuture<List<Duration>> responseTimes(String topic) {
         RouteParseCache parsed = new RouteParseCache();

@@ -37,13 +37,13 @@ final class SettingsComparator {
             Map.entry("needWaitForService", "false"),
             Map.entry("clusterTest", "false"));
 
-    /** The compared settings that only namesrv has. */
+    /** The compared settings that Apache's server does not have. */
     private static final List<String> OWN_SETTINGS =
             COMPARED.stream().filter(name -> !APACHE_DEFAULTS.containsKey(name)).toList();
 
     private SettingsComparator() {}
 
-    /** Returns the addresses of the servers whose settings show that they run namesrv. */
+    /** Returns the addresses of the servers that run this implementation, judging by their settings. */
     static Set<String> ownServers(Map<String, SortedMap<String, String>> configs) {
         return configs.entrySet().stream()
                 .filter(config -> !Collections.disjoint(config.getValue().keySet(), OWN_SETTINGS))

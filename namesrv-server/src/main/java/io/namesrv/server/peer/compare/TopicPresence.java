@@ -17,8 +17,9 @@ final class TopicPresence {
     private final SortedMap<String, Integer> serverBits = new TreeMap<>();
 
     /**
-     * @param lists the topics of each server, by server address, for at most 31 servers; servers that did not return a
-     *     list are missing
+     * Merges the topic lists of at most 31 servers.
+     *
+     * @param lists the topics of each server, by server address. Omits servers that returned no list.
      */
     TopicPresence(Map<String, List<String>> lists) {
         servers = List.copyOf(lists.keySet());

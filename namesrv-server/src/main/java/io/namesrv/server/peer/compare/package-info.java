@@ -3,8 +3,12 @@
  * can be name servers of this project and of Apache RocketMQ. All effects of one cause are reported as one {@code
  * Difference}. For example, a broker that is missing at one server is reported once, not once per topic.
  *
- * <p>{@link io.namesrv.server.peer.compare.ServerComparator} sends the requests. {@code BrokerComparator}, {@code
- * KVComparator} and {@code RouteComparator} compare the responses without network access.
+ * <p>{@link io.namesrv.server.peer.compare.ServerComparator} runs a comparison, and queries each server through a
+ * {@code ServerProbe}. The other comparators each compare one kind of data.
+ * {@link io.namesrv.server.protocol.PeerQuery} lists the queries between name servers.
+ *
+ * <p>A comparison changes no routes. {@link io.namesrv.core.internal.Lease} explains how a server borrows a missing
+ * broker.
  */
 @NullMarked
 package io.namesrv.server.peer.compare;

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  * What has happened recently to a broker group at a name server. Each map goes from a broker's address to the
  * milliseconds since an event. Unlike timestamps, such ages need no synchronized clocks.
  *
- * @param queueChanges a number that changes with the topics of the group
+ * @param queueChanges a counter of the changes to the group's queues
  * @param drainAgeMillis the time since a drain has begun or ended; {@link Long#MAX_VALUE} if unknown
  * @param drainChange the {@link DrainChange.Kind} of the last drain change, by name
  * @param silentMillis the time since the last heartbeat of each registered member
@@ -35,7 +35,10 @@ public record GroupActivity(
     static final GroupActivity UNKNOWN =
             new GroupActivity(0, Long.MAX_VALUE, "", Map.of(), Map.of(), Map.of(), List.of());
 
-    /** Decodes the activity by group. Earlier releases respond with their cluster list; the result is then empty. */
+    /**
+     * Decodes the activity by group. Returns an empty map if the peer is too old to know the query, and has sent its
+     * cluster list instead.
+     */
     static Map<String, GroupActivity> decode(byte[] body) {
         Map<String, GroupActivity> groups = new HashMap<>();
         JsonReader json = new JsonReader(body, DEPTH_MAX);

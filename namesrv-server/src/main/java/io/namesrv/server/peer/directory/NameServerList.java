@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class NameServerList implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(NameServerList.class);
 
-    /** The JVM caches the results of DNS queries, so most checks cause no query. */
+    /** How often the file or DNS is checked. The JVM caches DNS results, so most checks cause no query. */
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private static final int SERVERS_MAX = 64;

@@ -70,7 +70,7 @@ public final class PeerAddresses {
     }
 
     /**
-     * Looks up a name, and blocks meanwhile. Uses only one IP version, so that no server counts twice.
+     * Resolves a name with a blocking DNS lookup. Uses only one IP version, so that no server counts twice.
      *
      * @return a map from the {@code host:port} of each server to its IP address. If the name has only one address, the
      *     key is the name itself, because a TLS proxy may select the server by name.

@@ -29,8 +29,8 @@ public record PeerBrokers(
         List<String> missingTopics) {
 
     /**
-     * How far in the future a reported removal can be. Peers add this margin to each removal, because another server
-     * may still be handling the broker's last request.
+     * The reported time of a removal can be up to this far in the future. Peers add this margin to each removal,
+     * because another server may still be handling the broker's last request.
      */
     private static final long REMOVAL_AHEAD_MILLIS = 1_000;
 
@@ -98,8 +98,8 @@ public record PeerBrokers(
     }
 
     /**
-     * Returns when the peer last heard from a broker that has registered there, by a heartbeat or a probe. Empty if the
-     * broker does not respond there either, or if the peer reports no heartbeats.
+     * Returns when the peer last got a heartbeat or a probe response from a broker. Empty if the broker is unregistered
+     * or unresponsive at the peer, or if the peer reports no heartbeats.
      */
     public OptionalLong lastContact(Broker broker) {
         GroupActivity group = of(broker.brokerName());

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The connections to peers, with the account of this server. Thread-safe. */
+/** The connections to the peers. Requests are signed with this server's account, if it has one. Thread-safe. */
 final class PeerConnections implements AutoCloseable {
     /**
      * The client keeps a connection for every address that it has used. To limit their number, the whole client is

@@ -33,17 +33,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Polls the peers, and publishes a {@link PeerView} of each. Readiness, repair, the write stop and the checks read these
- * views instead of contacting the peers. Each name is polled on its own, so that slow lookups and timeouts do not add up.
- * Thread-safe.
+ * Polls the peers, and publishes a {@link PeerView} of each. Readiness, repair, the write stop and the status checks
+ * share these views instead of polling themselves. The configured names are polled in parallel, so that slow lookups
+ * and timeouts do not add up. Thread-safe.
  */
 public final class PeerDirectory implements AutoCloseable {
-    /** The time for the lookup and the queries of a peer. */
+    /** How long a caller waits for the poll of a peer, including the DNS lookup. */
     public static final Duration TIMEOUT = PeerClient.REQUEST_TIMEOUT.multipliedBy(2);
 
     private static final Duration INTERVAL = Duration.ofSeconds(4);
 
-    /** The time that a regular poll waits. The responses of slower peers are published when they arrive. */
+    /** How long a regular poll waits for responses. Later responses are published when they arrive. */
     private static final Duration REGULAR_WAIT = Duration.ofSeconds(1);
 
     private final NamesrvConfig config;
@@ -54,7 +54,10 @@ public final class PeerDirectory implements AutoCloseable {
     private final ExecutorService threads =
             Executors.newCachedThreadPool(new DefaultThreadFactory("namesrv-peers", true));
 
-    /** name → its addresses at the last lookup, in the configured order. Guarded by {@code this}, as are the next maps. */
+    /**
+     * Configured name → its addresses at the last lookup, in the configured order. This map, {@link #views} and
+     * {@link #running} are guarded by {@code this}.
+     */
     private final Map<String, List<String>> resolved = new LinkedHashMap<>();
 
     private final Map<String, PeerView> views = new HashMap<>();
@@ -153,7 +156,10 @@ public final class PeerDirectory implements AutoCloseable {
 
     /** A poll of all peers. */
     public record Poll(CompletableFuture<?> all, CompletableFuture<?> firstWithBrokers) {
-        /** Waits for a peer with registered brokers, and then at most {@code lateTimeout} for all responses. */
+        /**
+         * Waits up to {@code timeout} for the first peer that has registered brokers. If there is one, waits up to
+         * {@code lateTimeout} more for the other peers.
+         */
         public void await(Duration timeout, Duration lateTimeout) {
             awaitAtMost(CompletableFuture.anyOf(all, firstWithBrokers), timeout);
             awaitAtMost(all, firstWithBrokers.isDone() ? lateTimeout : Duration.ZERO);

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Detects that only the peers have brokers. Clients of this server would then get no routes, so it must not be ready. */
+/**
+ * Detects that the peers have brokers while this server has none. This server must then report that it is not ready,
+ * because its clients would get no routes.
+ */
 public final class PeerReadiness {
     private final PeerDirectory peers;
     private final RouteInfoManager routes;

@@ -9,12 +9,12 @@ import java.util.Optional;
  * @param address the configured name; if that name has several IP addresses, one of these addresses
  * @param ip the IP address at the last lookup; empty before the first one
  * @param since the start of the current series of responses or failures
- * @param failures the number of polls without a response since the last response
+ * @param failures the number of consecutive failed polls, counted only up to two
  * @param reason why the last poll has failed; empty if the peer has responded
  * @param denies whether the last poll has failed because the peer does not admit this server
  * @param brokers the latest response, which is outdated if the peer does not respond
- * @param servingSince the time since which every poll has found registered brokers at the peer, on the clock for broker
- *     timeouts
+ * @param servingSince the start of the current series of polls that found registered brokers at the peer. The time is
+ *     on {@code ServerClocks.brokers}.
  */
 public record PeerView(
         String address,
@@ -26,8 +26,8 @@ public record PeerView(
         PeerBrokers brokers,
         long servingSince) {
     /**
-     * The number of failed polls before a peer is reported. A single failure may be harmless, such as a pause of this
-     * server.
+     * A peer is reported as failed after this many consecutive failed polls. A single failure may have a harmless
+     * cause, such as a pause of this server.
      */
     private static final int FAILURES_MIN = 2;
 

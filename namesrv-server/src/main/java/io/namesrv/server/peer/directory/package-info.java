@@ -1,6 +1,9 @@
 /**
- * The other name servers: their addresses, the connections to them, the regular poll of their brokers, and the list of
- * name servers that clients and brokers fetch over HTTP.
+ * Finds the other name servers, connects to them, and polls their lists of brokers. Also provides the list of name
+ * servers that clients and brokers fetch over HTTP.
+ *
+ * <p>{@link io.namesrv.server.protocol.PeerQuery} lists the queries between name servers.
+ * {@link io.namesrv.core.internal.Lease} explains how the polls keep a borrowed broker in the routes.
  */
 @NullMarked
 package io.namesrv.server.peer.directory;

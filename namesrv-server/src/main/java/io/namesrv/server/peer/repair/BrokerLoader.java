@@ -32,7 +32,10 @@ import java.util.stream.Stream;
  * each broker, and the broker's lease decides for how long the copy stays. Not thread-safe.
  */
 public final class BrokerLoader {
-    /** How often topics are read again if the peer does not report their changes, or if they exceed a limit. */
+    /**
+     * The interval for reading a group's topics again. Applies only if the peer does not report topic changes, or if
+     * the last transfer exceeded a limit.
+     */
     private static final long REREAD_MILLIS = 60_000;
 
     /** The state of a group at a peer. The topics must be read again when it changes. */
@@ -54,7 +57,7 @@ public final class BrokerLoader {
     private final RouteChangePublisher publisher;
     private final DrainHistory drains;
     private final RemovedTopics removals;
-    /** group and peer → transfer. */
+    /** (group, peer address) → the last transfer. */
     private final Map<List<String>, Transfer> transfers = new HashMap<>();
 
     public BrokerLoader(
@@ -79,7 +82,7 @@ public final class BrokerLoader {
                 .forEach(live -> publisher.brokersRemoved(routes.removeBorrowed(live), "peers"));
     }
 
-    /** Records the confirmations of the peers, so that these brokers are borrowed when their own leases expire. */
+    /** Stores the peers' confirmations in the leases. A confirmed broker is borrowed instead of being evicted. */
     void confirm(PeerReports reports, Predicate<BrokerOffer> filter) {
         for (PeerView peer : reports.peers()) {
             routes.keepBorrowed(

@@ -11,7 +11,7 @@ import java.util.Optional;
  * A key or a drain that differs between name servers.
  *
  * @param key the key that differs. Drains, sticky or not, use {@link QualifiedKey#ofDrain}.
- * @param versions what each server has, this server first
+ * @param versions the state at each server, starting with this server
  */
 public record Disagreement(QualifiedKey key, List<Version> versions) {
     /**
@@ -25,7 +25,7 @@ public record Disagreement(QualifiedKey key, List<Version> versions) {
         return differs ? Optional.of(new Disagreement(key, List.copyOf(versions))) : Optional.empty();
     }
 
-    /** Returns the most recently changed version; empty if the known times cannot decide between different values. */
+    /** Returns the most recently changed version; empty if the change times do not show which value is the latest. */
     public Optional<Version> latest() {
         return versions.stream()
                 .filter(version -> versions.stream()

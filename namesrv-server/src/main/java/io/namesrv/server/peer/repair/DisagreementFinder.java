@@ -40,7 +40,7 @@ public final class DisagreementFinder {
     /**
      * The keys and drains that differ.
      *
-     * @param unreadPeers the addresses of the peers that could not be read, so that their differences are unknown
+     * @param unreadPeers the addresses of the peers that could not be read. Their differences are unknown.
      */
     public record Result(List<Disagreement> disagreements, List<String> unreadPeers) {
         public static final Result NONE = new Result(List.of(), List.of());
@@ -85,8 +85,8 @@ public final class DisagreementFinder {
         SortedSet<QualifiedKey> stored = new TreeSet<>(own.values().keySet());
         keysByPeer.values().forEach(settings -> stored.addAll(settings.values().keySet()));
 
-        // If only some servers have a sticky drain, the others may have a non-sticky one. That is no difference, so
-        // read the group's topics to find out.
+        // A sticky drain at one server and a non-sticky drain at another count as equal. A non-sticky drain has no key,
+        // so read the group's topics if only some servers have the key.
         SortedSet<String> drained = new TreeSet<>(groups);
         stored.stream()
                 .filter(QualifiedKey::isDrain)

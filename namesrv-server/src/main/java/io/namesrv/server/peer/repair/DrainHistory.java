@@ -16,7 +16,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Records when each non-sticky drain last began or ended, to decide whether a peer has a later change. Thread-safe. */
+/**
+ * Records when each non-sticky drain last began or ended. These times show whether a peer has a later change.
+ * Thread-safe.
+ */
 public final class DrainHistory implements RouteChangePublisher.Listener {
     private static final int GROUPS_MAX = 2_000;
 
@@ -26,7 +29,7 @@ public final class DrainHistory implements RouteChangePublisher.Listener {
     private final KeyTimesFile keyTimes;
     private final MonotonicClock steadyClock;
 
-    /** group → its last change, the oldest first. */
+    /** group → the last change of its drain. The group with the oldest record comes first. */
     private final Map<String, Entry> entries = new LinkedHashMap<>();
 
     public DrainHistory(RouteInfoManager routes, KeyTimesFile keyTimes, MonotonicClock steadyClock) {
@@ -67,7 +70,7 @@ public final class DrainHistory implements RouteChangePublisher.Listener {
     /**
      * Records a change that is copied from a peer. The change keeps its original time.
      *
-     * @param expected the last change here when the caller decided to copy
+     * @param expected the result of {@link #lastOf} when the caller decided to copy
      * @return false, without recording anything, if the drain has changed since
      */
     synchronized boolean recordCopy(String group, DrainChange expected, DrainChange atPeer) {

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Copies the drains that are not sticky from the peers. Not thread-safe.
+ * Copies non-sticky drains from the peers. {@link KeyLoader} copies the sticky ones. Not thread-safe.
  *
  * <p>This server can miss a drain or its undo while it is down, or while it borrows the group's master. Such a group is
  * <i>pending</i> until its master registers here. After each poll, this class applies the peers' latest change to each
@@ -39,7 +39,7 @@ public final class DrainLoader {
         this.history = history;
     }
 
-    /** Marks each group for which the peer reports a drain change. The next {@link #merge} compares these groups. */
+    /** Marks the given groups as pending if the peer reports a change of their drain. See {@link #merge}. */
     void addPending(PeerView peer, Set<String> groups) {
         groups.stream()
                 .filter(group -> peer.brokers().drainOf(group).kind() != DrainChange.Kind.NONE)

@@ -61,7 +61,7 @@ final class GroupRows {
         }
     }
 
-    /** Adds a route as clients get it. */
+    /** Adds the response to an ordinary route query. Used for peers such as Apache's server. */
     void addRoute(String topic, byte[] routeBody) throws IOException {
         List<TopicQueueEntry> queues = parsed.get(ByteBuffer.wrap(routeBody));
         if (queues == null) {

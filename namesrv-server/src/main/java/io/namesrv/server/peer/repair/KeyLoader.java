@@ -51,7 +51,7 @@ public final class KeyLoader {
         this.eventLog = eventLog;
     }
 
-    /** Returns the settings of this server. */
+    /** Returns the key/value settings of this server, with their change times. */
     KeyValues own() {
         KeyTimes ownTimes = times.current();
         SortedMap<QualifiedKey, String> values = new TreeMap<>();
@@ -65,7 +65,7 @@ public final class KeyLoader {
         return reader.keyValues(peer, kvConfig.all().keySet());
     }
 
-    /** Copies a peer's value or deletion of each key that passes the filter, if {@link #peerWins}. */
+    /** Copies a peer's values and deletions. A key is copied if it passes the filter and {@link #peerWins}. */
     void merge(PeerView peer, Predicate<QualifiedKey> filter, RepairRound round) throws IOException {
         KeyValues atPeer = read(peer, round.reader);
         KeyTimes own = times.current();

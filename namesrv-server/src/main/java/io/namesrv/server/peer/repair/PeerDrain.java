@@ -32,7 +32,7 @@ record PeerDrain(String group, DrainExtent extent, Set<String> topics) {
         return new PeerDrain(group, extent, extent == DrainExtent.NONE ? Set.of() : readOnly);
     }
 
-    /** Returns whether one of the drained topics is writable in these tables. */
+    /** Returns whether a topic that is drained at the peer is still writable on this server. */
     boolean isMissingIn(RouteInfoManager routes) {
         return topics.stream()
                 .flatMap(topic -> queuesOf(routes, topic, group))

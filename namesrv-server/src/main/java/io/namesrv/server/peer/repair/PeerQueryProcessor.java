@@ -42,12 +42,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Responds to the queries of a {@link PeerClient}. Unlike routes for clients, the responses keep the registered
- * permissions separate from the changes of operators.
+ * Responds to the queries of a {@link PeerClient}. The responses contain both the permission that a broker has
+ * registered and any override by an operator. Routes for clients contain only the resulting permission.
  */
 public final class PeerQueryProcessor {
 
-    /** The maximum number of names that one request processes. */
+    /** The maximum number of topic or group names that are read from one request. */
     static final int TOPICS_MAX = 1_000;
 
     /** Once a response has this many queue entries, no further topics are added. */

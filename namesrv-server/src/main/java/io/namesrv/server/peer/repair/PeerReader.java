@@ -44,8 +44,8 @@ final class PeerReader {
     private static final int BATCH_SIZE = ClientOptions.DEFAULT.pendingMax() / 2;
 
     /**
-     * The maximum length of the header field that selects groups. A longer field could exceed a limit of the peer, so
-     * all groups are read instead.
+     * The maximum length of the header field that selects groups. A longer field could exceed a limit of the peer. If
+     * the names do not fit, the query omits the field and reads all groups.
      */
     private static final int GROUPS_FIELD_MAX = 8_192;
 
@@ -109,7 +109,7 @@ final class PeerReader {
         }
     }
 
-    /** Reconstructs the rows from the routes that clients get. */
+    /** Reads the queues with one ordinary route query per topic. Used for peers such as Apache's server. */
     private void readRoutes(PeerClient client, List<String> topics, GroupRows rows) throws IOException {
         Queue<CompletableFuture<Optional<byte[]>>> pending = new ArrayDeque<>();
         Iterator<String> unsent = topics.iterator();
@@ -129,7 +129,8 @@ final class PeerReader {
     /**
      * Reads the key/value settings with their times.
      *
-     * @param ownNamespaces the namespaces of this server. They are queried too, because Apache's server cannot list its own.
+     * @param ownNamespaces the namespaces of this server. They are queried too, because Apache's server cannot list its
+     *     namespaces.
      */
     KeyValues keyValues(PeerView peer, Set<String> ownNamespaces) throws IOException {
         // Read the times before the values. Otherwise, a key that is created in between would look like a deletion.

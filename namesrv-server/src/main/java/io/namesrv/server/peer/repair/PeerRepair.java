@@ -94,7 +94,7 @@ public final class PeerRepair implements AutoCloseable {
     /**
      * Restores the snapshot, and runs one round of repair. Must be called once, before the server accepts requests.
      *
-     * @param restoreSnapshot returns whether the snapshot has brokers
+     * @param restoreSnapshot restores the snapshot, and returns whether it contained brokers
      * @return the addresses of the peers whose routes were loaded
      */
     public synchronized List<String> start(BooleanSupplier restoreSnapshot) {
@@ -193,8 +193,9 @@ public final class PeerRepair implements AutoCloseable {
     }
 
     /**
-     * Loads brokers, drains and key/value settings. The result fails with an {@link IllegalArgumentException} if there is
-     * no such peer, and with an {@link IOException} if no peer responds or another synchronization runs.
+     * Loads missing brokers, drains and key/value settings for {@code mqnamesrv sync}. The result fails with an
+     * {@link IllegalArgumentException} if no peer matches {@code from}. It fails with an {@link IOException} if no peer
+     * responds or another synchronization runs.
      *
      * @param from selects one of the configured peers; the server connects to no other address
      */

@@ -33,7 +33,7 @@ final class PeerReports {
     /** The time within which all brokers register at a peer that has restarted. */
     private static final long REGISTRATION_MILLIS = 60_000;
 
-    /** Sorts Apache's servers last. The order is the same each time, so {@code sync} loads what its preview has shown. */
+    /** Sorts Apache's servers last. The order is fixed, so {@code sync} loads what its preview has shown. */
     private static final Comparator<PeerView> PREFERRED_FIRST = Comparator.comparing(
                     (PeerView peer) -> !peer.brokers().providesTables())
             .thenComparing(PeerView::address);
@@ -149,8 +149,8 @@ final class PeerReports {
     }
 
     /**
-     * Returns the brokers of this server that the peers have removed. Checks only brokers that are restored, borrowed or
-     * confirmed by a peer.
+     * Returns the brokers of this server that the peers have removed. Checks only brokers that are restored, borrowed
+     * or confirmed by a peer.
      *
      * @param starting whether this server is starting
      */
@@ -211,8 +211,8 @@ final class PeerReports {
     }
 
     /**
-     * Returns the brokers that are provisional at this peer and at all other peers that have brokers. Excludes brokers
-     * that any peer has removed. The returned brokers may be dead, because no peer hears them.
+     * Returns this peer's provisional brokers that no other peer disputes. A peer disputes a broker if it has removed
+     * the broker, or lists only other brokers. The returned brokers may be dead, because no peer gets their heartbeats.
      */
     List<BrokerOffer> undisputedOf(PeerView peer) {
         List<BrokerOffer> offers = new ArrayList<>(peer.brokers().listed());

@@ -50,7 +50,7 @@ final class RepairRound {
     final Set<String> skipped = new LinkedHashSet<>();
     final Set<String> failures = new LinkedHashSet<>();
 
-    /** The values that earlier peers have provided in this round. A dry run does not store them. */
+    /** The key/value settings added so far in this round. Tracked here because a dry run does not store them. */
     final Map<QualifiedKey, String> addedValues = new HashMap<>();
 
     RepairRound(Mode mode, String author, PeerReader reader) {

@@ -30,7 +30,7 @@ public record SyncReport(
         return brokers.isEmpty() && drains.isEmpty() && keyValues.isEmpty();
     }
 
-    /** Returns the numbers of the changes as a text. */
+    /** Returns a text such as "2 brokers, 1 drain and 0 key/value settings". */
     public String summary() {
         return Plurals.count(brokers.size(), "broker") + ", " + Plurals.count(drains.size(), "drain") + " and "
                 + Plurals.count(keyValues.size(), "key/value setting");

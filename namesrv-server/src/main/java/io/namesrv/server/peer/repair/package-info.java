@@ -1,7 +1,10 @@
 /**
- * Loads missing data from the peers, and responds to their queries. {@code PeerRepair} decides when to load. {@code
- * BrokerLoader}, {@code KeyLoader} and {@code DrainLoader} decide what to copy. {@code PeerQuery} lists the queries,
- * and docs/failures.md defines the terms.
+ * Loads missing data from the peers, and responds to their queries. {@code PeerRepair} decides when to load.
+ * {@code BrokerLoader}, {@code KeyLoader} and {@code DrainLoader} decide what to copy. docs/failures.md defines the
+ * terms.
+ *
+ * <p>{@link io.namesrv.core.internal.Lease} explains what adds, keeps and removes a borrowed broker.
+ * {@link io.namesrv.server.protocol.PeerQuery} lists the queries between name servers.
  */
 @NullMarked
 package io.namesrv.server.peer.repair;

@@ -3,8 +3,8 @@ package io.namesrv.server.route.kv;
 import io.namesrv.server.process.ServerClocks;
 
 /**
- * When an operator changed a key or a drain, as far as this is known. {@link #isAfter} is the rule by which a server
- * decides between its own change and a peer's change.
+ * The time at which an operator changed a key or a drain. It is a range, because the exact time can be unknown. A
+ * server uses {@link #isAfter} to decide between its own change and a peer's change.
  *
  * <p>Times are on the {@linkplain ServerClocks#steady steady clock} of this server. Peers report the ages of their
  * changes, so the clocks of the servers need not agree.
@@ -17,7 +17,7 @@ public record ChangeTime(long earliestMillis, long latestMillis) {
         return new ChangeTime(millis, millis);
     }
 
-    /** Returns the time of a change that can have happened at any time up to {@code millis}, such as an edit of a file. */
+    /** Returns an inexact time: at or before {@code millis}. Used, for example, for the keys of an edited file. */
     public static ChangeTime notAfter(long millis) {
         return new ChangeTime(Long.MIN_VALUE, millis);
     }

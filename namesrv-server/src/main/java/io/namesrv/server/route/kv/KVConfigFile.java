@@ -43,7 +43,7 @@ public final class KVConfigFile implements KVConfigManager.Store {
 
     private volatile boolean fallback;
 
-    /** The settings that this server most recently read or wrote. */
+    /** The key/value settings that this server most recently read or wrote. */
     private volatile Map<String, Map<String, String>> stored = Map.of();
 
     /** Creates an accessor that is only used to read the file. */
@@ -146,7 +146,7 @@ public final class KVConfigFile implements KVConfigManager.Store {
         stored = configTable;
     }
 
-    /** Writes the checksums, but never overwrites an unrelated file. The settings can be saved without them. */
+    /** Writes the checksums, but never overwrites an unrelated file. A failure is only logged. */
     private void writeChecksums(String text) {
         try {
             String previous = new String(checksums().readRaw().orElse(new byte[0]), StandardCharsets.US_ASCII);
@@ -164,8 +164,8 @@ public final class KVConfigFile implements KVConfigManager.Store {
     }
 
     /**
-     * Returns a file that accompanies the settings. If the settings file is a symbolic link, it is next to the link's
-     * target, because the directory of the link may be read-only.
+     * Returns the file whose name is this file's name plus a suffix. Follows symbolic links first, because the
+     * directory of a link may be read-only.
      */
     AtomicFile sibling(String suffix) throws IOException {
         return AtomicFile.withoutBackup(AtomicFile.sibling(FileOperations.followLinks(path), suffix));
@@ -183,7 +183,7 @@ public final class KVConfigFile implements KVConfigManager.Store {
         return fallback;
     }
 
-    /** Returns whether the file contains exactly these settings. */
+    /** Returns whether these key/value settings equal the content that was last read or written. */
     boolean contains(Map<String, Map<String, String>> configTable) {
         return stored.equals(configTable);
     }
@@ -192,7 +192,7 @@ public final class KVConfigFile implements KVConfigManager.Store {
         return currentChecksum;
     }
 
-    /** Returns when the settings were last written, in milliseconds since 1970; 0 if there are none. */
+    /** Returns the file's modification time in milliseconds since 1970; 0 if nothing was loaded or saved. */
     long lastModified() {
         return currentChecksum.isEmpty() ? 0 : path.toFile().lastModified();
     }

@@ -25,8 +25,8 @@ final class KVConfigJson {
     private KVConfigJson() {}
 
     /**
-     * Encodes the settings as one line without a line end. Non-ASCII characters are escaped, because NameServer 4.9
-     * reads the file in the default character set of its machine.
+     * Encodes the key/value settings as one line without a line end. Non-ASCII characters are escaped, because
+     * NameServer 4.9 reads the file in the default character set of its machine.
      */
     static byte[] encode(Map<String, Map<String, String>> configTable) {
         return JSON.toJSONString(Map.of(CONFIG_TABLE, configTable), JSONWriter.Feature.EscapeNoneAscii)

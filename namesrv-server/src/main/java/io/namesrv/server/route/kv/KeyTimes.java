@@ -13,17 +13,20 @@ import java.util.function.LongUnaryOperator;
 /**
  * When the key/value settings of a server were last put or deleted, in milliseconds since 1970.
  *
- * @param unknownUntil the time up to which changes are not recorded
+ * @param unknownUntil the start of the records. A key without a record may have changed at any time up to this one.
  * @param recorded the time of each later change, also for deleted keys
  */
 public record KeyTimes(long unknownUntil, Map<QualifiedKey, Long> recorded) {
-    /** Replaces a time that cannot be right. Such a change loses against every change with a known time. */
+    /** The placeholder for an implausible change time. Every change with a known time counts as later. */
     static final long LONG_AGO = 1;
 
     /** A clock that is off by less than this counts as correct. */
     static final long CLOCK_TOLERANCE_MILLIS = 1_000;
 
-    /** Times before 1980 count as {@link #LONG_AGO}, because a conversion between clocks can shift that value. */
+    /**
+     * Times before 1980 count as {@link #LONG_AGO}. A conversion between clocks can shift that placeholder, so a test
+     * for equality would miss it.
+     */
     private static final long EARLIEST_MILLIS = Duration.ofDays(3_652).toMillis();
 
     private static final String AGE_FIELD = "ageMillis";
@@ -66,7 +69,10 @@ public record KeyTimes(long unknownUntil, Map<QualifiedKey, Long> recorded) {
                 .withExtField(NOW_FIELD, Long.toString(now));
     }
 
-    /** Converts the ages of a peer to this server's clock. If the clocks agree, the result is exact. */
+    /**
+     * Reads a peer's response, and converts its ages to times on this server's clock. The result is exact if the clocks
+     * of both servers agree.
+     */
     public static KeyTimes fromResponse(RemotingCommand response, long sent, long received) {
         long now = Math.max(
                 sent,

@@ -19,14 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Persists the {@link KeyTimes} in {@code kvConfig.json.times} before a change is confirmed, so that a peer with an
- * older value cannot revert the change after a restart. Thread-safe.
+ * Persists the {@link KeyTimes} in {@code kvConfig.json.times}, so that a peer's older value cannot revert a change
+ * after a restart. The file is written before the operator gets the response. Thread-safe.
  *
- * <pre>{@code {"version":1,"checksum":"crc32c:…","unknownUntil":0,"keys":{"WRITE_PERM_WIPED":{"broker-a":1798372109000}}}}</pre>
+ * <pre>{@code
+ * {"version":1,"checksum":"crc32c:…","unknownUntil":0,"keys":{"WRITE_PERM_WIPED":{"broker-a":1798372109000}}}
+ * }</pre>
  *
- * <p>The times are valid only for the settings with this checksum. After an edit, a crash between the two writes or an
- * upgrade, any key can have changed up to the modification time of the settings file. After a fallback to the previous
- * version of that file, the values are outdated, and every recorded change of a peer wins.
+ * <p>The times are valid only if the checksum matches {@code kvConfig.json}. They are invalid or missing after a manual
+ * edit, an upgrade, or a crash between the writes of the two files. Any key may then have changed at any time up to the
+ * last modification of {@code kvConfig.json}. If that file was damaged and its previous version was loaded, the values
+ * are outdated. Every recorded change of a peer then wins.
  *
  * <p>In memory, the times are on the steady clock. The file has wall times, because only these outlast a restart.
  */
@@ -52,10 +55,10 @@ public final class KeyTimesFile implements KVConfigManager.Listener {
     /** The sum of the adjustments of the system clock since the start. Guarded by {@code this}. */
     private long clockShiftMillis;
 
-    /** The settings in memory if they could not be saved. Guarded by {@code this}. */
+    /** The key/value settings that took effect without being saved; otherwise null. Guarded by {@code this}. */
     private @Nullable Map<String, Map<String, String>> unsaved;
 
-    /** Reads the times of settings that have been loaded. */
+    /** Reads the change times from disk. {@link KVConfigFile#load} must have been called before. */
     public KeyTimesFile(KVConfigFile settings, ServerClocks clocks) {
         this.settings = settings;
         this.clocks = clocks;
@@ -66,7 +69,9 @@ public final class KeyTimesFile implements KVConfigManager.Listener {
         recorded.replaceAll((key, time) -> KeyTimes.plausible(time, now));
         this.times = new KeyTimes(Math.min(stored.unknownUntil(), now), recorded);
         if (settings.isFallback() || !times.equals(stored)) {
-            save(); // the next start could not detect the fallback, and a time in the future would have become valid
+            // Save the corrected times now. The next start could not detect the fallback, and might accept a time
+            // that is no longer in the future.
+            save();
         }
     }
 
@@ -105,10 +110,11 @@ public final class KeyTimesFile implements KVConfigManager.Listener {
     }
 
     /**
-     * Makes the next write of a key record the time at a peer, so that a copy never counts as a later change. Must be
-     * called on the thread that writes the settings, and must be followed by {@link #endCopy}.
+     * Marks a key as being copied from a peer. Its next write records the peer's change time instead of the current
+     * time, so a copy never counts as a later change. Call this on the thread that writes the key/value settings, and
+     * call {@link #endCopy} afterwards.
      *
-     * @param expected the time of the key when the caller decided to copy it
+     * @param expected the key's local change time when the caller decided to copy it
      * @return false if an operator has changed the key since
      */
     public boolean beginCopy(QualifiedKey key, ChangeTime expected, ChangeTime atPeer) {
@@ -179,7 +185,7 @@ public final class KeyTimesFile implements KVConfigManager.Listener {
 
     private synchronized void save() {
         if (unsaved != null && !settings.contains(unsaved)) {
-            return; // after a restart, the previous value of an unsaved drain would have the time of the new one
+            return; // otherwise, a restart would combine the previous value on disk with the new change time
         }
         Content content = new Content(
                 VERSION, settings.checksum(), toWallTime(times.unknownUntil()), times.toTree(this::toWallTime));
