@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -38,6 +39,9 @@ public final class ImpactAnalysis {
 
     /** @param affected whether a member of the group stops */
     private record GroupChange(Members before, Members after, boolean affected) {}
+
+    /** The queues of a topic that clients can use, and whether a master has any of the readable ones. */
+    private record Capacity(long writable, long readable, boolean readableOnMaster) {}
 
     private record Losses(
             List<Placement> unwritable,
@@ -158,34 +162,14 @@ public final class ImpactAnalysis {
         Map<String, Integer> ordered = orderConfsApply && placement.pinned()
                 ? layout.orderConf(placement.topics().get(0)).queues()
                 : Map.of();
-        long writableBefore = 0;
-        long writableAfter = 0;
-        long readableBefore = 0;
-        long readableAfter = 0;
-        boolean onMasterBefore = false;
-        boolean onMasterAfter = false;
-        List<TopicQueueEntry> queues = placement.queues();
-        for (int i = 0; i < queues.size(); i++) {
-            TopicQueueEntry queue = queues.get(i);
-            GroupChange group = groups.getOrDefault(queue.brokerName(), REMOVED);
-            // Producers use exactly the queues of an order configuration, and ignore the permission.
-            int writable = ordered.isEmpty()
-                    ? layout.states().writeQueues(queue)
-                    : ordered.getOrDefault(queue.brokerName(), 0);
-            int readable = readableQueues(queue);
-            writableBefore += group.before() == Members.MASTER ? writable : 0;
-            writableAfter += group.after() == Members.MASTER ? writable : 0;
-            readableBefore += group.before() != Members.NONE ? readable : 0;
-            readableAfter += group.after() != Members.NONE ? readable : 0;
-            onMasterBefore |= readable > 0 && group.before() == Members.MASTER;
-            onMasterAfter |= readable > 0 && group.after() == Members.MASTER;
-        }
-        if (onMasterBefore && !onMasterAfter && readableAfter > 0) {
+        Capacity before = capacity(placement, ordered, GroupChange::before);
+        Capacity after = capacity(placement, ordered, GroupChange::after);
+        if (before.readableOnMaster() && !after.readableOnMaster() && after.readable() > 0) {
             losses.slaveOnly().add(placement);
         }
-        boolean losesWrites = writableBefore > 0 && writableAfter == 0;
-        boolean losesReads = readableBefore > 0 && readableAfter == 0;
-        boolean losesMost = 2 * writableAfter < writableBefore || 2 * readableAfter < readableBefore;
+        boolean losesWrites = before.writable() > 0 && after.writable() == 0;
+        boolean losesReads = before.readable() > 0 && after.readable() == 0;
+        boolean losesMost = 2 * after.writable() < before.writable() || 2 * after.readable() < before.readable();
         if (losesWrites) {
             losses.unwritable().add(placement);
         }
@@ -195,6 +179,27 @@ public final class ImpactAnalysis {
         if (losesMost && !losesWrites && !losesReads) {
             losses.reduced().add(placement);
         }
+    }
+
+    private Capacity capacity(
+            Placement placement, Map<String, Integer> ordered, Function<GroupChange, Members> membersOf) {
+        long writable = 0;
+        long readable = 0;
+        boolean readableOnMaster = false;
+        for (TopicQueueEntry queue : placement.queues()) {
+            Members members = membersOf.apply(groups.getOrDefault(queue.brokerName(), REMOVED));
+            if (members != Members.NONE) {
+                readable += readableQueues(queue);
+            }
+            if (members == Members.MASTER) {
+                readableOnMaster |= readableQueues(queue) > 0;
+                // Producers use exactly the queues of an order configuration, and ignore the permission.
+                writable += ordered.isEmpty()
+                        ? layout.states().writeQueues(queue)
+                        : ordered.getOrDefault(queue.brokerName(), 0);
+            }
+        }
+        return new Capacity(writable, readable, readableOnMaster);
     }
 
     private static int readableQueues(TopicQueueEntry queue) {
