@@ -133,4 +133,67 @@ class LeaseTest {
     private static Reading justResumedAt(long millis) {
         return new Reading(millis, 1, millis, 6_000);
     }
+
+    @Test
+    void timeout_limits_a_restored_lease_only_below_a_minute() {
+        assertThat(Lease.restored(59_999, TIMEOUT, 0).deadlineMillis()).isEqualTo(59_999);
+        assertThat(Lease.restored(60_000, TIMEOUT, 0).deadlineMillis()).isEqualTo(TIMEOUT);
+    }
+
+    @Test
+    void list_of_apache_renews_a_borrowed_broker_that_has_never_registered_here() {
+        Lease lease = Lease.restored(TIMEOUT, TIMEOUT, 0)
+                .borrowed(Lease.Confirmation.of("ns2", OptionalLong.empty(), TIMEOUT, 0));
+
+        assertThat(lease.onPeerConfirmation("ns2", OptionalLong.empty(), NOW).deadlineMillis())
+                .isEqualTo(NOW + 75_000);
+    }
+
+    @Test
+    void list_of_apache_is_ignored_for_110_seconds_after_a_heartbeat() {
+        Lease lease = Lease.registered(TIMEOUT, NOW);
+
+        assertThat(lease.onPeerConfirmation("ns2", OptionalLong.empty(), NOW + 109_999))
+                .isEqualTo(lease);
+    }
+
+    @Test
+    void confirmation_is_replaced_unless_the_new_one_is_older() {
+        Lease lease = confirmed(leaseWith(State.BORROWED));
+
+        assertThat(lease.onPeerConfirmation("ns3", OptionalLong.of(44_999), NOW))
+                .isEqualTo(lease);
+        assertThat(lease.onPeerConfirmation("ns3", OptionalLong.of(45_000), NOW).confirmation())
+                .isEqualTo(new Lease.Confirmation("ns3", true, 45_000, 165_000));
+    }
+
+    @Test
+    void confirmation_counts_up_to_its_deadline() {
+        Lease lease = confirmed(leaseWith(State.REGISTERED));
+
+        assertThat(lease.onScan(at(165_000), 1)).map(Lease::state).contains(State.BORROWED);
+        assertThat(lease.onScan(at(165_001), 1)).isEmpty();
+    }
+
+    @Test
+    void scan_at_the_deadline_changes_nothing() {
+        Lease lease = Lease.registered(TIMEOUT, NOW);
+
+        assertThat(lease.onScan(at(NOW + TIMEOUT), 1)).contains(lease);
+    }
+
+    @Test
+    void long_pause_right_after_a_heartbeat_detaches_the_broker() {
+        assertThat(Lease.registered(TIMEOUT, NOW).onScan(new Reading(NOW, 1, NOW, TIMEOUT + 1), 1))
+                .map(Lease::state)
+                .contains(State.DETACHED);
+    }
+
+    @Test
+    void broker_is_overdue_after_half_of_its_timeout() {
+        Lease lease = Lease.registered(TIMEOUT, NOW);
+
+        assertThat(lease.isOverdue(NOW + 60_000)).isFalse();
+        assertThat(lease.isOverdue(NOW + 60_001)).isTrue();
+    }
 }

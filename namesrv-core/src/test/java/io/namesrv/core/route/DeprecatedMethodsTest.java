@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.Registration;
+import io.namesrv.core.data.RouteLayout;
 import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.TopicSysFlag;
 import io.namesrv.core.testing.FakeMonotonicClock;
@@ -59,5 +60,17 @@ class DeprecatedMethodsTest {
                 .containsExactlyInAnyOrder("sub", "both");
         assertThat(routes.topicsWithSysFlag(TopicSysFlag::hasUnitSubUnUnit, RouteOrder.APACHE))
                 .containsExactly("sub");
+    }
+
+    @Test
+    void route_of_a_layout_is_available_until_the_connection_closes() {
+        routes.registerBroker(master().build(), CONNECTION, false);
+        RouteLayout layout = routes.tryLayout("orders").orElseThrow();
+        assertThat(routes.scanUnless(1, count -> false)).isPresent();
+        assertThat(routes.tryRoute(layout, false)).isPresent();
+
+        assertThat(routes.connectionsClosed(Set.of(CONNECTION)).brokers()).hasSize(1);
+
+        assertThat(routes.tryRoute(layout, false)).isEmpty();
     }
 }

@@ -21,6 +21,7 @@ import static io.namesrv.core.route.SampleBrokers.slave;
 import static io.namesrv.core.route.SampleBrokers.stateVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
@@ -34,6 +35,7 @@ import io.namesrv.core.data.Registration.TopicTable;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.RouteTableSizes;
+import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.SampleBrokers.QueryResults;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
@@ -447,5 +449,19 @@ class RegisterBrokerOperationTest {
                 row.registrations(),
                 BrokerState.PROVISIONAL,
                 0);
+    }
+
+    @Test
+    void slave_is_not_renewed_after_its_master_is_detached() {
+        BrokerAddrInfo slave = new BrokerAddrInfo(CLUSTER, SLAVE_ADDR);
+        tables.register(master());
+        tables.routes.registerBroker(slave().build(), OTHER_CONNECTION, "", false, "fingerprint");
+        assertThat(tables.routes.renewRegistration(slave, "fingerprint", OTHER_CONNECTION, false))
+                .isPresent();
+
+        tables.routes.connectionClosed(Set.of(CONNECTION), Lease.Close.BY_SERVER);
+
+        assertThat(tables.routes.renewRegistration(slave, "fingerprint", OTHER_CONNECTION, false))
+                .isEmpty();
     }
 }

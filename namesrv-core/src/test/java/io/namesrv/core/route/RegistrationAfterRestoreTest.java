@@ -12,6 +12,7 @@ import static io.namesrv.core.route.SampleBrokers.slave;
 import static io.namesrv.core.route.SampleBrokers.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
@@ -109,5 +110,19 @@ class RegistrationAfterRestoreTest {
             tables.routes.scanNotActiveBroker(1);
         }
         tables.register(broker);
+    }
+
+    @Test
+    void slave_must_repeat_its_registration_until_its_master_has_registered() {
+        tables.register(master());
+        tables.restart();
+        tables.register(slave());
+        BrokerLiveInfo slave = tables.routes.membersOfGroup(BROKER).get(1);
+        assertThat(tables.routes.isRegistrationIncomplete(slave)).isTrue();
+
+        tables.register(master());
+        tables.register(slave());
+
+        assertThat(tables.routes.isRegistrationIncomplete(slave)).isFalse();
     }
 }

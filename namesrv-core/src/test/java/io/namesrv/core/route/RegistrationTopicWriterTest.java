@@ -32,6 +32,7 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -583,5 +584,63 @@ class RegistrationTopicWriterTest {
                         .extracting(queue -> queue.declared().readQueueNums())
                         .containsExactly(row.topic().equals("orders") ? 4 : 8));
         assertThat(RouteInvariants.violations(tables)).isEmpty();
+    }
+
+    @Test
+    void last_of_two_mappings_with_the_same_epoch_counts() {
+        TopicQueueMappingInfo first =
+                new TopicQueueMappingInfo("orders", "__global__", 9, BROKER, 1, false, new TreeMap<>());
+        TopicQueueMappingInfo last = mapping("orders", BROKER, 1);
+
+        tables.register(master().mappings(first, last));
+
+        assertThat(tables.route("orders").topicQueueMappingByBroker()).containsEntry(BROKER, last);
+    }
+
+    @Test
+    void drain_of_one_topic_does_not_spread_to_the_next_topic_with_equal_queues() {
+        tables.register(master());
+        tables.routes.wipeWritePermOfTopics(BROKER, Set.of("TBW102"));
+
+        tables.register(master().topics(topicWithPerm("TBW102", 7), topicWithPerm("orders", 7)));
+
+        assertThat(tables.perm("TBW102")).contains(5);
+        assertThat(tables.perm("orders")).contains(7);
+    }
+
+    @Test
+    void comparison_is_discarded_if_the_group_was_replaced_before_the_write() {
+        tables.register(master());
+        Registration registration = master().version(NEXT_VERSION).build();
+        RegistrationTopicWriter compared = new RegistrationTopicWriter(tables.routes.tables, registration).compare();
+        tables.routes.connectionClosed(Set.of(CONNECTION));
+        tables.register(master().topics(topicWithPerm("orders", 2), TBW102));
+
+        SampleBrokers.register(tables.routes.tables, registration, CONNECTION, compared);
+
+        assertThat(tables.perm("orders")).contains(6);
+    }
+
+    @Test
+    void registration_of_a_slave_does_not_make_the_master_rewrite_its_topics() {
+        tables.register(master());
+        tables.registerTopic("orders", List.of(topicWithPerm("orders", 2).queuesOn(BROKER)));
+        tables.register(slave());
+
+        tables.register(master());
+
+        assertThat(tables.perm("orders")).contains(2);
+    }
+
+    @Test
+    void registration_that_was_written_in_part_is_written_again() {
+        Registration registration = master().build();
+        RegistrationCache cache = new RegistrationCache();
+        cache.recordPart(registration, false);
+        assertThat(cache.recordPart(registration, true)).isTrue();
+
+        cache.markIncomplete(registration.broker());
+
+        assertThat(cache.recordPart(registration, true)).isFalse();
     }
 }

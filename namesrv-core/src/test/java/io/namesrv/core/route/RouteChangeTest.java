@@ -8,6 +8,7 @@ import static io.namesrv.core.route.SampleBrokers.NEXT_VERSION;
 import static io.namesrv.core.route.SampleBrokers.OPERATOR;
 import static io.namesrv.core.route.SampleBrokers.ORDERS;
 import static io.namesrv.core.route.SampleBrokers.OTHER_BROKER;
+import static io.namesrv.core.route.SampleBrokers.OTHER_CLUSTER;
 import static io.namesrv.core.route.SampleBrokers.OTHER_CONNECTION;
 import static io.namesrv.core.route.SampleBrokers.SLAVE_ADDR;
 import static io.namesrv.core.route.SampleBrokers.TBW102;
@@ -23,6 +24,7 @@ import static io.namesrv.core.route.SampleBrokers.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerAddrInfo;
+import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteChange.Edit;
@@ -400,5 +402,36 @@ class RouteChangeTest {
         return change.edits().stream()
                 .filter(edit -> edit instanceof QueueEdit || edit instanceof QueuesAddition)
                 .toList();
+    }
+
+    @Test
+    void write_stop_gives_the_topics_of_its_group_a_new_version() {
+        tables.register(master());
+        long previous = tables.routes.topicVersion("orders");
+
+        RouteChange change = tables.routes.writeStopChanged(List.of(BROKER));
+
+        assertThat(tables.routes.topicVersion("orders")).isGreaterThan(previous).isEqualTo(change.version());
+    }
+
+    @Test
+    void move_to_another_cluster_records_the_new_entry_of_every_member() {
+        tables.register(master());
+        tables.register(slave());
+
+        RouteChange change = tables.register(master().cluster(OTHER_CLUSTER)).change();
+
+        BrokerLiveInfo slave = tables.routes.membersOfGroup(BROKER).get(1);
+        assertThat(change.edits()).contains(new MemberEdit(Optional.empty(), Optional.of(slave)));
+    }
+
+    @Test
+    void change_of_queues_is_detectable_for_peers() {
+        tables.register(master());
+        long previous = tables.routes.queueChanges(BROKER);
+
+        tables.routes.deleteTopic("orders", OPERATOR);
+
+        assertThat(tables.routes.queueChanges(BROKER)).isNotEqualTo(previous);
     }
 }

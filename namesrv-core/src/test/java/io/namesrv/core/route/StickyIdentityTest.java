@@ -93,4 +93,12 @@ class StickyIdentityTest {
         assertThat(List.of(claim(master().addr(THIRD_ADDR)), claim(slave())))
                 .allSatisfy(result -> assertThat(result).isInstanceOf(Registered.class));
     }
+
+    @Test
+    void id_is_free_after_its_holder_has_missed_a_scan() {
+        ticker.advance(120_001);
+        routes.scanNotActiveBroker(2);
+
+        assertThat(claim(master().addr(THIRD_ADDR))).isInstanceOf(Registered.class);
+    }
 }

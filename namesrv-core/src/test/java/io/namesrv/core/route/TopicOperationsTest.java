@@ -28,6 +28,7 @@ import io.namesrv.core.route.SampleBrokers.QueryResults;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -273,5 +274,16 @@ class TopicOperationsTest {
         tables.register(master().version(SampleBrokers.NEXT_VERSION));
 
         assertThat(tables.route("new").queueDatas()).containsExactly(TWO_QUEUES);
+    }
+
+    @Test
+    void drained_topics_are_counted_until_the_drain_ends() {
+        tables.register(master());
+        tables.routes.wipeWritePermOfTopics(BROKER, Set.of("orders"));
+        assertThat(tables.routes.drainedTopicCount(BROKER)).isOne();
+
+        tables.routes.restoreWritePermOfBroker(BROKER, OPERATOR);
+
+        assertThat(tables.routes.drainedTopicCount(BROKER)).isZero();
     }
 }

@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
@@ -210,5 +211,18 @@ class TopicRouteQueryTest {
                 .isInstanceOf(UnsupportedOperationException.class);
         assertThatThrownBy(() -> route.topicQueueMappingByBroker().clear())
                 .isInstanceOf(UnsupportedOperationException.class);
+    }
+
+    @Test
+    void groups_are_listed_in_the_requested_order() {
+        tables.register(master());
+        tables.register(otherMaster());
+
+        TopicRouteData route = tables.routes
+                .pickupTopicRouteData("orders", false, RouteOrder.APACHE)
+                .route()
+                .orElseThrow();
+
+        assertThat(route.queueDatas()).extracting(QueueData::brokerName).containsExactly(OTHER_BROKER, BROKER);
     }
 }
