@@ -41,7 +41,7 @@ set "others=%options:-Xms=%"
 set "others=%others:-Xmx=%"
 set "others=%others:HeapSize=%"
 set "others=%others:RAMPercentage=%"
-if not defined HEAP_OPTS if "%others%"=="%options%" set "HEAP_OPTS=-Xms256m -Xmx1g"
+if not defined HEAP_OPTS if "%others%"=="%options%" set "HEAP_OPTS=-Xms128m -Xmx1g -XX:GCTimeRatio=2"
 
 if defined one_shot goto command
 

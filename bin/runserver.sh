@@ -194,7 +194,9 @@ heap_options() {
     elif [ "$(memory_mib)" -lt 2048 ]; then
         echo -XX:InitialRAMPercentage=25 -XX:MaxRAMPercentage=50
     else
-        echo -Xms256m -Xmx1g
+        # G1 would otherwise enlarge the heap during the first registrations, and keep it. With 200 brokers, these options lower
+        # the resident memory from 350 to 230 MiB.
+        echo -Xms128m -Xmx1g "$(default_option GCTimeRatio -XX:GCTimeRatio=2)"
     fi
 }
 
