@@ -112,11 +112,14 @@ public final class DrainHistory implements RouteChangePublisher.Listener {
     /** Returns whether an operator has ended the drain here, and the peer has no later change. */
     boolean isUndoneHere(String group, PeerView peer) {
         DrainChange atPeer = peer.brokers().drainOf(group);
+        boolean mayBeDrained = atPeer.kind() == DrainChange.Kind.DRAINED || atPeer.kind() == DrainChange.Kind.UNKNOWN;
         // This history is lost at a restart. However, each undo also deletes the group's sticky-drain key, and the time
         // of that deletion is persisted.
         ChangeTime persisted = keyTimes.current().timeOf(QualifiedKey.ofDrain(group));
         return isLatest(DrainChange.Kind.UNDONE, group, peer)
-                || (atPeer.kind() == DrainChange.Kind.DRAINED && persisted.isAfter(atPeer.time()));
+                || (mayBeDrained
+                        && persisted.isAfter(atPeer.time())
+                        && persisted.isAfter(lastOf(group).time()));
     }
 
     /** Returns whether the last change here is of this kind, and the peer has no later one. */

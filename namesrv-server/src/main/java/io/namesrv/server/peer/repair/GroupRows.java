@@ -100,7 +100,10 @@ final class GroupRows {
         for (TopicQueueMappingInfo mapping : mappings) {
             Rows rows = groups.get(mapping.bname());
             if (rows != null) {
-                reserve(MAPPING_BYTES + (long) QUEUE_BYTES * mapping.currIdMap().size());
+                reserve(MAPPING_BYTES
+                        + mapping.topic().length()
+                        + mapping.scope().length()
+                        + (long) QUEUE_BYTES * mapping.currIdMap().size());
                 rows.mappings().add(mapping);
             }
         }
@@ -109,7 +112,9 @@ final class GroupRows {
     private void addFilterServers(String address, List<String> servers) throws IOException {
         if (filterServers.putIfAbsent(address, servers) == null) {
             reserve(address.length()
-                    + servers.stream().mapToLong(String::length).sum());
+                    + servers.stream()
+                            .mapToLong(server -> QUEUE_BYTES + (long) server.length())
+                            .sum());
         }
     }
 

@@ -193,11 +193,11 @@ public final class BrokerDrain implements AutoCloseable {
                         state.firstAddress(),
                         "the drain has ended early for " + Plurals.count(writable.total(), "topic") + ": "
                                 + writable.examples());
-            } else if (state.failure().isPresent()) {
+            } else if (state.unverified().isPresent()) {
                 problems.put(
                         state.firstAddress(),
                         "cannot check that the drain has lasted: "
-                                + state.failure().get().summary());
+                                + state.unverified().get().summary());
             }
         }
         return problems;
