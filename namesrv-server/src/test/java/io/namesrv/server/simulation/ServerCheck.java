@@ -128,8 +128,9 @@ final class ServerCheck {
     }
 
     void topicDeleted(String topic, boolean here, boolean everywhere) {
-        knownTopics.remove(topic);
-        if (here) {
+        boolean wasKnown = knownTopics.remove(topic);
+        // Deleting an unknown topic has no effect, so the server can still borrow it from a peer that has it.
+        if (here && (wasKnown || everywhere)) {
             deletedTopics.add(topic);
         }
         if (!everywhere) {
