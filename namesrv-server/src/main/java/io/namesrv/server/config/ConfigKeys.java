@@ -224,8 +224,9 @@ public final class ConfigKeys {
             .doc("Maximum number of route queries that wait for a thread. Further queries get the response "
                     + "\"busy\" (code 2).");
     public static final ConfigKey<Integer> DEFAULT_THREAD_POOL_NUMS = key("defaultThreadPoolNums", intIn(1, 4096), 16)
-            .doc("Number of threads for heartbeats, small registrations, lists and changes. Files of RocketMQ "
-                    + "4.9 set serverWorkerThreads instead. If that value is above 16, it becomes the default.");
+            .doc("Number of threads for heartbeats, small registrations, lists and changes. Configuration files "
+                    + "of RocketMQ 4.9 set serverWorkerThreads instead. If serverWorkerThreads is above 16, its value "
+                    + "is the default of this setting.");
     public static final ConfigKey<Integer> DEFAULT_THREAD_POOL_QUEUE_CAPACITY = key(
                     "defaultThreadPoolQueueCapacity", POSITIVE, 10_000)
             .doc("Maximum number of requests, except route queries, that wait for a thread. Further "
@@ -376,7 +377,7 @@ public final class ConfigKeys {
                     + "1,000 brokers, and the causes of problems, which name brokers and topics.");
     public static final ConfigKey<List<String>> CHECKS_SILENCED = key("checksSilenced", CheckName.SILENCES, "")
             .updatable()
-            .doc("Findings of the standing checks that are not reported, separated by commas, for example "
+            .doc("Findings that status, doctor and the alerts must not report, separated by commas, for example "
                     + "uneven_queues,topic_on_one_broker:audit. An asterisk in an object matches any text.");
     public static final ConfigKey<List<String>> COMPARE_PEERS = key("comparePeers", serversUpTo(15), "")
             .doc(

@@ -20,8 +20,8 @@ public final class LimitKeys {
     // Single requests
     public static final ConfigKey<Integer> FRAME_MAX_LENGTH = key("frameMaxLength", LIMIT, 16_777_216)
             .defaultFrom("com.rocketmq.remoting.frameMaxLength")
-            .doc("Maximum size of a request in bytes. If a request is larger, its connection is closed. A "
-                    + "connected broker gets an error response, and keeps its connection.");
+            .doc("Maximum size of a request in bytes. If a request is larger, its connection is closed. The "
+                    + "exception is a connected broker, which gets an error response and keeps its connection.");
     public static final ConfigKey<Integer> HEADER_MAX_LENGTH = key("headerMaxLength", LIMIT, 1_048_576)
             .doc("Maximum size of a request header in bytes. If a header is larger, its connection is closed.");
     public static final ConfigKey<Integer> EXT_FIELDS_MAX = key("extFieldsMax", LIMIT, 256)

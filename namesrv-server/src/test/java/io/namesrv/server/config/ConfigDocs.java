@@ -169,7 +169,8 @@ final class ConfigDocs {
             Leave these settings alone until `mqnamesrv doctor` or an error message names one. 0 disables a limit.
 
             **The defaults of memory limits are upper bounds.** namesrv lowers them to fit its heap. With the default
-            heap, for example, `routeTablesMax` is about 285000000. If limits that you set do not fit, the start fails.
+            heap, for example, `routeTablesMax` is about 285000000. If the limits that you set need more memory
+            than the JVM has, the server does not start.
 
             """;
 
@@ -236,8 +237,8 @@ final class ConfigDocs {
             ```
 
             This works for the settings marked "at run time" below, unless a system property or environment variable
-            sets them. The change takes effect immediately and is saved in `configStorePath`. If that is a separate file,
-            the next start reads only run-time settings from it.
+            sets them. The change takes effect immediately and is saved in `configStorePath`. If `configStorePath`
+            is not the `-c` file, the next start reads from it only the settings that can change at run time.
 
             Apache NameServer and `mqnamesrv -p` write `configStorePath` into every file, so copied files often contain
             a wrong path. namesrv ignores the key, with a warning, if it names the file of another server. If the
@@ -248,11 +249,11 @@ final class ConfigDocs {
             | Variable | Meaning |
             | --- | --- |
             | `JAVA_HOME` | The Java installation, unless the archive contains a runtime. The default is the `java` on the `PATH`. |
-            | `JAVA_OPT`, `JAVA_OPT_EXT` | JVM options; the second variable wins. Options that Java 17 rejects are dropped. Except on Windows, commands omit server options such as agents and JMX. |
+            | `JAVA_OPT`, `JAVA_OPT_EXT` | JVM options. If both variables set an option, `JAVA_OPT_EXT` wins. Options that Java 17 rejects are dropped. Except on Windows, commands omit server options such as agents and JMX. |
             | `JAVA_HEAP_SIZE`, `HEAP_OPTS` | The heap, as `2g` or as `-Xms512m -Xmx2g`. The default is half of the memory, up to 1 GiB. |
             | `NAMESRV_LOG_DIR` | The directory of the logs. Changes to `conf/logback.xml` take effect within 30 seconds. |
             | `NAMESRV_LOG_FORMAT` | `file` (default), `stdout`, or `json` for JSON lines on standard output. |
-            | `NAMESRV_CONF_PID_FILE` | Also makes `mqshutdown` stop only the process in this file. |
+            | `NAMESRV_CONF_PID_FILE` | Sets `pidFile`. `mqshutdown` then stops only the process whose ID is in this file. |
 
             `HOME` has no effect. To move the home directory, add `-Duser.home=DIR` to `JAVA_OPT_EXT`.
 
@@ -260,8 +261,7 @@ final class ConfigDocs {
 
             - namesrv replaces a file atomically and keeps the previous version as `NAME.prev`. New files are readable
               only by their owner.
-            - If you mount a single file into a container, its directory must be writable too. namesrv needs it to
-              complete an interrupted write.
+            - If you mount a single file into a container, its directory must be writable too. namesrv needs that directory to complete an interrupted write.
             - If `kvConfig.json` or a separate `configStorePath` is damaged, namesrv moves it to `NAME.bad-TIME` and
               loads `NAME.prev` or `NAME.bak`. A damaged `-c` file or an unreadable file prevents the start.
             - You can edit or delete `kvConfig.json` while the server is stopped.
