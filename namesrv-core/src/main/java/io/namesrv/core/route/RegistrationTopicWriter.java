@@ -81,8 +81,11 @@ final class RegistrationTopicWriter {
         }
     }
 
-    /** Finds the topics that differ from the tables. */
+    /** Finds the topics that differ from the tables. Without a comparison, {@link #write} checks every topic. */
     RegistrationTopicWriter compare() {
+        if (tables.masterOf(brokerName, registration.broker().brokerId()).isPresent()) {
+            return this; // a slave normally writes no topics while its master is registered
+        }
         ownTopics = tables.topicQueueTable.topicsOf(brokerName);
         if (ownTopics == null) {
             return this;

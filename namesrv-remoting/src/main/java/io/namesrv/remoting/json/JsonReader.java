@@ -240,9 +240,14 @@ public final class JsonReader {
             return plain;
         }
         try {
-            return lexer.peek() == '"'
-                    ? Long.parseLong(string())
-                    : new BigDecimal(lexer.number()).toBigInteger().longValueExact();
+            if (lexer.peek() == '"') {
+                return Long.parseLong(string());
+            }
+            String number = lexer.number();
+            boolean isInteger = number.indexOf('.') < 0 && number.indexOf('e') < 0 && number.indexOf('E') < 0;
+            return isInteger
+                    ? Long.parseLong(number)
+                    : new BigDecimal(number).toBigInteger().longValueExact();
         } catch (ArithmeticException | NumberFormatException e) {
             throw lexer.malformed("expected an integer");
         }

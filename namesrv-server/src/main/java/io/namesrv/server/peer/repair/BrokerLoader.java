@@ -188,7 +188,7 @@ public final class BrokerLoader {
         Broker broker = offer.broker();
         // At startup, the broker's timeout may have passed during earlier transfers. Load it anyway, with a new lease.
         boolean lacks = round.mode == Mode.START || routes.lacks(offer, round.mode.isRequested());
-        if (!lacks && entryOf(broker).isEmpty()) {
+        if (!lacks && round.mode.isRequested() && entryOf(broker).isEmpty()) {
             round.skipped.add("broker " + broker.brokerName() + "/" + broker.brokerId() + " at " + broker.brokerAddr()
                     + ": recently removed here, or in conflict with a registered broker");
         }

@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +70,7 @@ final class PeerReports {
     private final Map<MemberKey, BrokerOffer> removals = new HashMap<>();
 
     /** group → its live members. No two have the same ID or address. */
-    private final Map<String, List<Report>> alive = new TreeMap<>();
+    private final Map<String, List<Report>> alive = new LinkedHashMap<>();
 
     PeerReports(List<PeerView> responding) {
         peers = responding.stream().sorted(PREFERRED_FIRST).toList();

@@ -49,7 +49,7 @@ abstract class ClusterCommand extends ConfiguredCommand {
     @Option(
             names = "--concurrency",
             paramLabel = "N",
-            defaultValue = "16",
+            defaultValue = "64",
             description = "query N topics at the same time, 1 to 128 (default: ${DEFAULT-VALUE})")
     private int concurrency;
 
