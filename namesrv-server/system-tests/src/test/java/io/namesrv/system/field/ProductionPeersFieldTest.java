@@ -3,6 +3,8 @@ package io.namesrv.system.field;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.system.peers.ApachePeers;
 import io.namesrv.system.peers.BrokerSetup;
 import io.namesrv.system.peers.ChildProcess;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -168,10 +169,9 @@ final class ProductionPeersFieldTest {
 
     private static Map<String, Integer> permissionsAt(NetworkNamespace host) throws InterruptedException {
         String topic = host.run("curl -sS http://127.0.0.1:19876/api/v1/topics/" + Clusters.TOPIC);
-        return Pattern.compile("\"brokerName\":\"([^\"]+)\",\"perm\":(\\d)")
-                .matcher(topic.replace("\\", ""))
-                .results()
-                .collect(Collectors.toMap(
-                        match -> match.group(1), match -> Integer.valueOf(match.group(2)), (first, second) -> first));
+        List<JSONObject> queues = JSON.parseObject(topic).getList("queues", JSONObject.class);
+        assertThat(queues).as(topic).isNotNull();
+        return queues.stream()
+                .collect(Collectors.toMap(queue -> queue.getString("broker"), queue -> queue.getInteger("perm")));
     }
 }

@@ -280,6 +280,7 @@ final class SecurityDocFieldTest {
             setup = BrokerSetup.master(cluster, name, 10911)
                     .with("brokerIP1", ip)
                     .with("bindAddress", ip)
+                    .with("brokerFastFailureEnable", "false") // on a busy machine, a new broker would reject sends
                     .with("registerNameServerPeriod", Integer.toString(periodMillis));
         }
 
