@@ -19,11 +19,11 @@ public record RouteSnapshot(
     /**
      * A registered broker.
      *
-     * @param remainingMillis how long the broker has to register after it is restored. Normally {@link #UNLIMITED}. A
-     *     broker that was already provisional gets only the rest of its lease.
+     * @param remainingMillis an upper limit on the time that the broker gets to register after it is restored. Normally
+     *     {@link #UNLIMITED}. For a broker that was already provisional, it is the rest of its lease.
      */
     public record Member(Broker broker, DataVersion dataVersion, List<String> filterServers, long remainingMillis) {
-        /** Sets no limit of its own, so the restored broker gets the whole timeout to register. */
+        /** The value of {@code remainingMillis} that gives a restored broker the full timeout to register. */
         public static final long UNLIMITED = Long.MAX_VALUE;
 
         public Member(Broker broker, DataVersion dataVersion, List<String> filterServers) {

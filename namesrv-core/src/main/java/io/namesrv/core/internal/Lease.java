@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>What keeps the broker.</b> Each poll renews the confirmation while the broker is registered at any peer, even
  * without {@code repairFromPeers}. The new deadline is the last heartbeat at the peer plus the broker's timeout.
- * Apache's server reports no heartbeats, so its confirmation lasts at most 75 seconds. A peer cannot confirm a broker
- * that it has only borrowed or restored itself.
+ * Apache's server reports no heartbeat times, so each of its confirmations is valid for at most 75 seconds after the
+ * poll. A peer cannot confirm a broker that it has only borrowed or restored itself.
  *
  * <p><b>How borrowing ends.</b> If the broker sends a heartbeat or registration to this server, it stays and is no
  * longer borrowed. Otherwise, it is removed in any of these cases:
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A lease is immutable, so a heartbeat can replace it under the read lock. Its times come from a
  * {@link PauseAwareClock}, which does not count the pauses of this server.
  *
- * @param timeoutMillis the time by which a heartbeat extends the lease
+ * @param timeoutMillis how long the lease lasts after a heartbeat
  * @param hasRegistered whether the broker has registered at this server since it was added to the tables
  * @param lastHeartbeatMillis the time of the broker's last heartbeat or registration at this server. If there was none,
  *     the time at which the broker was added.
@@ -66,12 +66,13 @@ public record Lease(
         int misses,
         boolean hidden) {
 
-    /** A live broker registers again within this time. */
+    /** The time that a broker gets to reconnect and register: 30 seconds, the default registration interval. */
     public static final long RECONNECT_MILLIS = PauseAwareClock.GRACE_MILLIS;
 
     /**
-     * Apache's server reports no heartbeat times, but it evicts a dead broker within this time. A broker in its list
-     * has therefore sent a heartbeat at most this long ago.
+     * The longest time for which Apache's server lists a dead broker: the default timeout of 120 seconds, plus a margin
+     * for its next scan. That server reports no heartbeat times, so this server assumes that a broker in its list has
+     * sent a heartbeat at most this long ago.
      */
     public static final long APACHE_EVICTION_MILLIS = 135_000;
 
@@ -81,14 +82,17 @@ public record Lease(
     private static final long REGISTRATION_INTERVAL_MAX_MILLIS = 60_000;
     private static final long TWO_POLLS_MILLIS = 10_000;
 
-    /** After this time without a heartbeat, a broker with the default timeout expires within two polls. */
+    /** The default broker timeout (120 seconds), minus the time for two polls of the peers. */
     private static final long NEARLY_EXPIRED_MILLIS = 120_000 - TWO_POLLS_MILLIS;
 
     /** Why the broker is in the tables. */
     public enum State {
         /** The broker has registered, and its timeout has not passed. */
         REGISTERED,
-        /** The broker has registered, but must do so again: it has lost its connection or has missed its timeout. */
+        /**
+         * The broker has registered, but must do so again, because this server may have missed a change of its topics.
+         * Either its connection has closed, or it has sent no heartbeat for longer than its timeout.
+         */
         DETACHED,
         /** This server has heard from the broker, but other brokers must not rely on it until it registers. */
         UNCONFIRMED,
@@ -128,9 +132,12 @@ public record Lease(
     }
 
     /**
-     * Returns the lease of a broker from the snapshot or a peer. The broker has {@code remainingMillis} to register. If
-     * its own timeout is below a minute, the lease lasts at most that timeout. Such a broker sends frequent heartbeats,
-     * which renew the lease until it registers.
+     * Returns the lease of a broker from the snapshot or a peer. The first deadline is normally {@code remainingMillis}
+     * from now, which gives the broker time to register.
+     *
+     * <p>Brokers register at least once a minute. A broker whose timeout is below a minute also sends heartbeats
+     * between its registrations, so this server can detect its failure sooner. Its first deadline is at most
+     * {@code timeoutMillis} from now, and each heartbeat moves the deadline as usual.
      */
     public static Lease restored(long timeoutMillis, long remainingMillis, long now) {
         long length = timeoutMillis < REGISTRATION_INTERVAL_MAX_MILLIS
@@ -181,8 +188,9 @@ public record Lease(
             return confirmedBy(Confirmation.of(peer, heardAt, timeoutMillis, now));
         }
         if (heardAt.isEmpty() && now - lastHeartbeatMillis >= NEARLY_EXPIRED_MILLIS) {
-            // The broker may be dead, or only cut off from this server. If it is dead, Apache's server evicts it within
-            // seconds. Each poll therefore keeps the broker for only 10 more seconds.
+            // Apache's server still lists the broker, which is about to expire here. The broker may be dead, or only
+            // cut off from this server. If it is dead, Apache's server evicts it within seconds. Each poll therefore
+            // keeps the broker for only 10 more seconds.
             return confirmedBy(new Confirmation(peer, false, now, now + TWO_POLLS_MILLIS));
         }
         return this;
@@ -201,8 +209,9 @@ public record Lease(
     }
 
     /**
-     * Extends an overdue lease once by 30 seconds. With {@code evictionBrake}, this happens when most brokers are
-     * overdue, because this server's own network may have failed.
+     * Extends the deadline by 30 seconds if the broker is {@linkplain #isOverdue overdue}, at most once between two
+     * heartbeats. The setting {@code evictionBrake} triggers this when most brokers are overdue, because the cause may
+     * then be this server's own network.
      */
     public Lease onBrake(long now) {
         if (braked || misses > 0 || !isOverdue(now)) {
@@ -214,13 +223,14 @@ public record Lease(
     }
 
     /**
-     * Checks the deadline. An expired broker becomes borrowed if a peer confirms it. Otherwise, a provisional lease
-     * ends now, and any other lease after {@code evictionMisses} scans.
+     * Checks the deadline. If it has passed and a peer's confirmation is still valid, the broker becomes borrowed. If
+     * it has passed without a valid confirmation, a provisional lease ends now, and any other lease ends once
+     * {@code evictionMisses} scans have found it expired.
      */
     public Optional<Lease> onScan(PauseAwareClock.Reading now, int evictionMisses) {
         if (!isExpired(now)) {
-            // The timeout can have passed if a pause or the eviction brake has extended the deadline. This server may
-            // then have missed changes of the broker's topics, so the broker must register again.
+            // A lease outlasts the broker's timeout if this server has paused, or if the eviction brake has extended
+            // it. This server may then have missed changes of the broker's topics, so the broker must register again.
             boolean mustRegister = state == State.REGISTERED && millisSinceHeartbeat(now) > timeoutMillis;
             return Optional.of(mustRegister ? with(State.DETACHED, deadlineMillis, confirmation) : this);
         }
@@ -292,7 +302,8 @@ public record Lease(
 
     /**
      * Returns whether a deadline has passed. Shortly after a pause of this server, brokers get 30 extra seconds to
-     * reconnect. They get this time only once, so that repeated pauses cannot keep a dead broker forever.
+     * reconnect. The extra seconds of several pauses do not add up, so repeated pauses cannot keep a dead broker
+     * forever.
      */
     public static boolean hasPassed(long deadlineMillis, PauseAwareClock.Reading now) {
         return now.millis() - deadlineMillis > (now.inGrace() ? RECONNECT_MILLIS : 0);

@@ -24,8 +24,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies members of one broker group from another name server, in one transaction. Other brokers are not notified,
- * because the peer does that.
+ * Copies members of one broker group from a peer (another name server), in one transaction. If the group's smallest
+ * broker ID changes, this server does not notify the members, because the peer does that.
  */
 final class BorrowOperation {
     private final RouteTables tables;
@@ -62,8 +62,9 @@ final class BorrowOperation {
     }
 
     /**
-     * Returns whether a local member has a higher state version than the peer's broker, and so has replaced it in an
-     * election. False if the peer is Apache's server, which reports no state versions.
+     * Returns whether an election has replaced the offered broker with {@code member}, a broker in this server's
+     * tables. A higher state version of {@code member} shows this. False if the offer comes from Apache's server, which
+     * reports no state versions.
      */
     private static boolean hasDeposed(BrokerLiveInfo member, BrokerOffer offer) {
         DataVersion offered = offer.member().dataVersion();
@@ -161,7 +162,8 @@ final class BorrowOperation {
                 transaction.removeTopic(entry.topic(), brokerName);
             }
         }
-        // At a limit, topics that had a route before take priority. At startup, all loaded topics have this priority.
+        // A topic that had a route before may still be added when the tables are too full for new topics. At startup,
+        // every loaded topic counts as having had a route.
         IntPredicate hadRoute = peer == null ? hash -> true : tables.removed.topicsOf(brokerName);
         for (Topic topic : rows.topics()) {
             for (TopicQueueEntry queue : topic.queues()) {

@@ -20,8 +20,11 @@ import java.util.function.IntPredicate;
  * have two purposes:
  *
  * <ul>
- *   <li>A peer can list a dead broker until its timeout. The record keeps this server from borrowing that broker.
- *   <li>A restarted broker sends its topics in any order. At a limit, the topics that had a route must be stored first.
+ *   <li>A peer may still list a dead broker until the broker expires there. The record of the removal keeps this server
+ *       from borrowing that broker.
+ *   <li>When a group returns, the tables may be too full for all of its topics, for example because of
+ *       {@code routeTablesMax}. The record shows which topics the group had before, so that they get priority over new
+ *       topics. Otherwise, the arbitrary order of the topics in the registration would decide which ones get a route.
  * </ul>
  */
 final class RemovedBrokers {
@@ -34,8 +37,8 @@ final class RemovedBrokers {
     private static final int GROUP_BYTES = 640;
 
     /**
-     * How long a removal is reported to peers. This covers every broker timeout, and the default maximum age of a
-     * peer's snapshot.
+     * How long a removal is reported to peers: one hour. A peer needs the report while it may still list the broker, or
+     * restore it from a snapshot. One hour covers every broker timeout, and the default maximum age of a snapshot.
      */
     private static final long RETENTION_MILLIS = 3_600_000;
 
@@ -59,8 +62,9 @@ final class RemovedBrokers {
     }
 
     /**
-     * Records a removal, with the last time at which the broker may have been alive. That time is now, or the last
-     * heartbeat if the lease has expired. Both get a margin for delays at the peers.
+     * Records a removal, with the last time at which the broker may have been alive. That time is normally now. If the
+     * lease has expired, it is the time of the last heartbeat, or unknown if the broker has never registered here. A
+     * margin is added to the time, because the broker's last request may reach a peer later than this server.
      */
     void add(BrokerLiveInfo live) {
         Lease lease = live.lease();

@@ -570,8 +570,9 @@ public final class RouteInfoManager {
     }
 
     /**
-     * Restores the contents of a snapshot. The tables must be empty. All restored brokers are provisional: they are
-     * removed with their topics unless they register within this timeout, or within their own if it is below a minute.
+     * Restores the contents of a snapshot. The tables must be empty. All restored brokers are provisional: a broker is
+     * removed with its topics unless it registers or sends a heartbeat within {@code timeoutMillis}.
+     * {@link Lease#restored} shortens this time for a broker whose own timeout is below a minute.
      */
     public RestoreResult restore(RouteSnapshot snapshot, long timeoutMillis) {
         long now = clock.millis();
@@ -618,7 +619,7 @@ public final class RouteInfoManager {
      * If this server has removed the broker, the peer must have received a heartbeat after that removal. A broker that
      * this server hears from itself is never replaced.
      *
-     * @param includeRestored whether to include restored brokers that still have time to register
+     * @param includeRestored whether a broker that is only restored here also counts as missing
      */
     public boolean lacks(BrokerOffer offer, boolean includeRestored) {
         long now = clock.millis();
@@ -646,8 +647,8 @@ public final class RouteInfoManager {
     }
 
     /**
-     * Records that these brokers are registered at a peer, which renews the borrowed ones. Any other broker in the
-     * tables becomes borrowed only when its lease expires.
+     * Records that these brokers are registered at a peer. This renews the leases of the borrowed ones. If an offered
+     * broker is in the tables but not borrowed, it can become borrowed later, when its lease expires.
      */
     public BorrowResult keepBorrowed(String peer, List<BrokerOffer> offers) {
         long now = clock.millis();

@@ -118,7 +118,10 @@ final class RouteRestore {
         }
     }
 
-    /** Returns whether another entry fits. Restored topics had a route before, so they may use the memory reserve. */
+    /**
+     * Returns whether there is memory for another entry. Restored topics had a route before, so they may also use the
+     * reserve that {@link RouteTableQuota} allows above the memory limit.
+     */
     private boolean hasMemory() {
         return tables.quota.checkReserve(1).isEmpty();
     }

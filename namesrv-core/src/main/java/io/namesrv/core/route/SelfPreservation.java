@@ -5,8 +5,9 @@ import io.namesrv.core.data.ExpiredBrokerCount;
 import java.util.OptionalLong;
 
 /**
- * Postpones an expiration scan for 30 seconds if more than half of at least four brokers have expired. The server uses
- * {@link RouteInfoManager#brakeEvictions} instead, because real brokers do not expire in the same scan.
+ * Postpones expiration scans for up to 30 seconds if there are at least four brokers and more than half of them have
+ * expired. The server uses {@link RouteInfoManager#brakeEvictions} instead: real brokers send their heartbeats at
+ * different times, so a single scan rarely finds most of them expired.
  */
 public final class SelfPreservation {
     private static final int MIN_BROKERS = 4;

@@ -16,29 +16,35 @@ import java.util.Optional;
  * not respond to unknown codes.
  */
 public enum PeerQuery {
-    /** The registered, provisional and removed brokers. Part of each poll. */
+    /** The registered, provisional and removed brokers. A server sends this query each time it polls a peer. */
     BROKERS("brokers"),
-    /** For each group: the ages of its heartbeats, removals and drain, and a counter of changes. Part of each poll. */
+    /**
+     * For each broker group: how long ago each member sent a heartbeat or was removed, how long ago the group's drain
+     * began or ended, and how many times its queues have changed. A server sends this query each time it polls a peer.
+     */
     ACTIVITY("activity"),
     /** The age of the last change of each key/value setting. */
     KEY_VALUE_TIMES("keyValueTimes"),
-    /** The names of the topics of the group in the field {@code brokerName}. */
+    /** The topic names of one broker group. The request field {@code brokerName} selects the group. */
     TOPICS_OF_GROUP("topicsOfGroup"),
-    /** The queues of the topics that the body names in a JSON array. */
+    /** The queues of some topics. The request body lists the topic names in a JSON array. */
     TOPICS("topics"),
-    /** A digest of the routes of each group. Part of each periodic comparison. */
+    /** A digest of each broker group's routes. A server sends this query when it compares itself with its peers. */
     DIGESTS("digests"),
-    /** The brokers that cannot replace a drained group. The command {@code drain} sends this query. */
+    /**
+     * The brokers that are too unreliable to take over the traffic of a drained broker group. The command {@code drain}
+     * sends this query.
+     */
     UNRELIABLE_BROKERS("unreliableBrokers"),
     /** The clients that query the topic in the field {@code topic}. */
     CLIENTS_OF_TOPIC(RequestCode.GET_NAMESRV_CONFIG, PeerQuery.USAGE_FIELD, "clients"),
     /** The topics that clients have queried. */
     USED_TOPICS(RequestCode.GET_NAMESRV_CONFIG, PeerQuery.USAGE_FIELD, "topics");
 
-    /** The field that selects a query in a request for the clusters (106). */
+    /** The header field that selects a query in a {@code GET_BROKER_CLUSTER_INFO} request (code 106). */
     public static final String TABLE_FIELD = "routeTable";
 
-    /** The field that selects a query in a request for the settings (319). */
+    /** The header field that selects a query in a {@code GET_NAMESRV_CONFIG} request (code 319). */
     public static final String USAGE_FIELD = "topicUsage";
 
     private static final List<PeerQuery> ALL = List.of(values());
@@ -76,8 +82,8 @@ public enum PeerQuery {
     }
 
     /**
-     * Returns whether the sender needs the permission of an operator. Otherwise, a test server with a copied
-     * configuration file would load the routes of production.
+     * Returns whether the sender needs admin permission. Without this check, a test server with a copy of the
+     * production configuration would treat the production servers as its peers, and load their routes.
      */
     public boolean needsAdmin() {
         return this != UNRELIABLE_BROKERS;

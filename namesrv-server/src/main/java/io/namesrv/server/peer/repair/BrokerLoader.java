@@ -33,12 +33,12 @@ import java.util.stream.Stream;
  */
 public final class BrokerLoader {
     /**
-     * The interval for reading a group's topics again. Applies only if the peer does not report topic changes, or if
-     * the last transfer exceeded a limit.
+     * The interval for reading a borrowed group's topics from the peer again. Applies only if the peer does not report
+     * topic changes, or if the last transfer did not fit within the limits of the route tables.
      */
     private static final long REREAD_MILLIS = 60_000;
 
-    /** The state of a group at a peer. The topics must be read again when it changes. */
+    /** The state of a broker group at a peer. When this state changes, the group's topics must be read again. */
     private record Version(Set<Member> members, long queueChanges) {
         static Version of(PeerView peer, String group, List<BrokerOffer> offers) {
             Set<Member> members = offers.stream().map(BrokerOffer::member).collect(Collectors.toSet());
@@ -49,7 +49,8 @@ public final class BrokerLoader {
     /**
      * The last transfer of a group.
      *
-     * @param absent the topics that were deleted here, and that the peer did not have either
+     * @param absent the topics that were deleted here, and that the peer did not have either. If the peer has one of
+     *     these topics later, the topic was created again and may be copied.
      */
     private record Transfer(Version version, boolean complete, long at, Set<String> absent) {}
 
@@ -186,7 +187,8 @@ public final class BrokerLoader {
 
     private boolean isWanted(BrokerOffer offer, RepairRound round) {
         Broker broker = offer.broker();
-        // At startup, the broker's timeout may have passed during earlier transfers. Load it anyway, with a new lease.
+        // At startup, earlier transfers may have taken so long that the heartbeat in the offer is now older than the
+        // broker's timeout. routes.lacks would reject the offer. Load the broker anyway, with a new lease.
         boolean lacks = round.mode == Mode.START || routes.lacks(offer, round.mode.isRequested());
         if (!lacks && round.mode.isRequested() && entryOf(broker).isEmpty()) {
             round.skipped.add("broker " + broker.brokerName() + "/" + broker.brokerId() + " at " + broker.brokerAddr()

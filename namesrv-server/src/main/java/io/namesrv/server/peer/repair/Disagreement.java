@@ -35,8 +35,9 @@ public record Disagreement(QualifiedKey key, List<Version> versions) {
     }
 
     /**
-     * Returns the value that a repair should give to all servers: the latest one, or else the most common one. A key is
-     * deleted only if the deletion is certainly the latest change.
+     * Returns the value that a repair should give to all servers: the latest value, or the most common one if the
+     * latest is unknown. An empty result means deleting the key or ending the drain. For a key that is not a drain, the
+     * result is empty only if the deletion is certainly the latest change.
      */
     public Optional<String> preferredValue() {
         List<Optional<String>> values = versions.stream()

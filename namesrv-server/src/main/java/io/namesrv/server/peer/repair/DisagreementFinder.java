@@ -28,8 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the keys and drains of the peers after a comparison has found a difference. {@code status} uses their values
- * and change times to suggest a repair. Changes nothing, and reads only peers that admit this server. Thread-safe.
+ * Reads the keys and drains of the peers after a comparison has found a difference. {@code mqnamesrv status} uses the
+ * values and change times to suggest a repair. Changes nothing, and reads only the peers whose access control admits
+ * this server. Thread-safe.
  */
 public final class DisagreementFinder {
     private static final Logger log = LoggerFactory.getLogger(DisagreementFinder.class);
@@ -74,10 +75,10 @@ public final class DisagreementFinder {
     /**
      * Returns the keys and drains that differ. Blocks while it reads the peers.
      *
-     * @param groups the groups whose permissions differ in routes
+     * @param groups the broker groups whose queues have different read/write permissions on different servers
      */
     public Result find(Set<String> groups) {
-        directory.refresh(); // for the times of the latest drains
+        directory.refresh(); // poll now, to learn when each drain last changed at the peers
         KeyValues own = keys.own();
         List<PeerView> responding =
                 directory.current().stream().filter(PeerView::responds).toList();
@@ -85,8 +86,9 @@ public final class DisagreementFinder {
         SortedSet<QualifiedKey> stored = new TreeSet<>(own.values().keySet());
         keysByPeer.values().forEach(settings -> stored.addAll(settings.values().keySet()));
 
-        // A sticky drain at one server and a non-sticky drain at another count as equal. A non-sticky drain has no key,
-        // so read the group's topics if only some servers have the key.
+        // A sticky drain at one server and a non-sticky drain at another count as equal. Only a sticky drain has a key.
+        // If only some servers have that key, read the group's topics to see whether the other servers have a
+        // non-sticky drain.
         SortedSet<String> drained = new TreeSet<>(groups);
         stored.stream()
                 .filter(QualifiedKey::isDrain)

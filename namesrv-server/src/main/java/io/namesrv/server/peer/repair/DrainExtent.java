@@ -3,9 +3,10 @@ package io.namesrv.server.peer.repair;
 import io.namesrv.core.route.RouteInfoManager;
 
 /**
- * How many topics of a group a drain covers. A group counts as drained if at least half of its topics are drained. A
- * single topic can mislead in two ways. A topic that is created or changed during a drain is writable. A topic that the
- * broker has deleted stays read-only after the drain has ended.
+ * How many topics of a broker group a drain covers. A group counts as drained if at least half of its topics are
+ * drained. Requiring all topics would be too strict, because a topic that is created or changed during a drain is
+ * writable. One drained topic would not be enough, because a topic that the broker has deleted stays read-only after
+ * the drain has ended.
  */
 public enum DrainExtent {
     NONE,

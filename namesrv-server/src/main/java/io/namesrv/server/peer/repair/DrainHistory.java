@@ -113,8 +113,8 @@ public final class DrainHistory implements RouteChangePublisher.Listener {
     boolean isUndoneHere(String group, PeerView peer) {
         DrainChange atPeer = peer.brokers().drainOf(group);
         boolean mayBeDrained = atPeer.kind() == DrainChange.Kind.DRAINED || atPeer.kind() == DrainChange.Kind.UNKNOWN;
-        // This history is lost at a restart. However, each undo also deletes the group's sticky-drain key, and the time
-        // of that deletion is persisted.
+        // This history is lost when this server restarts. However, each undo also counts as a deletion of the group's
+        // sticky-drain key, even for a non-sticky drain, and the time of that deletion is persisted.
         ChangeTime persisted = keyTimes.current().timeOf(QualifiedKey.ofDrain(group));
         return isLatest(DrainChange.Kind.UNDONE, group, peer)
                 || (mayBeDrained

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 /**
  * Copies non-sticky drains from the peers. {@link KeyLoader} copies the sticky ones. Not thread-safe.
  *
- * <p>This server can miss a drain or its undo while it is down, or while it borrows the group's master. Such a group is
- * <i>pending</i> until its master registers here. After each poll, this class applies the peers' latest change to each
- * pending group.
+ * <p>This server can miss a drain or its undo while it is down, or while it borrows the group's master. The group is
+ * then <i>pending</i> until its master registers here. After each poll, this class finds the peer at which the drain of
+ * a pending group began or ended most recently, and copies that change.
  *
  * <p>A restart of the broker ends a drain, but does not change the data version. Without a connection to the broker,
  * this server cannot notice the restart. A copied drain therefore also ends when it ends at a peer.
@@ -30,7 +30,7 @@ public final class DrainLoader {
     private final RouteChangePublisher publisher;
     private final DrainHistory history;
 
-    /** The groups for which this server may have missed a change. */
+    /** The broker groups for which this server may have missed the start or the end of a drain. */
     private final Set<String> pending = new HashSet<>();
 
     public DrainLoader(RouteInfoManager routes, RouteChangePublisher publisher, DrainHistory history) {
@@ -39,14 +39,18 @@ public final class DrainLoader {
         this.history = history;
     }
 
-    /** Marks the given groups as pending if the peer reports a change of their drain. See {@link #merge}. */
+    /** Marks each given group as pending if the peer reports that a drain of the group has begun or ended. */
     void addPending(PeerView peer, Set<String> groups) {
         groups.stream()
                 .filter(group -> peer.brokers().drainOf(group).kind() != DrainChange.Kind.NONE)
                 .forEach(pending::add);
     }
 
-    /** Applies the latest change of the peers to each pending group and each copied drain. */
+    /**
+     * Starts or ends local drains to match the peers. Covers the pending groups, and the groups whose current drain was
+     * copied from a peer. For each group, follows the peer at which the drain began or ended most recently. A later
+     * change by an operator on this server stays.
+     */
     void merge(List<PeerView> peers, RepairRound round) {
         Set<String> copies = history.copiedDrains();
         Set<String> groups = new TreeSet<>(pending);
@@ -63,8 +67,9 @@ public final class DrainLoader {
                 continue;
             }
             round.attempt(latest, () -> {
-                // Check this before the copy. If the master registers during the copy, it resets the drain, and the
-                // group must stay pending.
+                // Check for the master before copying the drain. If the master registers during the copy, its
+                // registration ends the copied drain. The group must then stay pending, so that the drain is copied
+                // again.
                 boolean hasRegistered = hasRegisteredMaster(group);
                 // If a registration or removal has reset the local drain, the peer wins even with an older change. The
                 // reset may only mean that this server lost its connection to the broker.
@@ -83,7 +88,7 @@ public final class DrainLoader {
         return switch (peer.brokers().drainOf(group).kind()) {
             case NONE -> false;
             case UNDONE -> true;
-            case DRAINED -> peer.brokers().listsMasterOf(group); // without the master, its drain may be outdated
+            case DRAINED -> peer.brokers().listsMasterOf(group); // a peer that lacks the master may be outdated
             case RESET, UNKNOWN -> !isOwnDrain; // a reset at a peer must not end a drain that was made here
         };
     }

@@ -39,7 +39,7 @@ final class GroupRows {
     private final Map<String, List<String>> filterServers = new HashMap<>();
     private final Map<QueueData, TopicQueueEntry> sharedEntries = new HashMap<>();
 
-    /** The queues by response body. Many topics have the same route, which is parsed only once. */
+    /** route response body → its queues. Many topics have the same route, which is parsed only once. */
     private final Map<ByteBuffer, List<TopicQueueEntry>> parsed = new HashMap<>();
 
     private long parsedBytes;

@@ -65,7 +65,9 @@ public final class KeyLoader {
         return reader.keyValues(peer, kvConfig.all().keySet());
     }
 
-    /** Copies a peer's values and deletions. A key is copied if it passes the filter and {@link #peerWins}. */
+    /**
+     * Copies a peer's value or deletion of each key for which both {@code filter} and {@link #peerWins} return true.
+     */
     void merge(PeerView peer, Predicate<QualifiedKey> filter, RepairRound round) throws IOException {
         KeyValues atPeer = read(peer, round.reader);
         KeyTimes own = times.current();
@@ -92,8 +94,8 @@ public final class KeyLoader {
         if (atPeer.isExact()) {
             return atPeer.isAfter(here);
         }
-        // The value comes from an edited file or from Apache's server, so its age is unknown. It must not undo a change
-        // that may have been made here.
+        // The peer's value comes from an edited file or from Apache's server, so its age is unknown. It must not undo a
+        // change that may have been made here.
         if (!here.equals(ChangeTime.NEVER)) {
             return false;
         }
@@ -105,7 +107,10 @@ public final class KeyLoader {
         return !peer.brokers().offers().isEmpty() || kvConfig.all().isEmpty();
     }
 
-    /** Adds the missing keys for {@code mqnamesrv sync}, unless they were deleted here. Never replaces a value. */
+    /**
+     * Adds the peer's keys that this server lacks, for {@code mqnamesrv sync}. A key that was deleted here is added
+     * only if the peer has set it after that deletion. Never replaces a value.
+     */
     void addMissing(PeerView peer, KeyValues atPeer, RepairRound round) {
         KeyTimes own = times.current();
         List<QualifiedKey> missing = new ArrayList<>();
@@ -123,7 +128,7 @@ public final class KeyLoader {
         });
         for (QualifiedKey key : round.mode == Mode.DRY_RUN ? missing : copy(peer, missing, atPeer, own, round)) {
             round.addedValues.put(key, Objects.requireNonNull(atPeer.values().get(key)));
-            round.skipped.remove(deletedHere(key)); // an earlier peer had an older value
+            round.skipped.remove(deletedHere(key)); // the key may have been skipped for another peer's older value
             if (key.isDrain()) {
                 round.drains.add(new SyncReport.SyncedDrain(key.name(), peer.address()));
             } else {
@@ -165,8 +170,8 @@ public final class KeyLoader {
     private CompletableFuture<KVUpdateResult> startCopy(
             PeerView peer, QualifiedKey key, KeyValues atPeer, ChangeTime here) {
         Optional<String> previous = valueOf(key);
-        // The value of a drain names its author and time, which differ at each server. Keep the local value if both
-        // servers have the drain.
+        // The value of a sticky-drain key records who drained the group and when, so it differs between servers. Keep
+        // the local value if both servers have the drain.
         Optional<String> next = Optional.ofNullable(atPeer.values().get(key))
                 .map(value -> key.isDrain() ? previous.orElse(value) : value);
         KVChange change = KVChange.of(key.namespace(), key.name(), next.orElse(null))

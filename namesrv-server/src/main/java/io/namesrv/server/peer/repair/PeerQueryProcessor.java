@@ -42,8 +42,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Responds to the queries of a {@link PeerClient}. The responses contain both the permission that a broker has
- * registered and any override by an operator. Routes for clients contain only the resulting permission.
+ * Responds to the queries of a {@link PeerClient}. For each queue entry, a peer gets both the read/write permission
+ * that the broker has registered and any override by an operator, such as a drain. Routes for clients contain only the
+ * resulting permission.
  */
 public final class PeerQueryProcessor {
 
@@ -75,7 +76,7 @@ public final class PeerQueryProcessor {
         this.clocks = clocks;
     }
 
-    /** Returns a processor that passes ordinary cluster queries to {@code clusterQueries}. */
+    /** Returns a processor that handles this class's queries, and passes all others to {@code clusterQueries}. */
     public RequestProcessor orElse(RequestProcessor clusterQueries) {
         return (connection, request) -> {
             PeerQuery query = PeerQuery.of(request).orElse(null);

@@ -44,8 +44,8 @@ final class PeerReader {
     private static final int BATCH_SIZE = ClientOptions.DEFAULT.pendingMax() / 2;
 
     /**
-     * The maximum length of the header field that selects groups. A longer field could exceed a limit of the peer. If
-     * the names do not fit, the query omits the field and reads all groups.
+     * The maximum length of the header field that lists the requested broker groups. The peer could reject a longer
+     * header. If the group names do not fit, the query omits the field and reads all groups.
      */
     private static final int GROUPS_FIELD_MAX = 8_192;
 

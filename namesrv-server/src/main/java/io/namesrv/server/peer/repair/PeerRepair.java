@@ -34,19 +34,20 @@ import org.slf4j.LoggerFactory;
  *   <li>At startup, the restored routes are updated from the peers that respond in time. A failed peer never prevents
  *       the start.
  *   <li>The keys and drains of each peer are merged once: at the start, or when the peer first responds.
- *   <li>After each poll, borrowed brokers and their drains are updated. {@code repairFromPeers} also borrows new ones.
+ *   <li>After each poll, borrowed brokers and their drains are updated. With {@code repairFromPeers}, this server also
+ *       borrows the brokers that it lacks.
  *   <li>{@code mqnamesrv sync} adds what is missing.
  * </ul>
  */
 public final class PeerRepair implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PeerRepair.class);
 
-    /** How long the start waits for a peer with brokers if the snapshot has already provided routes. */
+    /** How long a starting server waits for a peer to report brokers, if the snapshot has already provided routes. */
     private static final Duration TIMEOUT_WITH_SNAPSHOT = Duration.ofMillis(800);
 
     /**
-     * Limits how long the start waits for slow peers after the first peer has reported brokers. The limit is the
-     * bootstrap timeout divided by this number: one second by default.
+     * Once one peer has reported brokers, a starting server waits only briefly for the other peers. The wait is at most
+     * {@code bootstrapTimeoutSeconds} divided by this number: one second by default.
      */
     private static final int LATE_PEER_DIVISOR = 20;
 
@@ -109,13 +110,13 @@ public final class PeerRepair implements AutoCloseable {
                                     List.of(timeout, hasSnapshot ? TIMEOUT_WITH_SNAPSHOT : PeerDirectory.TIMEOUT)),
                             timeout.dividedBy(LATE_PEER_DIVISOR));
             PeerReports reports = reportsOf(peers.views(name -> true), round);
-            mergeOnce(reports.peers(), round); // first, because brokers can resend routes, but not keys
+            mergeOnce(reports.peers(), round); // keys first: if time runs out, brokers resend only the routes
             brokers.start(
                     reports,
                     round,
                     config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis());
             drains.merge(reports.peers(), round);
-            // It is normal that a peer is down.
+            // Logged only at INFO level, because it is normal for a peer to be down.
             round.failures.forEach(
                     failure -> log.info("bootstrap peer skipped reason={}", UntrustedText.sanitizeForLog(failure)));
             log.info(

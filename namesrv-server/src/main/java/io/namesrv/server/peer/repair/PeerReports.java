@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * removal or a change of roles. This class decides in three steps:
  *
  * <ol>
- *   <li>A registration counts only if its last heartbeat is later than every removal of that broker.
- *   <li>If several peers report the same broker, the broker is copied from the peer with the highest state version, or
- *       else with the latest heartbeat.
+ *   <li>A peer's report of a registered broker counts only if the broker's last heartbeat there is later than every
+ *       removal of that broker that the peers report.
+ *   <li>If several peers report the same broker, it is copied from the peer that reports the highest state version.
+ *       With equal state versions, it is copied from the peer with the latest heartbeat.
  *   <li>If two members of a group have the same ID or address, the higher state version wins, as in a registration.
  *       With equal state versions, the later heartbeat wins.
  * </ol>
@@ -32,7 +33,10 @@ final class PeerReports {
     /** The time within which all brokers register at a peer that has restarted. */
     private static final long REGISTRATION_MILLIS = 60_000;
 
-    /** Sorts Apache's servers last. The order is fixed, so {@code sync} loads what its preview has shown. */
+    /**
+     * Sorts Apache's servers last, and otherwise by address. The fixed order lets {@code sync} choose the same peers as
+     * its dry run.
+     */
     private static final Comparator<PeerView> PREFERRED_FIRST = Comparator.comparing(
                     (PeerView peer) -> !peer.brokers().providesTables())
             .thenComparing(PeerView::address);
@@ -43,7 +47,10 @@ final class PeerReports {
 
     /** A broker that is registered at a peer. */
     private record Report(PeerView peer, BrokerOffer offer) {
-        /** Returns the time of the last heartbeat; for Apache's server, the earliest possible time. */
+        /**
+         * Returns the time of the broker's last heartbeat at the peer. Apache's server does not report this time, so
+         * the result is then the earliest time at which that heartbeat can have arrived.
+         */
         long heardAt() {
             return offer.heardAt().orElse(peer.brokers().queriedAt() - Lease.APACHE_EVICTION_MILLIS);
         }
@@ -154,7 +161,8 @@ final class PeerReports {
      * @param starting whether this server is starting
      */
     List<BrokerLiveInfo> removedAmong(List<BrokerLiveInfo> own, boolean starting) {
-        // Apache's server reports no removals. If its list is complete, a missing broker counts as removed.
+        // Apache's server reports no removals. If it has run long enough for all live brokers to register there, its
+        // list is complete, and a broker that is missing from the list counts as removed.
         boolean hasCompleteList = peers.stream()
                 .filter(peer -> !peer.brokers().providesTables()
                         && !peer.brokers().offers().isEmpty())
@@ -172,8 +180,8 @@ final class PeerReports {
     }
 
     /**
-     * Returns whether a peer has two thirds of this server's groups. At startup, the uptime of the peer is unknown, so
-     * this test decides whether its list of brokers is complete.
+     * Returns whether a peer lists at least two thirds of this server's broker groups. A starting server does not know
+     * for how long the peer has run, so it uses this test to decide whether the peer's list of brokers is complete.
      */
     private static boolean hasMostGroups(PeerView peer, List<BrokerLiveInfo> own) {
         Set<String> groups = own.stream().map(BrokerLiveInfo::brokerName).collect(Collectors.toSet());
@@ -211,7 +219,8 @@ final class PeerReports {
 
     /**
      * Returns this peer's provisional brokers that no other peer disputes. A peer disputes a broker if it has removed
-     * the broker, or lists only other brokers. The returned brokers may be dead, because no peer gets their heartbeats.
+     * the broker, or if its list of brokers is not empty and lacks the broker. The returned brokers may be dead,
+     * because they are not registered at any peer.
      */
     List<BrokerOffer> undisputedOf(PeerView peer) {
         List<BrokerOffer> offers = new ArrayList<>(peer.brokers().listed());

@@ -22,7 +22,7 @@ final class RepairRound {
         START,
         /** Only keeps the borrowed brokers up to date. */
         RENEW,
-        /** Also borrows missing brokers, for {@code repairFromPeers}. */
+        /** Like {@link #RENEW}, but also borrows missing brokers. Used if {@code repairFromPeers} is on. */
         AUTOMATIC,
         /** Changes nothing, and reports what {@link #COMMAND} would do. */
         DRY_RUN,
