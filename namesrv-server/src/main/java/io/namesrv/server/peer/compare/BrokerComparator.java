@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Compares the clusters and brokers of the servers. Finds missing clusters and brokers, different broker addresses, and
- * brokers that belong to different clusters.
+ * Compares the clusters and brokers of the servers. Finds clusters and brokers that some servers lack, and brokers
+ * whose address or cluster differs between servers.
  */
 public final class BrokerComparator {
     private final Map<String, ClusterInfo> clusterInfos;

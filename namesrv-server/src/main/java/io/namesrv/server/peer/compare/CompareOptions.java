@@ -12,7 +12,8 @@ import java.util.Set;
 /**
  * The options of a comparison.
  *
- * @param namespaces the namespaces of key/value settings that the operator named; the comparison finds others itself
+ * @param namespaces the key/value namespaces that the operator named. They are compared in addition to the namespaces
+ *     that the comparison discovers.
  * @param topics the topics to compare; empty for all
  * @param concurrency the number of topics to query at the same time, 1 to 128
  * @param requestTimeout the maximum time to wait for a response
@@ -20,8 +21,8 @@ import java.util.Set;
  *     only exist because a change has not reached all servers yet.
  * @param credentials the account that signs the requests, if any
  * @param view the address view that all servers apply; by default, they return the registered addresses
- * @param peerType how the requests identify their sender. Servers do not count admin tools and peers as clients of the
- *     queried topics.
+ * @param peerType the type of sender that the requests declare: an admin tool or a name server. With either type, the
+ *     servers do not count the sender as a client of the queried topics.
  */
 public record CompareOptions(
         Set<String> namespaces,

@@ -17,10 +17,11 @@ import java.util.Set;
  *
  * @param at the start time
  * @param took the duration
- * @param servers the servers in the order of the arguments, each under its first address
+ * @param servers the servers in the order in which their addresses were given. If several addresses lead to one server,
+ *     it appears once, under the first address.
  * @param aliases maps each additional address of a server to its first address
  * @param union the numbers of clusters, brokers and topics that at least one server has
- * @param topics the number of topics whose routes were compared
+ * @param topics the number of topics whose routes were compared, directly or through digests
  * @param differences the differences sorted by kind; empty if all servers agree
  * @param notes remarks that do not count as differences, sorted by kind: harmless or unavoidable differences, data that
  *     could not be compared, and aliases
@@ -100,8 +101,9 @@ public record ComparisonResult(
     }
 
     /**
-     * Returns whether the settings or the identity of a server are unknown. Unknown namespaces do not count, because
-     * Apache's server can never list them.
+     * Returns whether a server did not return its configuration, or two addresses may lead to the same server. Unlike
+     * {@link #isPartial}, ignores servers that cannot list their key/value namespaces, because Apache's server never
+     * can.
      */
     public boolean isInconclusive() {
         return notes.stream()

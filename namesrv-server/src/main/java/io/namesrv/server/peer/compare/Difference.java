@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
  * @param kind the kind of data that differs
  * @param subject the data that differs, for example {@code address of broker-a/0} or the name of a setting. For missing
  *     topics, missing queues and different permissions, it names the brokers.
- * @param valuesByServer a description of the value at each server, by server address; servers that did not respond are
- *     missing
+ * @param valuesByServer a description of the value at each responding server, by server address. If {@code failure} is
+ *     present, the only entry is the failed server with the reason.
  * @param failure why a server did not return the subject; empty if the servers returned different data
  * @param topics the affected topics; none if the difference does not concern topics
  */
@@ -38,7 +38,10 @@ public record Difference(
     public record Json(
             String kind, String what, Map<String, String> said, long topics, List<String> examples, String text) {}
 
-    /** Creates a difference without topics. Equal differences have the same cause, and are reported once. */
+    /**
+     * Creates a difference that lists no affected topics yet. One cause therefore yields equal objects for all topics
+     * that it affects, and {@link DifferenceCollector} merges them into one.
+     */
     static Difference of(DifferenceKind kind, String subject, Map<String, ?> valuesByServer) {
         Map<String, String> sanitized = new LinkedHashMap<>();
         valuesByServer.forEach(
@@ -47,7 +50,7 @@ public record Difference(
         return new Difference(kind, safeSubject, sanitized, Optional.empty(), TruncatedNames.NONE);
     }
 
-    /** Returns a difference if the servers have different values, or else an empty value. */
+    /** Returns a difference if the servers have different values; empty if they agree. */
     static Optional<Difference> ifDifferent(DifferenceKind kind, String subject, Map<String, ?> valuesByServer) {
         boolean different = Set.copyOf(valuesByServer.values()).size() > 1;
         return different ? Optional.of(of(kind, subject, valuesByServer)) : Optional.empty();
@@ -78,8 +81,8 @@ public record Difference(
     }
 
     /**
-     * Returns whether two servers, given by address, have different values. Returns false if {@code other} has no
-     * value. If {@code one} has no value, it is compared as an empty text.
+     * Returns whether {@link #valuesByServer} differs for two server addresses. Returns false if {@code other} has no
+     * entry there. A missing entry for {@code one} counts as an empty string.
      */
     public boolean isBetween(String one, String other) {
         return valuesByServer.containsKey(other)

@@ -22,7 +22,7 @@ final class DifferenceCollector {
         this.maximum = maximum;
     }
 
-    /** Adds a difference that does not concern topics. */
+    /** Adds a difference without recording an affected topic. */
     synchronized void add(Difference difference) {
         if (samples.size() < maximum) {
             samples.computeIfAbsent(difference, first -> new NameSampler<>(Difference.MAX_EXAMPLES));
@@ -54,7 +54,7 @@ final class DifferenceCollector {
         return omitted;
     }
 
-    /** Returns whether there are differences that are not only notes. */
+    /** Returns whether any collected difference is more than a {@linkplain DifferenceKind#isNote note}. */
     synchronized boolean hasDifferences() {
         return samples.keySet().stream().anyMatch(key -> !key.kind().isNote());
     }

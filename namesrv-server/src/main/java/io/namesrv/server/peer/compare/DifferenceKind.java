@@ -16,7 +16,7 @@ public enum DifferenceKind {
     BROKER_CLUSTER,
     /** Some servers have no route for a topic, although its brokers are registered there. */
     TOPIC,
-    /** Some routes do not contain the queues of a broker, although the broker is registered. */
+    /** At some servers, a topic's route lacks the queues of a broker, although the broker is registered there. */
     TOPIC_QUEUES,
     /** The number of queues differs. */
     QUEUES,
@@ -33,8 +33,8 @@ public enum DifferenceKind {
     /** Filter servers of brokers differ. */
     FILTER_SERVERS,
     /**
-     * Only some servers include the order configuration in routes, although the key/value setting is the same at all
-     * servers.
+     * Only some servers include a topic's order configuration in its route, although all servers store the same order
+     * configuration for the topic.
      */
     ORDER_CONF,
     /** Routes list the same broker groups in different orders. */
@@ -47,9 +47,12 @@ public enum DifferenceKind {
     SETTING,
     /** Permissions differ only in the inherit flag, which only brokers use. */
     INHERIT_FLAG,
-    /** The order of groups differs. The same difference can occur between two of Apache's servers. */
+    /**
+     * Routes list the same broker groups in different orders, but Apache's server could return each of these orders.
+     * Unlike {@link #ROUTE_ORDER}, no setting can remove this difference.
+     */
     UNDETERMINED_ORDER,
-    /** A server did not return its settings, for example because only operators can read them. */
+    /** A server did not return its configuration, for example because only operators may read it. */
     SETTINGS_UNKNOWN,
     /** Some servers cannot list their namespaces, so they can have key/value settings that were not compared. */
     NAMESPACES_UNKNOWN,
@@ -59,8 +62,8 @@ public enum DifferenceKind {
     ALIAS;
 
     /**
-     * Returns whether this kind is only a note. Servers with only notes count as equal. A note either has no known
-     * effect on clients, or can also occur between Apache's servers.
+     * Returns whether this kind is only a note, which is reported but does not make the servers count as different. A
+     * note describes a harmless or unavoidable difference, an alias, or something that could not be compared.
      */
     boolean isNote() {
         return this == INHERIT_FLAG || this == UNDETERMINED_ORDER || this == ALIAS || isUnknown();

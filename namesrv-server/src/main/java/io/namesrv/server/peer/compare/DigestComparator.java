@@ -71,7 +71,7 @@ final class DigestComparator implements ServerComparator.TopicSelector {
         }
     }
 
-    /** Returns the digests of all servers; none if a server does not provide them. */
+    /** Returns the digests of all servers; an empty list if any server provides no digests. */
     private static List<RouteDigests> query(List<PeerClient> clients) {
         List<CompletableFuture<Optional<RouteDigests>>> responses =
                 clients.stream().map(DigestQuery::send).toList();

@@ -31,7 +31,7 @@ public final class DigestQuery {
         this.config = config;
     }
 
-    /** Returns a processor that passes all other cluster queries to {@code clusterQueries}. */
+    /** Returns a processor that handles the digest query, and passes all other requests to {@code clusterQueries}. */
     public RequestProcessor orElse(RequestProcessor clusterQueries) {
         return (connection, request) ->
                 PeerQuery.DIGESTS.matches(request) ? respond() : clusterQueries.process(connection, request);

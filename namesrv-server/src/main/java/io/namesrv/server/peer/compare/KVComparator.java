@@ -24,7 +24,10 @@ final class KVComparator {
 
     private KVComparator() {}
 
-    /** Queries and compares all known namespaces, one at a time, because a namespace can have megabytes. */
+    /**
+     * Queries and compares all known namespaces. Handles one at a time to save memory, because a namespace can be
+     * megabytes in size.
+     */
     static void compareAll(ServerInventories inventories, Set<String> named, Consumer<Difference> differences) {
         SortedSet<String> namespaces = new TreeSet<>(named);
         namespaces.add(NAMESPACE_ORDER_TOPIC_CONFIG);

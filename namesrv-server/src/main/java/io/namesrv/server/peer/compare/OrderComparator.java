@@ -31,13 +31,15 @@ final class OrderComparator {
     }
 
     /**
-     * Returns the difference between the orders. Routes with different groups are not compared.
+     * Returns a difference if the servers list the same broker groups in different orders. Returns empty if the orders
+     * agree, or if the routes do not contain the same groups.
      *
      * @param responses the response of each server, by server address
      */
     Optional<Difference> compare(Map<String, RouteAnswer> responses) {
-        // Apache's 5.x server takes the order of brokerDatas from a separate hash table. On some JDKs, that table is
-        // resized one entry earlier than the table of the queues.
+        // A route lists the groups twice: in queueDatas and in brokerDatas. Apache's 5.x server takes each order from a
+        // separate hash table. On some JDKs, the table for brokerDatas is resized one entry earlier, which changes its
+        // order. Therefore, extraEntries is 1 for brokerDatas.
         return compare("order of brokers in routes", orders(responses, TopicRoute::queueOrder), 0)
                 .or(() -> compare("order of brokerDatas in routes", orders(responses, TopicRoute::brokerOrder), 1));
     }
@@ -80,7 +82,10 @@ final class OrderComparator {
                 == 1;
     }
 
-    /** Returns whether the order of a server follows Apache's rule. */
+    /**
+     * Returns whether a server lists the groups as Apache's server would. One of {@code ownServers} must match
+     * {@link RouteOrder#APACHE} exactly. Other servers may return any order that Apache's hash table can produce.
+     */
     private boolean isExpected(String server, List<String> names, int extraEntries) {
         if (ownServers.contains(server)) {
             return names.equals(names.stream()

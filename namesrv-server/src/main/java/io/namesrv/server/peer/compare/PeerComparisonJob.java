@@ -42,8 +42,8 @@ public final class PeerComparisonJob implements AutoCloseable {
     /**
      * The comparison results of one peer.
      *
-     * @param differences the number of differences that the last comparison found. Comparisons in which this name
-     *     server did not respond are ignored. Empty before the first comparison
+     * @param differences the number of differences between the peer and this server in the last comparison in which
+     *     this server responded to its own queries; empty if there was no such comparison
      * @param lastSuccess the start time of the last comparison in which the peer responded; empty if it never responded
      * @param failures the number of comparisons in which the peer or this name server did not respond
      */
@@ -101,7 +101,10 @@ public final class PeerComparisonJob implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns whether there are peers. An alias of this server counts as a peer until a comparison detects it. */
+    /**
+     * Returns whether there are peers to compare with. A configured address that leads to this server can count as a
+     * peer until a comparison detects that it is an alias.
+     */
     public boolean isEnabled() {
         return !state.aliases().containsAll(peerAddresses());
     }
@@ -135,8 +138,9 @@ public final class PeerComparisonJob implements AutoCloseable {
     }
 
     /**
-     * Reuses the comparator if the setup is unchanged. A comparator does not repeat a denied query, so the peer logs
-     * the denial only once.
+     * Returns the comparator for a setup; empty if there are no peers. Reuses the previous comparator if the setup is
+     * unchanged. A comparator remembers that a peer has denied the query for its configuration and does not repeat it,
+     * so the peer logs the denial only once.
      */
     private synchronized Optional<ServerComparator> comparatorFor(Setup current) {
         if (!closed && !current.equals(setup)) {
@@ -185,12 +189,12 @@ public final class PeerComparisonJob implements AutoCloseable {
         return keysDiffer || !groups.isEmpty() ? disagreementFinder.find(groups) : DisagreementFinder.Result.NONE;
     }
 
-    /** Returns the keys and drains that differed in the latest comparison. */
+    /** Returns the key/value settings and drains that differed in the latest comparison. */
     public DisagreementFinder.Result disagreements() {
         return state.disagreements();
     }
 
-    /** Returns the latest comparison; empty before the first comparison is complete. */
+    /** Returns the latest comparison; empty if none is complete yet, or if all its addresses led to this server. */
     public Optional<ComparisonResult> latest() {
         return state.latest();
     }

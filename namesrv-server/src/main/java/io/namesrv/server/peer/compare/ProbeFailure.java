@@ -23,7 +23,7 @@ public final class ProbeFailure {
         return new ProbeFailure(cause == null ? thrown : cause, "");
     }
 
-    /** Returns a copy whose texts start with {@code prefix}. */
+    /** Returns a copy whose {@link #summary} and {@link #toString} start with {@code prefix}. */
     public ProbeFailure within(String prefix) {
         return new ProbeFailure(cause, prefix + context);
     }
@@ -33,7 +33,10 @@ public final class ProbeFailure {
         return cause instanceof RefusedException;
     }
 
-    /** Returns whether no response arrived. The client reports a cancelled request with an unchecked exception. */
+    /**
+     * Returns whether no response arrived. A cause other than an {@link IOException} also counts, because the client
+     * reports a cancelled request with an unchecked exception.
+     */
     boolean isTimeout() {
         return cause instanceof NoResponseException || !(cause instanceof IOException);
     }

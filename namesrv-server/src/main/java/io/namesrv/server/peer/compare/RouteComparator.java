@@ -234,8 +234,9 @@ final class RouteComparator {
     }
 
     /**
-     * Compares the members of a broker group in the routes. If the route at each server matches the cluster list of
-     * that server, the cause is a difference between the cluster lists. The method then returns that difference.
+     * Compares the members that the routes list for a broker group. If the routes differ only because the servers'
+     * cluster lists differ, returns the differences that {@link BrokerComparator} found, so that the cause is reported
+     * once.
      */
     private Collection<Difference> compareMembers(String broker, Map<String, RouteView> viewsWithBroker) {
         Map<String, ?> members = valuesOf(viewsWithBroker, view -> view.membersOf(broker));
@@ -262,8 +263,8 @@ final class RouteComparator {
     }
 
     /**
-     * Compares the order configurations in the routes. If the key/value settings differ, returns an empty value,
-     * because {@link KVComparator} reports that difference.
+     * Returns a difference if only some servers include the topic's order configuration in its route. Returns empty if
+     * the servers store different order configurations for this topic, because {@link KVComparator} reports that.
      */
     private Optional<Difference> compareOrderConf(String topic, Map<String, RouteView> views) {
         Map<String, RouteView> viewsWithBroker = new LinkedHashMap<>(views);

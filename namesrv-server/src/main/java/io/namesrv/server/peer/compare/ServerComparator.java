@@ -34,7 +34,7 @@ public final class ServerComparator implements AutoCloseable {
     /** The maximum number of differences to report. Further differences are only counted. */
     private static final int MAX_DIFFERENCES = 10_000;
 
-    /** The default topic of brokers. */
+    /** The topic that brokers use as the template for new topics. Queried when the route of any topic will do. */
     private static final String DEFAULT_TOPIC = "TBW102";
 
     /**
@@ -60,7 +60,8 @@ public final class ServerComparator implements AutoCloseable {
      *
      * @param addresses {@code host:port} of each server
      * @param tls supplies the TLS context for each new connection; empty for a connection without TLS
-     * @throws IllegalArgumentException if an address is invalid, or if there are fewer than 2 or too many
+     * @throws IllegalArgumentException if an address is invalid, or if the number of distinct addresses is not between
+     *     2 and {@code ServerProbe.MAX_SERVERS}
      */
     public ServerComparator(
             Collection<String> addresses, CompareOptions options, Supplier<Optional<SslContext>> tls, Clock clock) {
@@ -133,8 +134,9 @@ public final class ServerComparator implements AutoCloseable {
             DifferenceCollector differences) {}
 
     /**
-     * Runs one pass of the comparison. The second pass compares only the topics that differed in the first. If a server
-     * responds only in the second pass, that pass selects its topics anew.
+     * Runs one pass of the comparison. The second pass normally fetches only the routes that differed in the first. If
+     * a server responds only in the second pass, none of its routes have been compared yet, so the topics are selected
+     * as in a first pass.
      *
      * @param firstPass the result of the first pass; empty if this is the first pass
      */

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Finds addresses that lead to the same server. Without proof, servers count as different. Equal data or settings are
- * no proof, because they are the normal case.
+ * Finds addresses that lead to the same server. The proof is an equal server ID or, without an ID, the same listening
+ * socket. Equal data or settings are no proof, because separate servers normally agree too.
  */
 final class ServerIdentity {
     private ServerIdentity() {}
@@ -37,7 +37,8 @@ final class ServerIdentity {
 
     /**
      * Returns notes for addresses that probably lead to the same server, if that server reports no ID. There are two
-     * signs: TLS connections to the same socket, and route versions with the same start time.
+     * signs. Either the route versions from both addresses contain the same server start time, or both addresses lead
+     * to the same socket with TLS. The socket is no proof then, because a TLS proxy can select the server by name.
      */
     static List<Difference> doubts(List<ServerProbe> servers, Map<String, Optional<ServerDescription>> descriptions) {
         Map<String, String> suspects = duplicates(

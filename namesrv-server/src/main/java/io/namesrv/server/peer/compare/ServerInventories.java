@@ -19,8 +19,10 @@ import java.util.function.Function;
 /**
  * The clusters, brokers, topic lists and order configurations of all servers.
  *
- * @param responding the servers that returned their clusters, each under its first address
- * @param aliases maps each additional address of a server to its first address. The other maps omit these addresses.
+ * @param responding the servers that returned their clusters. If several addresses lead to one server, only the first
+ *     address is included.
+ * @param aliases maps each additional address of a server to its first address. The other maps omit the additional
+ *     addresses.
  * @param descriptions what each server reports about itself, by server address
  * @param unreachable the reason why a server did not respond, by server address. The other maps of this record do not
  *     contain these servers.
@@ -96,7 +98,10 @@ public record ServerInventories(
                 missing);
     }
 
-    /** Returns a copy in which every server has this number of topics. Used when the digests agree. */
+    /**
+     * Returns a copy in which every server has {@code count} topics. Replaces {@link #withTopicLists} when the route
+     * digests agree, because the topic lists are not needed then.
+     */
     ServerInventories withTopicCount(int count) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         responding.forEach(server -> counts.put(server.address(), count));
@@ -162,7 +167,10 @@ public record ServerInventories(
         return options.topics().isEmpty() ? listing.topics() : options.topics();
     }
 
-    /** Returns the differences in this data, except those of the order configurations. */
+    /**
+     * Returns the differences in clusters and brokers, the entries of {@link #missingData}, and a note for each alias.
+     * {@link KVComparator} compares the order configurations.
+     */
     List<Difference> differences(BrokerComparator brokers) {
         List<Difference> differences = new ArrayList<>(missingData);
         differences.addAll(brokers.differences());

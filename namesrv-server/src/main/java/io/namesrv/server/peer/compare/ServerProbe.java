@@ -64,7 +64,8 @@ public final class ServerProbe implements AutoCloseable {
     /**
      * Creates a probe for each distinct address, without connecting.
      *
-     * @throws IllegalArgumentException if an address is invalid, or if there are too few or too many
+     * @throws IllegalArgumentException if an address is invalid, or if the number of distinct addresses is not between
+     *     {@code minimum} and {@code MAX_SERVERS}
      */
     public static List<ServerProbe> of(
             Collection<String> addresses, int minimum, CompareOptions options, Supplier<Optional<SslContext>> tls) {
@@ -118,7 +119,8 @@ public final class ServerProbe implements AutoCloseable {
     }
 
     /**
-     * Queries the server's start time, which is the prefix of its route versions; empty if it has no route versions.
+     * Queries the server's start time, by reading the prefix of a route's version. The result is empty if the query
+     * fails or the response contains no version.
      */
     CompletableFuture<Optional<String>> routeEpoch() {
         return client.route("TBW102", RouteVersion.NONE)
@@ -216,7 +218,7 @@ public final class ServerProbe implements AutoCloseable {
                         .orElseGet(() -> new IOException("not queried")))));
     }
 
-    /** Describes how many route queries failed, with the first reason; empty if none failed. */
+    /** Describes how many route queries failed, and why the first of them failed; empty if none failed. */
     public synchronized Optional<ProbeFailure> routeFailure() {
         return firstFailure.map(
                 first -> first.within(failedRouteQueries + " of " + routeQueries + " queries failed, first: "));

@@ -23,8 +23,9 @@ final class SettingsComparator {
             .toList();
 
     /**
-     * The defaults of Apache's name servers. A server that does not return one of these settings predates it, and
-     * behaves as if it had the default. Any other setting is compared only between the servers that return it.
+     * The default values of Apache's settings. If a server does not return one of these settings, its release is older
+     * than the setting, and it behaves as with the default. A setting that is not in this map is compared only between
+     * the servers that return it.
      */
     private static final Map<String, String> APACHE_DEFAULTS = Map.ofEntries(
             Map.entry(ORDER_MESSAGES, "false"),

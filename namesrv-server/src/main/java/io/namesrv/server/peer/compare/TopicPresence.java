@@ -17,7 +17,7 @@ final class TopicPresence {
     private final SortedMap<String, Integer> serverBits = new TreeMap<>();
 
     /**
-     * Merges the topic lists of at most 31 servers.
+     * Merges the topic lists of the servers. Supports at most 31 servers, because their bits must fit in an int.
      *
      * @param lists the topics of each server, by server address. Omits servers that returned no list.
      */

@@ -7,8 +7,8 @@
  * {@code ServerProbe}. The other comparators each compare one kind of data.
  * {@link io.namesrv.server.protocol.PeerQuery} lists the queries between name servers.
  *
- * <p>A comparison changes no routes. {@link io.namesrv.core.internal.Lease} explains how a server borrows a missing
- * broker.
+ * <p>A comparison only reports differences. The package {@code peer.repair} copies missing data from peers, and
+ * {@link io.namesrv.core.internal.Lease} explains how a server borrows a missing broker.
  */
 @NullMarked
 package io.namesrv.server.peer.compare;

@@ -4,19 +4,23 @@ import io.namesrv.server.route.kv.ChangeTime;
 import java.util.stream.Stream;
 
 /**
- * The last change of a group's drain at one server. Not used for sticky drains, which are stored as key/value settings.
+ * The last time that a broker group's drain began or ended at one server, and how. Not used for sticky drains, which
+ * are stored as key/value settings.
  */
 public record DrainChange(Kind kind, ChangeTime time) {
     /** The group has not been drained since the start of the server. */
     public static final DrainChange NONE = new DrainChange(Kind.NONE, ChangeTime.NEVER);
 
-    /** What has happened. Peers exchange these names. */
+    /** How the drain has changed. Peers send each other the names of these constants. */
     public enum Kind {
         NONE,
         DRAINED,
         /** An operator has ended the drain. */
         UNDONE,
-        /** A registration or a removal of the broker has ended the drain. Other servers may still have it. */
+        /**
+         * A registration or a removal of the broker has ended the drain. The group may still be drained at other
+         * servers.
+         */
         RESET,
         /** The peer runs a release before 1.1, which reports the time of a change but not its kind. */
         UNKNOWN;

@@ -13,12 +13,12 @@ import java.util.OptionalLong;
  * milliseconds since an event. Unlike timestamps, such ages need no synchronized clocks.
  *
  * @param queueChanges a counter of the changes to the group's queues
- * @param drainAgeMillis the time since a drain has begun or ended; {@link Long#MAX_VALUE} if unknown
+ * @param drainAgeMillis the time since the group's drain last began or ended; {@link Long#MAX_VALUE} if unknown
  * @param drainChange the {@link DrainChange.Kind} of the last drain change, by name
  * @param silentMillis the time since the last heartbeat of each registered member
  * @param removedMillis the time since the removal of each removed member, or since its last heartbeat if it was
  *     evicted. Unknown times are omitted.
- * @param probedMillis the time since the last response to a probe, if the server probes the master
+ * @param probedMillis the time since the master last responded to a probe; empty unless the server probes the master
  * @param unresponsive the addresses of the members that do not respond
  */
 public record GroupActivity(
@@ -36,8 +36,8 @@ public record GroupActivity(
             new GroupActivity(0, Long.MAX_VALUE, "", Map.of(), Map.of(), Map.of(), List.of());
 
     /**
-     * Decodes the activity by group. Returns an empty map if the peer is too old to know the query, and has sent its
-     * cluster list instead.
+     * Decodes a peer's response into a map from group name to activity. Returns an empty map if the peer is too old to
+     * know the activity query, and has sent its cluster list instead.
      */
     static Map<String, GroupActivity> decode(byte[] body) {
         Map<String, GroupActivity> groups = new HashMap<>();

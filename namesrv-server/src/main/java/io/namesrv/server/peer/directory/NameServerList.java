@@ -105,7 +105,9 @@ public final class NameServerList implements AutoCloseable {
         return file != null ? file.current() : resolved().limit(SERVERS_MAX).toList();
     }
 
-    /** Returns why the list differs from its file or from DNS; empty if it does not. */
+    /**
+     * Returns why the file or DNS could not be read, or why some addresses are omitted; empty if there is no problem.
+     */
     public Optional<String> problem() {
         if (file != null) {
             return file.error();
@@ -154,7 +156,8 @@ public final class NameServerList implements AutoCloseable {
         InetSocketAddress service = HostPort.parse(name).orElseThrow();
         try {
             List<InetAddress> all = List.of(resolver.resolve(service.getHostString()));
-            // With both address families, each broker would register twice at each server.
+            // Prefer IPv4. If the list had the IPv4 and the IPv6 address of a server, brokers would register there
+            // twice.
             List<InetAddress> ipv4 =
                     all.stream().filter(Inet4Address.class::isInstance).toList();
             addressesByName.put(

@@ -42,7 +42,10 @@ public final class PeerAddresses {
         this.resolver = resolver;
     }
 
-    /** Returns {@code host:port} of the peers in {@code comparePeers} and {@code bootstrapPeers}. */
+    /**
+     * Returns {@code host:port} of the peers in {@code comparePeers}. Also includes {@code bootstrapPeers} if this
+     * server may load data from its peers.
+     */
     List<String> names() {
         List<String> bootstrap = mayLoad() ? config.get(ConfigKeys.BOOTSTRAP_PEERS) : List.of();
         return Stream.concat(config.get(ConfigKeys.COMPARE_PEERS).stream(), bootstrap.stream())
@@ -61,8 +64,8 @@ public final class PeerAddresses {
     }
 
     /**
-     * Returns whether a peer is a current member of the cluster. If {@code comparePeers} is set, peers that are only in
-     * {@code bootstrapPeers} may have been retired.
+     * Returns whether a configured peer counts as still in service. If {@code comparePeers} is empty, every peer does.
+     * Otherwise only the peers in that setting do, because {@code bootstrapPeers} may still name retired servers.
      */
     boolean isCurrent(String name) {
         List<String> compared = config.get(ConfigKeys.COMPARE_PEERS);
@@ -104,7 +107,7 @@ public final class PeerAddresses {
             try {
                 peers.addAll(resolve(name).keySet());
             } catch (IOException ignored) {
-                peers.add(name); // the caller reports it when it cannot connect
+                peers.add(name); // the caller will fail to connect to this name, and report that failure
             }
         }
         return peers;

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * The brokers that a peer has reported in one poll. Times are on this server's clock for broker timeouts,
- * {@code ServerClocks.brokers}.
+ * The brokers that a peer has reported in one poll. {@code queriedAt} and the times in {@code offers} are on
+ * {@code ServerClocks.brokers}, this server's clock for broker timeouts.
  *
  * @param steadyQueriedAt the time of the query on {@code ServerClocks.steady}, the clock for the times of drains
- * @param providesTables whether the peer reports its tables and removals. Other servers, such as Apache's, provide only
- *     the responses that clients get.
+ * @param providesTables whether the peer reports its internal route tables and the brokers that it has removed. If not,
+ *     as with Apache's server, it provides only the responses that clients get.
  * @param offers the registered, provisional and removed brokers
  * @param missingTopics the unknown topics that clients keep querying at the peer
  */
@@ -29,8 +29,9 @@ public record PeerBrokers(
         List<String> missingTopics) {
 
     /**
-     * The reported time of a removal can be up to this far in the future. Peers add this margin to each removal,
-     * because another server may still be handling the broker's last request.
+     * How far in the future the reported time of a broker's removal may be. A peer adds this margin to the real time,
+     * because another server may still be handling the broker's last request. That request must not look like a
+     * heartbeat after the removal.
      */
     private static final long REMOVAL_AHEAD_MILLIS = 1_000;
 
@@ -59,8 +60,8 @@ public record PeerBrokers(
         if (age != null) {
             return new BrokerOffer(member, OptionalLong.of(now - Math.max(age, isRemoved ? -REMOVAL_AHEAD_MILLIS : 0)));
         }
-        // A poll queries the brokers and their heartbeats separately. If a registered broker has no heartbeat, its
-        // state has changed between the two queries. It then counts as provisional.
+        // A poll queries first the brokers and then their heartbeat times. If the second response omits a registered
+        // broker, its state has changed between the two queries. The broker then counts as provisional.
         boolean isRegistered = member.remainingMillis() == Member.UNLIMITED;
         return new BrokerOffer(
                 isRegistered ? member.withRemainingMillis(Lease.RECONNECT_MILLIS) : member, OptionalLong.empty());

@@ -37,7 +37,7 @@ public final class PeerClient {
      */
     public static final String GROUPS_FIELD = "brokerNames";
 
-    /** The peer does not admit this server, because of its address lists or accounts. */
+    /** The peer denies this server access, because of the peer's address lists or accounts. */
     static final class DeniedException extends IOException {
         DeniedException(String remark) {
             super(remark);
@@ -62,8 +62,9 @@ public final class PeerClient {
     }
 
     /**
-     * Checks that the peer admits this server, by querying the peer's settings. The result fails if the peer denies the
-     * query. A query for the tables would prove nothing, because releases before 1.1 allow it for every client.
+     * Checks that the peer's access control accepts this server, by querying the peer's configuration. The result fails
+     * if the peer denies the query. A query for the route tables would prove nothing, because releases before 1.1 allow
+     * that query for every client.
      */
     CompletableFuture<Void> checkAdmission() {
         return send(RemotingCommand.request(RequestCode.GET_NAMESRV_CONFIG, Map.of()))
@@ -76,7 +77,10 @@ public final class PeerClient {
                 .thenApply(response -> ResponseBodyParser.topicList(response.bodyBytes()));
     }
 
-    /** Returns the body of the response; empty if the topic or namespace does not exist. */
+    /**
+     * Sends a query for a topic or a key/value namespace. The result is the body of the response; empty if the peer
+     * does not have the topic or namespace.
+     */
     public CompletableFuture<Optional<byte[]>> find(int code, Map<String, String> fields) {
         return send(RemotingCommand.request(code, fields))
                 .thenApply(response -> response.code() == ResponseCode.TOPIC_NOT_EXIST
@@ -142,8 +146,8 @@ public final class PeerClient {
     }
 
     /**
-     * Returns the brokers of a cluster list. Routes are not used for this, because they hide the real ID of an acting
-     * master.
+     * Returns the brokers in a cluster list response. The brokers are not read from routes, because a route shows an
+     * acting master with ID 0 instead of its real ID.
      */
     private static List<Member> listed(byte[] clusterList, long timeout) {
         List<Member> members = new ArrayList<>();

@@ -43,8 +43,8 @@ final class PeerConnections implements AutoCloseable {
     }
 
     /**
-     * Returns the client for the current account. The first call is slow, so make it before the timeout of a query
-     * starts.
+     * Returns the client that signs with the current account, and creates it if necessary. The first call is slow. Call
+     * this method before waiting for a query, so that the delay does not count against the timeout.
      */
     synchronized RemotingClient open() throws IOException {
         if (closed) {

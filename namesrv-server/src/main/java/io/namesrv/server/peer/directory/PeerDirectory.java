@@ -33,9 +33,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Polls the peers, and publishes a {@link PeerView} of each. Readiness, repair, the write stop and the status checks
- * share these views instead of polling themselves. The configured names are polled in parallel, so that slow lookups
- * and timeouts do not add up. Thread-safe.
+ * Polls the peers, and publishes a {@link PeerView} of each peer. The readiness check, repair, write stops and status
+ * checks all read these results, so they need no polls of their own. The configured peers are polled in parallel, so
+ * that slow DNS lookups and timeouts do not add up. Thread-safe.
  */
 public final class PeerDirectory implements AutoCloseable {
     /** How long a caller waits for the poll of a peer, including the DNS lookup. */
@@ -72,7 +72,10 @@ public final class PeerDirectory implements AutoCloseable {
         addresses.names().forEach(name -> setAddresses(name, Map.of(name, "")));
     }
 
-    /** Starts the regular polls, and runs a task after each. */
+    /**
+     * Starts the regular polls, and runs {@code afterPoll} after each poll. If a peer is slow, the task runs twice:
+     * after a short wait, and again when the poll is complete.
+     */
     public void start(Runnable afterPoll) {
         if (!addresses.names().isEmpty()) {
             Runnable job = () -> {
@@ -144,7 +147,7 @@ public final class PeerDirectory implements AutoCloseable {
                 .max();
     }
 
-    /** Returns the connection to a peer. Throws if the account for the peers cannot be read. */
+    /** Returns the client for a peer. Throws if the account that signs the requests cannot be read. */
     public PeerClient client(String address) throws IOException {
         return connections.to(address);
     }
@@ -154,7 +157,12 @@ public final class PeerDirectory implements AutoCloseable {
         return connections.account();
     }
 
-    /** A poll of all peers. */
+    /**
+     * A poll of all peers.
+     *
+     * @param all completes when every peer has responded or failed
+     * @param firstWithBrokers completes as soon as a peer reports a registered broker
+     */
     public record Poll(CompletableFuture<?> all, CompletableFuture<?> firstWithBrokers) {
         /**
          * Waits up to {@code timeout} for the first peer that has registered brokers. If there is one, waits up to
@@ -194,7 +202,10 @@ public final class PeerDirectory implements AutoCloseable {
         return new Poll(CompletableFuture.allOf(running.values().toArray(CompletableFuture[]::new)), firstWithBrokers);
     }
 
-    /** Polls all peers, and waits for responses that are newer than this call. */
+    /**
+     * Polls all peers and waits for the results. First waits for running polls, because their data may be older than
+     * this call. Each of the two waits lasts at most {@link #TIMEOUT}.
+     */
     public void refresh() {
         CompletableFuture<?> previous;
         synchronized (this) {

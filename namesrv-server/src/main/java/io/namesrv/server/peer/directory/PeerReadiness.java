@@ -29,14 +29,16 @@ public final class PeerReadiness {
     }
 
     /**
-     * If this server has no brokers, returns the peers that have some. A restored or borrowed broker does not count in
-     * the last tenth of its lease, so that the server becomes unready before the routes disappear.
+     * If this server has no brokers, returns the addresses of the peers that have brokers. A restored or borrowed
+     * broker at this server already counts as gone in the last tenth of its lease, so that the server becomes unready
+     * before the routes disappear.
      */
     public List<String> aheadOfThisServer() {
         if (routes.hasLastingBrokers()) {
             return List.of();
         }
-        // Ignore brokers that this server has removed. A peer may have restored them from an outdated snapshot.
+        // Ignore a broker that this server has removed, unless it is registered at the peer. The peer may only have
+        // restored it from an outdated snapshot.
         Set<BrokerAddrInfo> removed = routes.offers().stream()
                 .filter(BrokerOffer::isRemoved)
                 .map(offer -> offer.broker().key())

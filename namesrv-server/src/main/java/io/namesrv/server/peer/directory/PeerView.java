@@ -6,15 +6,18 @@ import java.util.Optional;
 /**
  * What the latest polls have shown about a peer.
  *
- * @param address the configured name; if that name has several IP addresses, one of these addresses
+ * @param address the peer's {@code host:port} as configured. If the host name has several IP addresses, each is a
+ *     separate peer, and the IP address replaces the host name.
  * @param ip the IP address at the last lookup; empty before the first one
- * @param since the start of the current series of responses or failures
- * @param failures the number of consecutive failed polls, counted only up to two
+ * @param since when the peer began to respond or, if its last poll has failed, when it began to fail. Until the first
+ *     poll is complete, the time at which the peer was added.
+ * @param failures the number of consecutive failed polls. Counting stops at two, which is enough to report a
+ *     {@link #failure}.
  * @param reason why the last poll has failed; empty if the peer has responded
- * @param denies whether the last poll has failed because the peer does not admit this server
+ * @param denies whether the last poll has failed because the peer denies this server access
  * @param brokers the latest response, which is outdated if the peer does not respond
- * @param servingSince the start of the current series of polls that found registered brokers at the peer. The time is
- *     on {@code ServerClocks.brokers}.
+ * @param servingSince the time since which the peer has responded to every poll with at least one registered broker, on
+ *     {@code ServerClocks.brokers}. Repair uses it to decide whether all brokers have had time to register at the peer.
  */
 public record PeerView(
         String address,
