@@ -63,6 +63,9 @@ final class RandomSteps {
                 : new StartServer(server, random.nextInt(4) > 0);
         Step pause = new Suspend(server, pick(List.of(7, 20, 45, 130)));
         Step drain = new Drain(group, servers());
+        Step drainAtPeers = new Drain(
+                group,
+                Step.ALL_SERVERS.stream().filter(other -> other != server).toList());
         Step undo = new UndoDrain(group, servers());
         Step put = new PutKey(1 + random.nextInt(8), servers());
         Step isolate = new CutServers(server, servers());
@@ -103,7 +106,8 @@ final class RandomSteps {
             case 35 -> List.of(new SetClock(pick(Step.ALL_SERVERS), pick(List.of(-600, 20, 86_400))), put);
             case 36 -> List.of(new MoveBroker(broker), time());
             case 37 -> repeatedPauses(server, stopBroker);
-            case 38 -> List.of(new Cut(new Broker(group, 0), server, false), pick(List.of(drain, undo)), new Wait(60));
+            case 38 ->
+                List.of(new Cut(new Broker(group, 0), server, false), pick(List.of(drainAtPeers, undo)), new Wait(60));
             default -> List.of(time());
         };
     }

@@ -50,6 +50,9 @@ final class ServerCheck {
     /** Whether an operator has drained the group here, and no registration can have ended that drain. */
     private boolean hasOwnDrain;
 
+    /** The topics that the server had at the last drain. */
+    private Set<String> topicsAtDrain = Set.of();
+
     /** Whether the peers had a drain that is not sticky when this server first reached them, and still have it. */
     private boolean hasMissedDrain;
 
@@ -72,6 +75,7 @@ final class ServerCheck {
     }
 
     void drained() {
+        topicsAtDrain = Set.copyOf(knownTopics);
         hasOwnDrain = group.master().filter(this::isCurrent).isPresent();
     }
 
@@ -153,7 +157,10 @@ final class ServerCheck {
 
     /** Records that the server has run for a second. */
     void secondPassed(List<SimulatedServer> peers) {
-        boolean isOnlyAtPeer = isMasterMissingHere() && peers.stream().anyMatch(this::hearsMaster);
+        // A delayed registration and close remove the borrowed master until its next heartbeat at a peer.
+        boolean isOnlyAtPeer = isMasterMissingHere()
+                && !group.master().orElseThrow().linkTo(server).hasPacketsInTransit()
+                && peers.stream().anyMatch(this::hearsMaster);
         secondsOnlyAtPeer = isOnlyAtPeer ? secondsOnlyAtPeer + 1 : 0;
         observeMaster();
         secondsWithMaster++;
@@ -278,9 +285,20 @@ final class ServerCheck {
         }
         mustHaveCopiedDrain = false;
         actual.routes(kind).forEach((topic, route) -> {
-            require(!isDrained || !route.isWritable(), "the drain has ended for", topic, route);
+            require(
+                    !isDrained || !route.isWritable() || wasSkippedAtDrain(topic),
+                    "the drain has ended for",
+                    topic,
+                    route);
             require(!deletedTopics.contains(topic), "a route exists for the deleted topic", topic, route);
         });
+    }
+
+    /** A drain that is not sticky misses a topic that a limit admits only later, as it misses a new topic. */
+    private boolean wasSkippedAtDrain(String topic) {
+        return server.settings().limit() != Limit.NONE
+                && !server.settings().has(Feature.STICKY_DRAINS)
+                && !topicsAtDrain.contains(topic);
     }
 
     /** Checks that the server has the live brokers of its peers, and the topics of the master. */
