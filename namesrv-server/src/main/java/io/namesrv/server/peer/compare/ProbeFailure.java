@@ -33,6 +33,11 @@ public final class ProbeFailure {
         return cause instanceof RefusedException;
     }
 
+    /** Returns whether the server would reject the same request again. */
+    boolean isLastingRejection() {
+        return cause instanceof RefusedException rejection && !rejection.isTemporary();
+    }
+
     /**
      * Returns whether no response arrived. A cause other than an {@link IOException} also counts, because the client
      * reports a cancelled request with an unchecked exception.

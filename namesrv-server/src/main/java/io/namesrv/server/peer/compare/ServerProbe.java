@@ -137,7 +137,7 @@ public final class ServerProbe implements AutoCloseable {
 
     /**
      * Queries the settings of the server. If the server rejects the request, the probe does not repeat it, because
-     * servers log each request that they deny.
+     * servers log each request that they deny. A temporary rejection, such as "busy", is not remembered.
      */
     CompletableFuture<SortedMap<String, String>> settings() {
         Throwable rejection = settingsRejection;
@@ -146,7 +146,7 @@ public final class ServerProbe implements AutoCloseable {
         }
         return valueOf(client.askAllForNamesrvConfig())
                 .whenComplete((settings, thrown) -> settingsRejection =
-                        thrown != null && ProbeFailure.of(thrown).isRejection() ? thrown : null);
+                        thrown != null && ProbeFailure.of(thrown).isLastingRejection() ? thrown : null);
     }
 
     /** Restores or removes the write permission of a broker and returns the number of changed topics. */
