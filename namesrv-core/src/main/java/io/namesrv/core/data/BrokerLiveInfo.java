@@ -122,7 +122,7 @@ public record BrokerLiveInfo(
         return new BrokerLiveInfo(broker, dataVersion, connection, registration, registrations, newLease);
     }
 
-    /** Returns the updated entry after a heartbeat. A provisional broker must register before it is alive. */
+    /** Returns the entry after a heartbeat. {@link Lease#onHeartbeat} decides its new state. */
     public BrokerLiveInfo withHeartbeat(long now) {
         return withLease(lease.onHeartbeat(now));
     }
@@ -151,7 +151,7 @@ public record BrokerLiveInfo(
                 && zoneName().equals(other.zoneName());
     }
 
-    /** Returns whether the broker must register again before it counts as alive. */
+    /** Returns whether the broker is provisional: clients get its address, but other brokers of its group do not. */
     public boolean isProvisional() {
         return lease.isProvisional();
     }

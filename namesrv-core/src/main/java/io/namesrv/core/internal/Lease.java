@@ -76,13 +76,13 @@ public record Lease(
      */
     public static final long APACHE_EVICTION_MILLIS = 135_000;
 
-    /** A confirmation by Apache's server lasts this long, so that the broker stays while that server restarts. */
+    /** How long a confirmation by Apache's server normally lasts. This is long enough for that server to restart. */
     private static final long APACHE_CONFIRMATION_MILLIS = 75_000;
 
     private static final long REGISTRATION_INTERVAL_MAX_MILLIS = 60_000;
     private static final long TWO_POLLS_MILLIS = 10_000;
 
-    /** The default broker timeout (120 seconds), minus the time for two polls of the peers. */
+    /** A broker is about to expire after this long without a heartbeat: two polls before the default timeout. */
     private static final long NEARLY_EXPIRED_MILLIS = 120_000 - TWO_POLLS_MILLIS;
 
     /** Why the broker is in the tables. */
@@ -94,7 +94,10 @@ public record Lease(
          * Either its connection has closed, or it has sent no heartbeat for longer than its timeout.
          */
         DETACHED,
-        /** This server has heard from the broker, but other brokers must not rely on it until it registers. */
+        /**
+         * The broker has sent requests to this server, but is provisional until its next registration. For example, a
+         * restored broker has sent only a heartbeat.
+         */
         UNCONFIRMED,
         /** This server loaded the broker at startup, from the snapshot or a peer. The broker has sent nothing since. */
         RESTORED,
@@ -158,9 +161,9 @@ public record Lease(
     }
 
     /**
-     * Handles a closed connection. If the broker has closed the connection, the lease normally ends. If this server was
-     * slow or paused, the broker gets time to reconnect instead. If this server has closed the connection, the deadline
-     * stays the same.
+     * Handles a closed connection. The result depends on the cause. If the broker has simply disconnected, the lease
+     * ends. If it gave up because this server was slow or paused, it gets 30 seconds to reconnect. If this server has
+     * closed the connection, the deadline stays the same.
      */
     public Optional<Lease> onClose(Close close, PauseAwareClock.Reading now) {
         if (!isHeardHere() || close == Close.BY_SERVER) {
@@ -175,9 +178,11 @@ public record Lease(
     }
 
     /**
-     * Records that the broker is registered at a peer. This moves the deadline of a borrowed broker. Any other lease
-     * only stores the confirmation for {@link #onScan}. The report is normally ignored unless the peer has a later
-     * heartbeat than this server.
+     * Records that the broker is registered at a peer. Normally, the report counts only if the peer has received a
+     * later heartbeat than this server.
+     *
+     * <p>If the broker is borrowed, the report extends its deadline. Otherwise, the report is only stored.
+     * {@link #onScan} uses it if the broker expires here.
      *
      * @param heardAt the time of the last heartbeat at the peer; empty for Apache's server
      */
@@ -223,14 +228,15 @@ public record Lease(
     }
 
     /**
-     * Checks the deadline. If it has passed and a peer's confirmation is still valid, the broker becomes borrowed. If
-     * it has passed without a valid confirmation, a provisional lease ends now, and any other lease ends once
-     * {@code evictionMisses} scans have found it expired.
+     * Checks the deadline. If it has passed and a peer still confirms the broker, the broker becomes borrowed.
+     *
+     * <p>Without such a confirmation, an expired lease ends. A provisional lease ends in the first scan after its
+     * deadline. Other leases end after {@code evictionMisses} scans.
      */
     public Optional<Lease> onScan(PauseAwareClock.Reading now, int evictionMisses) {
         if (!isExpired(now)) {
-            // A lease outlasts the broker's timeout if this server has paused, or if the eviction brake has extended
-            // it. This server may then have missed changes of the broker's topics, so the broker must register again.
+            // A pause of this server or the eviction brake can keep a broker for longer than its timeout. This server
+            // may have missed changes of the broker's topics in that time, so the broker must register again.
             boolean mustRegister = state == State.REGISTERED && millisSinceHeartbeat(now) > timeoutMillis;
             return Optional.of(mustRegister ? with(State.DETACHED, deadlineMillis, confirmation) : this);
         }
@@ -295,8 +301,8 @@ public record Lease(
 
     /** Returns whether the deadline has passed. */
     public boolean isExpired(PauseAwareClock.Reading now) {
-        // An unconfirmed lease gets no extra time after a pause. If onClose has set its deadline, that deadline already
-        // includes the time to reconnect. If a heartbeat has set it, only the broker's timeout applies.
+        // An unconfirmed lease gets no extra time after a pause. Usually, onClose has already given it 30 seconds to
+        // reconnect.
         return state == State.UNCONFIRMED ? now.millis() - deadlineMillis > 0 : hasPassed(deadlineMillis, now);
     }
 
@@ -329,9 +335,9 @@ public record Lease(
     }
 
     /**
-     * Returns the time of the last heartbeat at this server, plus a margin of a tenth of the timeout. This estimates
-     * the latest time at which the same heartbeat reached the peers. If a peer reports a later time, this server has
-     * missed a heartbeat.
+     * Returns the latest time at which a peer may have received the same heartbeat that this server received last. A
+     * broker sends each heartbeat to all servers, but it arrives at slightly different times. The allowed difference is
+     * a tenth of the timeout.
      */
     public long lastHeartbeatAtPeersMillis() {
         return lastHeartbeatMillis + timeoutMillis / 10;

@@ -62,9 +62,9 @@ final class BorrowOperation {
     }
 
     /**
-     * Returns whether an election has replaced the offered broker with {@code member}, a broker in this server's
-     * tables. A higher state version of {@code member} shows this. False if the offer comes from Apache's server, which
-     * reports no state versions.
+     * Returns whether the local {@code member} has replaced the offered broker in an election. This is the case if
+     * {@code member} has a different address and a higher state version than the offered broker. Always false for an
+     * offer from Apache's server, which reports no state versions.
      */
     private static boolean hasDeposed(BrokerLiveInfo member, BrokerOffer offer) {
         DataVersion offered = offer.member().dataVersion();
@@ -73,7 +73,10 @@ final class BorrowOperation {
                 && member.dataVersion().stateVersion() > offered.stateVersion();
     }
 
-    /** Returns the members that this broker would replace: they have its ID or address, or another cluster name. */
+    /**
+     * Returns the members of the group that conflict with {@code broker}. A member conflicts if it has the same ID, has
+     * the same address, or is in a different cluster.
+     */
     private static List<BrokerLiveInfo> replacedBy(RouteTables tables, Broker broker) {
         return tables.members(broker.brokerName()).stream()
                 .filter(live -> live.brokerId() == broker.brokerId()
@@ -162,8 +165,8 @@ final class BorrowOperation {
                 transaction.removeTopic(entry.topic(), brokerName);
             }
         }
-        // A topic that had a route before may still be added when the tables are too full for new topics. At startup,
-        // every loaded topic counts as having had a route.
+        // The limits of the tables are less strict for a topic that had a route before than for a new topic. At
+        // startup, the less strict limits apply to all loaded topics.
         IntPredicate hadRoute = peer == null ? hash -> true : tables.removed.topicsOf(brokerName);
         for (Topic topic : rows.topics()) {
             for (TopicQueueEntry queue : topic.queues()) {

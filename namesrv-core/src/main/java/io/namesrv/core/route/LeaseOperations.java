@@ -152,9 +152,9 @@ final class LeaseOperations {
     }
 
     /**
-     * Removes a group's unconfirmed queues. These come from the snapshot or a peer, and no broker has registered them
-     * since. Postpones the removal while the member with the smallest id is provisional, because that member may still
-     * register them.
+     * Removes the queues of a group that came from the snapshot or a peer, and that no broker has registered since.
+     * Does nothing yet if the member with the smallest id is provisional, because its next registration may contain
+     * these queues.
      */
     private static void removeUnconfirmedQueues(
             RouteTables tables, RouteTransaction transaction, String group, long now) {

@@ -30,7 +30,10 @@ import java.util.function.IntPredicate;
 final class RemovedBrokers {
     private static final int BROKERS_MAX = 2_000;
 
-    /** A peer may handle a broker's last request up to this long after this server saw the broker leave. */
+    /**
+     * A broker's last request can reach a peer after this server has removed the broker. This is the longest expected
+     * delay.
+     */
     private static final long PEER_DELAY_MILLIS = 1_000;
 
     /** The estimated bytes of a map entry with its broker name. */
@@ -62,9 +65,11 @@ final class RemovedBrokers {
     }
 
     /**
-     * Records a removal, with the last time at which the broker may have been alive. That time is normally now. If the
-     * lease has expired, it is the time of the last heartbeat, or unknown if the broker has never registered here. A
-     * margin is added to the time, because the broker's last request may reach a peer later than this server.
+     * Records a removal, with the last time at which the broker may have been alive.
+     *
+     * <p>If the lease has not expired, the broker counts as alive until now. If it has expired, the broker was alive
+     * until its last heartbeat. Both times get a small margin, because peers may receive the broker's last request
+     * later. For an expired broker that never registered here, the time is unknown.
      */
     void add(BrokerLiveInfo live) {
         Lease lease = live.lease();

@@ -269,6 +269,7 @@ final class ConfigDocs {
 
             ## Reference
 
-            A range such as "1 or more" ends at 2147483647. Only `long` settings named `...Max` can be larger.
+            If a table below gives no upper limit, as in "1 or more", the maximum is 2147483647.
+            Only `long` settings named `...Max` can be larger.
             """;
 }

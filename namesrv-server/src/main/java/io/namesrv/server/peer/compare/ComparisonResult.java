@@ -101,9 +101,9 @@ public record ComparisonResult(
     }
 
     /**
-     * Returns whether a server did not return its configuration, or two addresses may lead to the same server. Unlike
-     * {@link #isPartial}, ignores servers that cannot list their key/value namespaces, because Apache's server never
-     * can.
+     * Returns true if a server did not return its configuration, or if two addresses may lead to the same server.
+     *
+     * <p>A missing list of key/value namespaces does not count here, because Apache's server never provides one.
      */
     public boolean isInconclusive() {
         return notes.stream()

@@ -39,8 +39,8 @@ public record Difference(
             String kind, String what, Map<String, String> said, long topics, List<String> examples, String text) {}
 
     /**
-     * Creates a difference that lists no affected topics yet. One cause therefore yields equal objects for all topics
-     * that it affects, and {@link DifferenceCollector} merges them into one.
+     * Creates a difference without affected topics. If several topics differ for the same reason, their differences are
+     * equal objects, which {@link DifferenceCollector} merges.
      */
     static Difference of(DifferenceKind kind, String subject, Map<String, ?> valuesByServer) {
         Map<String, String> sanitized = new LinkedHashMap<>();
@@ -81,8 +81,8 @@ public record Difference(
     }
 
     /**
-     * Returns whether {@link #valuesByServer} differs for two server addresses. Returns false if {@code other} has no
-     * entry there. A missing entry for {@code one} counts as an empty string.
+     * Returns whether two servers have different values. Returns false if the server {@code other} has no value. If
+     * only the server {@code one} has no value, an empty string is compared instead.
      */
     public boolean isBetween(String one, String other) {
         return valuesByServer.containsKey(other)

@@ -54,7 +54,7 @@ final class DifferenceCollector {
         return omitted;
     }
 
-    /** Returns whether any collected difference is more than a {@linkplain DifferenceKind#isNote note}. */
+    /** Returns whether a real difference was collected. {@linkplain DifferenceKind#isNote Notes} do not count. */
     synchronized boolean hasDifferences() {
         return samples.keySet().stream().anyMatch(key -> !key.kind().isNote());
     }

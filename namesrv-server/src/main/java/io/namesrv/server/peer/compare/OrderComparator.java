@@ -37,9 +37,7 @@ final class OrderComparator {
      * @param responses the response of each server, by server address
      */
     Optional<Difference> compare(Map<String, RouteAnswer> responses) {
-        // A route lists the groups twice: in queueDatas and in brokerDatas. Apache's 5.x server takes each order from a
-        // separate hash table. On some JDKs, the table for brokerDatas is resized one entry earlier, which changes its
-        // order. Therefore, extraEntries is 1 for brokerDatas.
+        // A route lists the groups twice: in queueDatas and in brokerDatas. The two lists can have different orders.
         return compare("order of brokers in routes", orders(responses, TopicRoute::queueOrder), 0)
                 .or(() -> compare("order of brokerDatas in routes", orders(responses, TopicRoute::brokerOrder), 1));
     }
@@ -56,9 +54,12 @@ final class OrderComparator {
     }
 
     /**
-     * Returns the difference between the servers' orders for one list in a route.
+     * Compares the order of the broker groups in one list of a route: queueDatas or brokerDatas.
      *
-     * @param extraEntries 1 if Apache's hash table may be resized one entry earlier than usual, otherwise 0
+     * <p>Apache's 5.x server takes each order from a hash table, so the order depends on the size of that table. Some
+     * JDKs size the table for brokerDatas as if it had one more entry.
+     *
+     * @param extraEntries 1 for brokerDatas, and 0 for queueDatas
      */
     private Optional<Difference> compare(String subject, Map<String, List<String>> orders, int extraEntries) {
         Set<List<String>> distinct = new HashSet<>(orders.values());
@@ -83,8 +84,9 @@ final class OrderComparator {
     }
 
     /**
-     * Returns whether a server lists the groups as Apache's server would. One of {@code ownServers} must match
-     * {@link RouteOrder#APACHE} exactly. Other servers may return any order that Apache's hash table can produce.
+     * Returns whether a server lists the groups in an order that Apache's server could return. A namesrv server must
+     * match {@link RouteOrder#APACHE} exactly. For Apache's servers, every order that their hash table can produce is
+     * accepted.
      */
     private boolean isExpected(String server, List<String> names, int extraEntries) {
         if (ownServers.contains(server)) {

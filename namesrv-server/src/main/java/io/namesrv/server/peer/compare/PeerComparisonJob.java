@@ -42,8 +42,8 @@ public final class PeerComparisonJob implements AutoCloseable {
     /**
      * The comparison results of one peer.
      *
-     * @param differences the number of differences between the peer and this server in the last comparison in which
-     *     this server responded to its own queries; empty if there was no such comparison
+     * @param differences the number of differences between the peer and this server in the last comparison; empty
+     *     before the first one. A comparison that could not read this server does not count.
      * @param lastSuccess the start time of the last comparison in which the peer responded; empty if it never responded
      * @param failures the number of comparisons in which the peer or this name server did not respond
      */
@@ -102,8 +102,8 @@ public final class PeerComparisonJob implements AutoCloseable {
     }
 
     /**
-     * Returns whether there are peers to compare with. A configured address that leads to this server can count as a
-     * peer until a comparison detects that it is an alias.
+     * Returns whether there are peers to compare with. Before the first comparison, a second address of this server can
+     * be mistaken for a peer.
      */
     public boolean isEnabled() {
         return !state.aliases().containsAll(peerAddresses());
@@ -138,9 +138,10 @@ public final class PeerComparisonJob implements AutoCloseable {
     }
 
     /**
-     * Returns the comparator for a setup; empty if there are no peers. Reuses the previous comparator if the setup is
-     * unchanged. A comparator remembers that a peer has denied the query for its configuration and does not repeat it,
-     * so the peer logs the denial only once.
+     * Returns the comparator for a setup; empty if there are no peers.
+     *
+     * <p>The comparator is reused while the setup is unchanged, because it remembers denied queries. A new comparator
+     * would repeat these queries, and the peer would log each denial.
      */
     private synchronized Optional<ServerComparator> comparatorFor(Setup current) {
         if (!closed && !current.equals(setup)) {

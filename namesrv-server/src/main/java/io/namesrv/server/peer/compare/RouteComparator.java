@@ -234,9 +234,8 @@ final class RouteComparator {
     }
 
     /**
-     * Compares the members that the routes list for a broker group. If the routes differ only because the servers'
-     * cluster lists differ, returns the differences that {@link BrokerComparator} found, so that the cause is reported
-     * once.
+     * Compares the members that the routes list for a broker group. If {@link BrokerComparator} has already found the
+     * cause of a difference, returns its result, so that the cause is reported only once.
      */
     private Collection<Difference> compareMembers(String broker, Map<String, RouteView> viewsWithBroker) {
         Map<String, ?> members = valuesOf(viewsWithBroker, view -> view.membersOf(broker));

@@ -134,9 +134,8 @@ public final class ServerComparator implements AutoCloseable {
             DifferenceCollector differences) {}
 
     /**
-     * Runs one pass of the comparison. The second pass normally fetches only the routes that differed in the first. If
-     * a server responds only in the second pass, none of its routes have been compared yet, so the topics are selected
-     * as in a first pass.
+     * Runs one pass of the comparison. The second pass normally fetches only the routes that differed in the first. It
+     * starts from scratch if a server responds that did not respond in the first pass.
      *
      * @param firstPass the result of the first pass; empty if this is the first pass
      */

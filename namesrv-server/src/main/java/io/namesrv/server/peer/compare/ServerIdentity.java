@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Finds addresses that lead to the same server. The proof is an equal server ID or, without an ID, the same listening
- * socket. Equal data or settings are no proof, because separate servers normally agree too.
+ * Finds addresses that lead to the same server. Two addresses do so if they report the same server ID. For servers
+ * without an ID, they must resolve to the same IP address and port. Equal data is no proof, because separate servers
+ * normally have equal data too.
  */
 final class ServerIdentity {
     private ServerIdentity() {}
@@ -36,9 +37,11 @@ final class ServerIdentity {
     }
 
     /**
-     * Returns notes for addresses that probably lead to the same server, if that server reports no ID. There are two
-     * signs. Either the route versions from both addresses contain the same server start time, or both addresses lead
-     * to the same socket with TLS. The socket is no proof then, because a TLS proxy can select the server by name.
+     * Returns a note for each pair of addresses that probably lead to the same server. Applies only to servers that
+     * report no ID.
+     *
+     * <p>One sign is that both addresses report the same start time. Another is that two TLS addresses resolve to the
+     * same IP address and port. That is no proof, because a TLS proxy can forward each host name to a different server.
      */
     static List<Difference> doubts(List<ServerProbe> servers, Map<String, Optional<ServerDescription>> descriptions) {
         Map<String, String> suspects = duplicates(

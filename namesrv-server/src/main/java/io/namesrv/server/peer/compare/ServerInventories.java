@@ -99,8 +99,8 @@ public record ServerInventories(
     }
 
     /**
-     * Returns a copy in which every server has {@code count} topics. Replaces {@link #withTopicLists} when the route
-     * digests agree, because the topic lists are not needed then.
+     * Returns a copy in which every server has {@code count} topics. If the route digests agree, the caller uses this
+     * method instead of fetching the topic lists.
      */
     ServerInventories withTopicCount(int count) {
         Map<String, Integer> counts = new LinkedHashMap<>();
@@ -124,10 +124,10 @@ public record ServerInventories(
     }
 
     /**
-     * Queries a part of the data at all servers. For each server that does not return it, passes a difference to
-     * {@code missingData}.
+     * Sends one query to all servers, and returns the responses by server address.
      *
-     * @param kind the kind of these differences
+     * @param kind the kind of difference that describes a failed query
+     * @param missingData receives one difference for each server at which the query fails
      */
     static <T> Map<String, T> queryPart(
             List<ServerProbe> servers,
@@ -168,8 +168,8 @@ public record ServerInventories(
     }
 
     /**
-     * Returns the differences in clusters and brokers, the entries of {@link #missingData}, and a note for each alias.
-     * {@link KVComparator} compares the order configurations.
+     * Returns what differs in the inventories: clusters, brokers, and data that a server did not return. Adds a note
+     * for each alias. Order configurations are left to {@link KVComparator}.
      */
     List<Difference> differences(BrokerComparator brokers) {
         List<Difference> differences = new ArrayList<>(missingData);

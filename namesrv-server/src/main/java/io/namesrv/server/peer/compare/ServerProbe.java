@@ -119,7 +119,7 @@ public final class ServerProbe implements AutoCloseable {
     }
 
     /**
-     * Queries the server's start time, by reading the prefix of a route's version. The result is empty if the query
+     * Queries the server's start time, which is the first part of every route version. The result is empty if the query
      * fails or the response contains no version.
      */
     CompletableFuture<Optional<String>> routeEpoch() {

@@ -23,9 +23,9 @@ final class SettingsComparator {
             .toList();
 
     /**
-     * The default values of Apache's settings. If a server does not return one of these settings, its release is older
-     * than the setting, and it behaves as with the default. A setting that is not in this map is compared only between
-     * the servers that return it.
+     * The default values of Apache's settings. An old release of Apache's server does not know all of these settings,
+     * and behaves as if they had their defaults. The comparison therefore uses the default if a server omits one of
+     * them.
      */
     private static final Map<String, String> APACHE_DEFAULTS = Map.ofEntries(
             Map.entry(ORDER_MESSAGES, "false"),

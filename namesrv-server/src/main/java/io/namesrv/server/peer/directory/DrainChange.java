@@ -4,8 +4,8 @@ import io.namesrv.server.route.kv.ChangeTime;
 import java.util.stream.Stream;
 
 /**
- * The last time that a broker group's drain began or ended at one server, and how. Not used for sticky drains, which
- * are stored as key/value settings.
+ * When and how the drain of a broker group last changed at one server. Not used for sticky drains, which are stored as
+ * key/value settings.
  */
 public record DrainChange(Kind kind, ChangeTime time) {
     /** The group has not been drained since the start of the server. */

@@ -64,8 +64,8 @@ public final class PeerAddresses {
     }
 
     /**
-     * Returns whether a configured peer counts as still in service. If {@code comparePeers} is empty, every peer does.
-     * Otherwise only the peers in that setting do, because {@code bootstrapPeers} may still name retired servers.
+     * Returns whether a configured peer is still in service. The peers in {@code comparePeers} are in service. Those in
+     * {@code bootstrapPeers} may be retired, so they count only if {@code comparePeers} is empty.
      */
     boolean isCurrent(String name) {
         List<String> compared = config.get(ConfigKeys.COMPARE_PEERS);
@@ -75,8 +75,10 @@ public final class PeerAddresses {
     /**
      * Resolves a name with a blocking DNS lookup. Uses only one IP version, so that no server counts twice.
      *
-     * @return a map from the {@code host:port} of each server to its IP address. If the name has only one address, the
-     *     key is the name itself, because a TLS proxy may select the server by name.
+     * <p>If the name has several IP addresses, each one is a peer. If it has only one, the peer keeps its name, because
+     * a TLS proxy may need the name to select the server.
+     *
+     * @return the IP address of each peer, by the {@code host:port} that is used to connect to it
      */
     Map<String, String> resolve(String name) throws IOException {
         InetSocketAddress server = HostPort.parse(name).orElseThrow(() -> new IOException("invalid address"));

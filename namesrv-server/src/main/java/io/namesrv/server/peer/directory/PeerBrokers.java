@@ -29,9 +29,8 @@ public record PeerBrokers(
         List<String> missingTopics) {
 
     /**
-     * How far in the future the reported time of a broker's removal may be. A peer adds this margin to the real time,
-     * because another server may still be handling the broker's last request. That request must not look like a
-     * heartbeat after the removal.
+     * Peers report a broker's removal this much later than it happened, so the reported time can be in the future.
+     * Without this margin, a last request that reaches another server late would look like the broker's return.
      */
     private static final long REMOVAL_AHEAD_MILLIS = 1_000;
 

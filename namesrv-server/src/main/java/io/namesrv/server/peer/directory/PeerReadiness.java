@@ -29,16 +29,17 @@ public final class PeerReadiness {
     }
 
     /**
-     * If this server has no brokers, returns the addresses of the peers that have brokers. A restored or borrowed
-     * broker at this server already counts as gone in the last tenth of its lease, so that the server becomes unready
-     * before the routes disappear.
+     * Returns the addresses of the peers that have brokers, but only if this server has none.
+     *
+     * <p>A restored or borrowed broker here is not counted if less than a tenth of its lease remains. The server thus
+     * becomes unready shortly before its routes disappear.
      */
     public List<String> aheadOfThisServer() {
         if (routes.hasLastingBrokers()) {
             return List.of();
         }
-        // Ignore a broker that this server has removed, unless it is registered at the peer. The peer may only have
-        // restored it from an outdated snapshot.
+        // A peer may have restored a dead broker from an outdated snapshot. A broker that this server has removed
+        // therefore counts only if it has registered at the peer.
         Set<BrokerAddrInfo> removed = routes.offers().stream()
                 .filter(BrokerOffer::isRemoved)
                 .map(offer -> offer.broker().key())

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
  */
 public final class BrokerLoader {
     /**
-     * The interval for reading a borrowed group's topics from the peer again. Applies only if the peer does not report
-     * topic changes, or if the last transfer did not fit within the limits of the route tables.
+     * A borrowed group's topics are normally read again when the peer reports a change. They are read at this interval
+     * if the peer reports no changes, or if a limit made the last transfer incomplete.
      */
     private static final long REREAD_MILLIS = 60_000;
 
@@ -187,8 +187,8 @@ public final class BrokerLoader {
 
     private boolean isWanted(BrokerOffer offer, RepairRound round) {
         Broker broker = offer.broker();
-        // At startup, earlier transfers may have taken so long that the heartbeat in the offer is now older than the
-        // broker's timeout. routes.lacks would reject the offer. Load the broker anyway, with a new lease.
+        // At startup, load the broker without checking its last heartbeat. Earlier transfers may have taken so long
+        // that this heartbeat looks expired.
         boolean lacks = round.mode == Mode.START || routes.lacks(offer, round.mode.isRequested());
         if (!lacks && round.mode.isRequested() && entryOf(broker).isEmpty()) {
             round.skipped.add("broker " + broker.brokerName() + "/" + broker.brokerId() + " at " + broker.brokerAddr()

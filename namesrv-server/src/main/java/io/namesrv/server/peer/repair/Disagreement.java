@@ -35,9 +35,10 @@ public record Disagreement(QualifiedKey key, List<Version> versions) {
     }
 
     /**
-     * Returns the value that a repair should give to all servers: the latest value, or the most common one if the
-     * latest is unknown. An empty result means deleting the key or ending the drain. For a key that is not a drain, the
-     * result is empty only if the deletion is certainly the latest change.
+     * Returns the value that a repair should give to all servers. This is the latest value, or the most common one if
+     * the times are unclear. An empty result means deleting the key or ending the drain.
+     *
+     * <p>A majority alone never causes a key to be deleted, but it can end a drain.
      */
     public Optional<String> preferredValue() {
         List<Optional<String>> values = versions.stream()

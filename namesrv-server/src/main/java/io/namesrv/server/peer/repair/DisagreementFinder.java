@@ -86,9 +86,8 @@ public final class DisagreementFinder {
         SortedSet<QualifiedKey> stored = new TreeSet<>(own.values().keySet());
         keysByPeer.values().forEach(settings -> stored.addAll(settings.values().keySet()));
 
-        // A sticky drain at one server and a non-sticky drain at another count as equal. Only a sticky drain has a key.
-        // If only some servers have that key, read the group's topics to see whether the other servers have a
-        // non-sticky drain.
+        // Also compare the groups that have a sticky drain at only some servers. The other servers may have a
+        // non-sticky drain, which counts as equal.
         SortedSet<String> drained = new TreeSet<>(groups);
         stored.stream()
                 .filter(QualifiedKey::isDrain)
@@ -177,8 +176,8 @@ public final class DisagreementFinder {
         if (sticky.value().isPresent()) {
             return sticky;
         }
-        // A restart of the broker or a lost connection also ends a drain. Such a reset gets an inexact time, so that it
-        // never wins against an operator's change.
+        // A drain can also end without an operator, by a broker restart or a lost connection. That must not win against
+        // an operator's change, so it gets an inexact time, which never counts as later.
         boolean isByOperator = change.kind() == DrainChange.Kind.DRAINED || change.kind() == DrainChange.Kind.UNDONE;
         ChangeTime time =
                 isByOperator ? change.time() : ChangeTime.notAfter(change.time().latestMillis());

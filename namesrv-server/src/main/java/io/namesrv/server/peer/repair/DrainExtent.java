@@ -4,9 +4,10 @@ import io.namesrv.core.route.RouteInfoManager;
 
 /**
  * How many topics of a broker group a drain covers. A group counts as drained if at least half of its topics are
- * drained. Requiring all topics would be too strict, because a topic that is created or changed during a drain is
- * writable. One drained topic would not be enough, because a topic that the broker has deleted stays read-only after
- * the drain has ended.
+ * drained.
+ *
+ * <p>This threshold tolerates two exceptions. During a drain, a newly created topic is writable. After a drain, a topic
+ * stays read-only if the broker no longer registers it.
  */
 public enum DrainExtent {
     NONE,

@@ -113,8 +113,8 @@ public final class DrainHistory implements RouteChangePublisher.Listener {
     boolean isUndoneHere(String group, PeerView peer) {
         DrainChange atPeer = peer.brokers().drainOf(group);
         boolean mayBeDrained = atPeer.kind() == DrainChange.Kind.DRAINED || atPeer.kind() == DrainChange.Kind.UNKNOWN;
-        // This history is lost when this server restarts. However, each undo also counts as a deletion of the group's
-        // sticky-drain key, even for a non-sticky drain, and the time of that deletion is persisted.
+        // A restart clears this history, but the time of the last undo is persisted. It is stored as the change time of
+        // the group's sticky-drain key, even if the drain was not sticky.
         ChangeTime persisted = keyTimes.current().timeOf(QualifiedKey.ofDrain(group));
         return isLatest(DrainChange.Kind.UNDONE, group, peer)
                 || (mayBeDrained

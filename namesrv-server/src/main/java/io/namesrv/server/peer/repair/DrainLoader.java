@@ -47,9 +47,9 @@ public final class DrainLoader {
     }
 
     /**
-     * Starts or ends local drains to match the peers. Covers the pending groups, and the groups whose current drain was
-     * copied from a peer. For each group, follows the peer at which the drain began or ended most recently. A later
-     * change by an operator on this server stays.
+     * Starts or ends local drains to match the peers. Applies to the pending groups, and to groups whose drain was
+     * copied from a peer. Each group gets the most recent drain change that any peer reports, unless an operator has
+     * made a later change on this server.
      */
     void merge(List<PeerView> peers, RepairRound round) {
         Set<String> copies = history.copiedDrains();
@@ -71,8 +71,8 @@ public final class DrainLoader {
                 // registration ends the copied drain. The group must then stay pending, so that the drain is copied
                 // again.
                 boolean hasRegistered = hasRegisteredMaster(group);
-                // If a registration or removal has reset the local drain, the peer wins even with an older change. The
-                // reset may only mean that this server lost its connection to the broker.
+                // A local reset may only mean that this server lost its connection to the broker. The peer's state then
+                // wins, even if its change is older.
                 if (own.kind() == DrainChange.Kind.RESET
                         || latest.brokers().drainOf(group).isAfter(own)) {
                     apply(latest, group, own, round);

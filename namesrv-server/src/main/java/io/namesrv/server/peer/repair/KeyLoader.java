@@ -102,8 +102,8 @@ public final class KeyLoader {
         if (peer.brokers().providesTables()) {
             return valueOf(key).isEmpty();
         }
-        // The peer is Apache's server. Nobody has changed the key here, so any local value is a copy and may be
-        // replaced. A peer without brokers may be outdated, so it is trusted only if this server has no keys at all.
+        // The peer is Apache's server. No operator has changed the key here, so the peer's value may replace the local
+        // one. If the peer has no brokers, it may be outdated. Its keys are then taken only if this server has none.
         return !peer.brokers().offers().isEmpty() || kvConfig.all().isEmpty();
     }
 

@@ -40,7 +40,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Reads the data of peers on the calling thread, with one deadline for all queries. */
 final class PeerReader {
-    /** The queries per batch. Two batches are in flight, so that the peer works while this server handles responses. */
+    /** The number of route queries per batch. Two batches are pending at a time, so that the peer is never idle. */
     private static final int BATCH_SIZE = ClientOptions.DEFAULT.pendingMax() / 2;
 
     /**

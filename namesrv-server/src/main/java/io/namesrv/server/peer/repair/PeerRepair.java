@@ -152,7 +152,10 @@ public final class PeerRepair implements AutoCloseable {
         return config.get(ConfigKeys.REPAIR_FROM_PEERS) ? Mode.AUTOMATIC : Mode.RENEW;
     }
 
-    /** Transfers the groups, keys and drains that are missing or outdated according to the latest poll. */
+    /**
+     * Copies the groups that the latest poll shows as missing or outdated, and the drains of borrowed groups. Also
+     * merges the keys and drains of each peer that has not been read since the start.
+     */
     public synchronized void transfer() {
         transferQueued.set(false);
         RepairRound round = round(mode(), "repair");

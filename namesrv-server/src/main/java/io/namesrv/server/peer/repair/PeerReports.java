@@ -49,7 +49,7 @@ final class PeerReports {
     private record Report(PeerView peer, BrokerOffer offer) {
         /**
          * Returns the time of the broker's last heartbeat at the peer. Apache's server does not report this time, so
-         * the result is then the earliest time at which that heartbeat can have arrived.
+         * the oldest possible heartbeat is assumed for it.
          */
         long heardAt() {
             return offer.heardAt().orElse(peer.brokers().queriedAt() - Lease.APACHE_EVICTION_MILLIS);
@@ -218,9 +218,8 @@ final class PeerReports {
     }
 
     /**
-     * Returns this peer's provisional brokers that no other peer disputes. A peer disputes a broker if it has removed
-     * the broker, or if its list of brokers is not empty and lacks the broker. The returned brokers may be dead,
-     * because they are not registered at any peer.
+     * Returns the provisional brokers of a peer on which all peers agree: every peer with brokers lists them, and no
+     * peer has removed them. These brokers may be dead, because they are not registered at any peer.
      */
     List<BrokerOffer> undisputedOf(PeerView peer) {
         List<BrokerOffer> offers = new ArrayList<>(peer.brokers().listed());
