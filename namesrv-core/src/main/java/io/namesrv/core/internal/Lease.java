@@ -82,12 +82,12 @@ public record Lease(
     private static final long REGISTRATION_INTERVAL_MAX_MILLIS = 60_000;
     private static final long TWO_POLLS_MILLIS = 10_000;
 
-    /** A broker is about to expire after this long without a heartbeat: two polls before the default timeout. */
+    /** After this time without a heartbeat, a broker with the default timeout has only 10 seconds left. */
     private static final long NEARLY_EXPIRED_MILLIS = 120_000 - TWO_POLLS_MILLIS;
 
     /** Why the broker is in the tables. */
     public enum State {
-        /** The broker has registered, and its timeout has not passed. */
+        /** The normal state: the broker has registered at this server. */
         REGISTERED,
         /**
          * The broker has registered, but must do so again, because this server may have missed a change of its topics.

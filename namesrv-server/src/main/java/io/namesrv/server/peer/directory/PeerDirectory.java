@@ -184,7 +184,7 @@ public final class PeerDirectory implements AutoCloseable {
         }
     }
 
-    /** Starts a poll. Skips each peer whose previous poll is still running. */
+    /** Starts a poll. Skips a configured name, with all its addresses, if its previous poll is still running. */
     public synchronized Poll poll() {
         try {
             var ignored = connections.open();

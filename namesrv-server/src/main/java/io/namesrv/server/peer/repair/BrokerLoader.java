@@ -49,8 +49,9 @@ public final class BrokerLoader {
     /**
      * The last transfer of a group.
      *
-     * @param absent the topics that were deleted here, and that the peer did not have either. If the peer has one of
-     *     these topics later, the topic was created again and may be copied.
+     * @param absent the topics that were deleted here and were also missing at the peer during this transfer. A deleted
+     *     topic is normally not copied back. If one of these topics reappears at the peer, it has been created again,
+     *     so it may be copied.
      */
     private record Transfer(Version version, boolean complete, long at, Set<String> absent) {}
 
