@@ -298,7 +298,7 @@ final class BenchmarkTest {
     void local_process_is_found_by_its_port() throws Exception {
         ResourceUsage usage = LocalJvm.listeningOn(target().address(), TIMING.timeout());
 
-        assertThat(usage).isEqualTo(new LocalJvm(ProcessHandle.current(), TIMING.timeout()));
+        assertThat(usage).extracting("process").isEqualTo(ProcessHandle.current());
         assertThat(usage.cpuNanos()).isPositive();
     }
 }
