@@ -19,7 +19,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests that each alert has a runbook and that the commands in the runbooks work. */
 class RunbooksDaemonTest {
     private static final int PORT = FreePorts.forServer();
-    private static final Pattern ALERT = Pattern.compile("`(Namesrv\\w+)`");
+
+    /** An alert in the first column of a row. The second column can refer to other alerts. */
+    private static final Pattern ALERT = Pattern.compile("`(Namesrv\\w+)`(?=.* \\| )");
+
     private static final Pattern COMMAND = Pattern.compile("`mqnamesrv ([^`]+)`");
 
     @RegisterExtension
