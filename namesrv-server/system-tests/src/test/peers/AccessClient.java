@@ -28,6 +28,9 @@ public final class AccessClient {
 
     public static void main(String[] args) throws Exception {
         RPCHook hook = AclUtils.getAclRPCHook(System.getProperty("rocketmq.home.dir") + "/conf/tools.yml");
+        // Warms up the JVM. On a busy machine, its first TLS connection takes so long that a send gives up: the send
+        // waits only 3 seconds for a route query that is already running, and no setting changes this.
+        produce(hook, args[1], args[0]);
         for (int i = 1; i < args.length; i++) {
             print(args[i], "producer", produce(hook, args[i], args[0]));
             print(args[i], "consumer", consume(hook, args[i], args[0]));
