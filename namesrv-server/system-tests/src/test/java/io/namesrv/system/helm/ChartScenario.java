@@ -33,6 +33,9 @@ final class ChartScenario {
 
     private static final String VALUES = " --set settings.brokerExpiredTimeMillis=60000";
 
+    /** The longest step replaces four pods, and Kubernetes waits a minute before each of them. */
+    private static final Duration STEP_LIMIT = Duration.ofMinutes(10);
+
     interface Task {
         void run() throws Exception;
     }
@@ -139,7 +142,7 @@ final class ChartScenario {
 
     private void await(String step, Callable<Boolean> condition) {
         Awaitility.await(step)
-                .atMost(ControlPlane.LIMIT)
+                .atMost(STEP_LIMIT)
                 .pollInterval(Duration.ofMillis(500))
                 .ignoreExceptions()
                 .until(condition);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -23,9 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class KubernetesFieldTest {
     private static final String PREVIOUS_CHART = "d653c35:namesrv-server/src/main/share/helm/namesrv";
     private static final String UNSHARE = "unshare --user --map-root-user --net --pid --kill-child --mount-proc ";
-    private static final Duration LIMIT = Duration.ofMinutes(20);
+    private static final Duration LIMIT = Duration.ofMinutes(30);
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
     @Test
