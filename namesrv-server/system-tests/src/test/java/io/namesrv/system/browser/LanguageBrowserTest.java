@@ -74,7 +74,9 @@ class LanguageBrowserTest {
 
         browser.open("#/events");
         browser.awaitText("已移除 2 个主题的写权限", "由 Broker 主动注销", "因 Broker 注销而移除；原有 ");
-        assertThat(browser.text(".events td:nth-child(4)")).doesNotContainPattern(englishWords);
+        // The start event contains the version, whose commit hash can look like a word.
+        String events = browser.text(".events td:nth-child(4)").replaceAll("\\(commit [^)]*\\)", "");
+        assertThat(events).doesNotContainPattern(englishWords);
 
         browser.open("#/topic/t1");
         browser.awaitText("权限为 4，而 Broker 声明的是 6");
