@@ -258,6 +258,27 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
+          <executions>
+            <!-- Failsafe adds its results to an existing summary, so one failed test would fail all later builds. -->
+            <execution>
+              <id>delete-failsafe-summary</id>
+              <goals>
+                <goal>clean</goal>
+              </goals>
+              <phase>pre-integration-test</phase>
+              <configuration>
+                <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                <filesets>
+                  <fileset>
+                    <directory>${project.build.directory}/failsafe-reports</directory>
+                    <includes>
+                      <include>failsafe-summary.xml</include>
+                    </includes>
+                  </fileset>
+                </filesets>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
