@@ -3,9 +3,9 @@ package io.namesrv.remoting.protocol;
 /**
  * Sanitizes text from peers for remarks and log messages.
  *
- * <p>Control characters (C0, DEL, C1), line and paragraph separators and lone surrogates are escaped as {@code \}{@code
- * uXXXX}, and long texts are truncated. Peers therefore cannot forge log lines, send terminal escape sequences or fill
- * the disk.
+ * <p>Control characters (C0, DEL, C1, bidirectional), line and paragraph separators and lone surrogates are escaped as
+ * {@code \}{@code uXXXX}, and long texts are truncated. Peers therefore cannot forge log lines, send terminal escape
+ * sequences or fill the disk.
  */
 public final class UntrustedText {
     /** Maximum length of a peer's text in a remark, in characters. */
@@ -89,6 +89,15 @@ public final class UntrustedText {
     /** Returns false for characters that must be escaped, and for surrogates, which must be checked in pairs. */
     private static boolean isPlain(char c) {
         boolean ascii = c >= ' ' && c < 0x7F;
-        return ascii || (c > 0x9F && !Character.isSurrogate(c) && c != '\u2028' && c != '\u2029');
+        return ascii || (c > 0x9F && !Character.isSurrogate(c) && c != '\u2028' && c != '\u2029' && !isBidiControl(c));
+    }
+
+    /** Returns whether a character changes the direction in which a viewer displays the surrounding text. */
+    private static boolean isBidiControl(char c) {
+        return c == 0x061C
+                || c == 0x200E
+                || c == 0x200F
+                || (c >= 0x202A && c <= 0x202E)
+                || (c >= 0x2066 && c <= 0x2069);
     }
 }

@@ -3,6 +3,8 @@ package io.namesrv.remoting.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UntrustedTextTest {
     @Test
@@ -18,6 +20,15 @@ class UntrustedTextTest {
 
         assertThat(UntrustedText.sanitizeForRemark(text))
                 .isEqualTo("a\\u000Ab\\u000D\\u0000\\u001B[2J\\u007F\\u0085\\u2028\\uD800x\\uDC00");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"061C", "200E", "200F", "202A", "202B", "202C", "202D", "202E", "2066", "2067", "2068", "2069"})
+    void bidirectional_control_is_escaped(String hex) {
+        String text = "a" + Character.toString(Integer.parseInt(hex, 16)) + "b";
+
+        assertThat(UntrustedText.sanitizeForLog(text)).isEqualTo("a\\u" + hex + "b");
     }
 
     @Test
