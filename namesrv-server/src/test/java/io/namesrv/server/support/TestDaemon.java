@@ -114,6 +114,17 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
         }
     }
 
+    /** Puts a file in the place of the data directory, which makes each write fail, even for root. */
+    public void breakDisk() throws IOException {
+        Files.move(dataFile(""), home.resolve("moved"));
+        Files.createFile(dataFile(""));
+    }
+
+    public void repairDisk() throws IOException {
+        Files.delete(dataFile(""));
+        Files.move(home.resolve("moved"), dataFile(""));
+    }
+
     private void deleteHome() throws IOException {
         try (Stream<Path> files = Files.walk(home)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -40,7 +40,10 @@ import org.slf4j.LoggerFactory;
 public final class KeyLoader {
     private static final Logger log = LoggerFactory.getLogger(KeyLoader.class);
 
+    private record CopyResult(List<QualifiedKey> stored, boolean writeFailed) {}
+
     private final LogRateLimiter warnings = new LogRateLimiter(100, Duration.ofMinutes(1));
+    private final LogRateLimiter errors = new LogRateLimiter(1, Duration.ofMinutes(1));
     private final KVConfigManager kvConfig;
     private final KeyTimesFile times;
     private final EventLog eventLog;
@@ -67,15 +70,18 @@ public final class KeyLoader {
 
     /**
      * Copies a peer's value or deletion of each key for which both {@code filter} and {@link #peerWins} return true.
+     *
+     * @return false if a write to disk has failed, so that the merge must be repeated. Keys that exceed a limit are
+     *     skipped, and do not affect the result.
      */
-    void merge(PeerView peer, Predicate<QualifiedKey> filter, RepairRound round) throws IOException {
+    boolean merge(PeerView peer, Predicate<QualifiedKey> filter, RepairRound round) throws IOException {
         KeyValues atPeer = read(peer, round.reader);
         KeyTimes own = times.current();
         List<QualifiedKey> keys = atPeer.keys().stream()
                 .filter(key ->
                         filter.test(key) && peerWins(peer, key, atPeer.times().timeOf(key), own.timeOf(key)))
                 .toList();
-        copy(peer, keys, atPeer, own, round);
+        return !copy(peer, keys, atPeer, own, round).writeFailed();
     }
 
     /** Merges the sticky drains of some groups. Needs only one small query if both servers agree. */
@@ -126,7 +132,10 @@ public final class KeyLoader {
                 round.skipped.add(describe(key) + ": has another value here");
             }
         });
-        for (QualifiedKey key : round.mode == Mode.DRY_RUN ? missing : copy(peer, missing, atPeer, own, round)) {
+        List<QualifiedKey> added = round.mode == Mode.DRY_RUN
+                ? missing
+                : copy(peer, missing, atPeer, own, round).stored();
+        for (QualifiedKey key : added) {
             round.addedValues.put(key, Objects.requireNonNull(atPeer.values().get(key)));
             round.skipped.remove(deletedHere(key)); // the key may have been skipped for another peer's older value
             if (key.isDrain()) {
@@ -138,17 +147,16 @@ public final class KeyLoader {
     }
 
     /**
-     * Copies the values and change times of some keys from a peer. Blocks until they are on disk, and returns the keys
-     * that were stored.
+     * Copies the values and change times of some keys from a peer. Blocks until all writes have ended.
      *
      * @param own the local change times that the caller has seen. A key that has changed since is not copied.
      */
-    private List<QualifiedKey> copy(
-            PeerView peer, List<QualifiedKey> keys, KeyValues atPeer, KeyTimes own, RepairRound round) {
+    private CopyResult copy(PeerView peer, List<QualifiedKey> keys, KeyValues atPeer, KeyTimes own, RepairRound round) {
         Map<QualifiedKey, CompletableFuture<KVUpdateResult>> writes = new LinkedHashMap<>();
         keys.forEach(key -> writes.put(key, startCopy(peer, key, atPeer, own.timeOf(key))));
         List<QualifiedKey> stored = new ArrayList<>();
         int failed = 0;
+        boolean writeFailed = false;
         for (Map.Entry<QualifiedKey, CompletableFuture<KVUpdateResult>> write : writes.entrySet()) {
             try {
                 if (write.getValue().join().exceededLimit().isEmpty()) {
@@ -158,13 +166,14 @@ public final class KeyLoader {
                 }
             } catch (CompletionException e) {
                 failed += e.getCause() instanceof CancellationException ? 0 : 1;
+                writeFailed |= e.getCause() instanceof IOException;
             }
         }
         if (failed > 0) {
-            warnings.error(log, "key/value settings of a peer exceed a limit or cannot be written missing={}", failed);
+            errors.error(log, "key/value settings of a peer exceed a limit or cannot be written missing={}", failed);
             round.failures.add(failed + " of the key/value settings exceed a limit or cannot be written");
         }
-        return stored;
+        return new CopyResult(stored, writeFailed);
     }
 
     private CompletableFuture<KVUpdateResult> startCopy(

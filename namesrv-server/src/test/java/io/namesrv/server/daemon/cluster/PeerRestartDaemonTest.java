@@ -30,7 +30,6 @@ import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Duration;
@@ -557,10 +556,7 @@ final class PeerRestartDaemonTest {
     void sticky_drain_and_its_undo_change_the_routes_although_they_cannot_be_saved() throws Exception {
         registerAtBoth(master());
         change(daemon, DRAIN);
-        // A file in the place of the data directory makes each write fail, even for root.
-        Path data = daemon.dataFile("");
-        Path moved = Files.move(data, daemon.home().resolve("moved"));
-        Files.createFile(data);
+        daemon.breakDisk();
 
         Reply undo = daemon.request(UNDO);
         Reply drain = daemon.request(DRAIN.with("brokerName", "b5"));
@@ -571,8 +567,7 @@ final class PeerRestartDaemonTest {
         assertThat(perm()).isEqualTo(6);
         assertThat(routes(daemon).get("t5a").body()).contains("\"perm\":4");
 
-        Files.delete(data);
-        Files.move(moved, data);
+        daemon.repairDisk();
         change(daemon, UNDO);
         daemon.restart();
         assertThat(daemon.controller().kvConfig().all().get("WRITE_PERM_WIPED")).containsOnlyKeys("b5");
@@ -597,20 +592,72 @@ final class PeerRestartDaemonTest {
     @Test
     void time_of_an_undo_is_saved_after_an_unrelated_write_has_failed() throws Exception {
         change(peer, DRAIN);
-        Path data = daemon.dataFile("");
-        Path moved = Files.move(data, daemon.home().resolve("moved"));
-        Files.createFile(data);
+        daemon.breakDisk();
         Request put = Request.of(PUT_KV_CONFIG)
                 .with("namespace", "n")
                 .with("key", "k")
                 .with("value", "1");
         assertThat(daemon.request(put).code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
-        Files.delete(data);
-        Files.move(moved, data);
+        daemon.repairDisk();
 
         change(daemon, UNDO);
         restartBeside(address(peer));
 
         assertThat(daemon.controller().kvConfig().all()).isEmpty();
+    }
+
+    @Test
+    void merge_is_repeated_until_the_keys_are_saved() throws Exception {
+        peer.with("listenPort", FreePorts.forServer()).restart();
+        put(daemon, "changed", "old");
+        put(daemon, "deleted", "old");
+        put(peer, "changed", "new");
+        put(peer, "added", "1");
+        change(peer, delete("deleted"));
+        peer.stop();
+        restartBeside(address(peer));
+        daemon.internals().stopPeerJobs();
+        daemon.breakDisk();
+        peer.restart();
+
+        daemon.internals().repairNow();
+        assertThat(daemon.controller().kvConfig().all())
+                .isEqualTo(Map.of("n", Map.of("changed", "old", "deleted", "old")));
+
+        daemon.repairDisk();
+        daemon.internals().repairNow();
+        put(peer, "changed", "later");
+        daemon.internals().repairNow();
+        assertThat(daemon.internals().events(EventType.KV_CHANGED))
+                .filteredOn(event -> ("peer " + address(peer)).equals(event.peer()))
+                .extracting(EventDetails::text)
+                .containsExactlyInAnyOrder(
+                        "put namespace=n key=changed before=\"old\" after=\"new\"",
+                        "delete namespace=n key=deleted before=\"old\" after=none");
+
+        peer.stop();
+        daemon.restart();
+        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("n", Map.of("changed", "new", "added", "1")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void undone_drain_in_the_snapshot_of_a_peer_does_not_outlast_the_registration_of_the_master(boolean hasOwnSnapshot)
+            throws Exception {
+        daemon.with("routeSnapshotEnable", hasOwnSnapshot);
+        disableStickyDrains();
+        registerAtBoth(master(), slave());
+        change(peer, DRAIN);
+        change(daemon, DRAIN);
+        change(daemon, UNDO);
+        peer.restart();
+        peer.register(slave());
+
+        restartBeside(address(peer));
+        assertThat(perm()).isEqualTo(hasOwnSnapshot ? 6 : 4);
+
+        daemon.register(master());
+        daemon.internals().repairNow();
+        assertThat(perm()).isEqualTo(6);
     }
 }

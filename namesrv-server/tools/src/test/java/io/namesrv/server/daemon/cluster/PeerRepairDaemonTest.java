@@ -585,6 +585,23 @@ final class PeerRepairDaemonTest {
     }
 
     @Test
+    void sync_exits_with_1_until_it_can_save_a_key() throws Exception {
+        startBeside(peerAddress(), false);
+        daemon.internals().repairNow();
+        peer.request(put("added", "1"));
+        daemon.breakDisk();
+
+        CommandResult result = run("sync", "--yes");
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.err()).contains("1 of the key/value settings exceed a limit or cannot be written");
+
+        daemon.repairDisk();
+        assertThat(run("sync", "--yes").exitCode()).isZero();
+        assertThat(daemon.controller().kvConfig().getKVConfig("n", "added")).contains("1");
+    }
+
+    @Test
     void borrowed_topics_respect_the_limits_and_are_persisted() throws Exception {
         daemon.with("topicsMax", 1).with("routeSnapshotEnable", true);
         startBeside(peerAddress(), false);
