@@ -40,8 +40,6 @@ import org.slf4j.LoggerFactory;
 public final class KeyLoader {
     private static final Logger log = LoggerFactory.getLogger(KeyLoader.class);
 
-    private record CopyResult(List<QualifiedKey> stored, boolean writeFailed) {}
-
     private final LogRateLimiter warnings = new LogRateLimiter(100, Duration.ofMinutes(1));
     private final LogRateLimiter errors = new LogRateLimiter(1, Duration.ofMinutes(1));
     private final KVConfigManager kvConfig;
@@ -71,17 +69,17 @@ public final class KeyLoader {
     /**
      * Copies a peer's value or deletion of each key for which both {@code filter} and {@link #peerWins} return true.
      *
-     * @return false if a write to disk has failed, so that the merge must be repeated. Keys that exceed a limit are
-     *     skipped, and do not affect the result.
+     * <p>The copies take effect even if they cannot be saved, so that a full disk does not keep outdated values in
+     * effect. If this server restarts before its next successful write, it merges them again.
      */
-    boolean merge(PeerView peer, Predicate<QualifiedKey> filter, RepairRound round) throws IOException {
+    void merge(PeerView peer, Predicate<QualifiedKey> filter, RepairRound round) throws IOException {
         KeyValues atPeer = read(peer, round.reader);
         KeyTimes own = times.current();
         List<QualifiedKey> keys = atPeer.keys().stream()
                 .filter(key ->
                         filter.test(key) && peerWins(peer, key, atPeer.times().timeOf(key), own.timeOf(key)))
                 .toList();
-        return !copy(peer, keys, atPeer, own, round).writeFailed();
+        copy(peer, keys, atPeer, own, round);
     }
 
     /** Merges the sticky drains of some groups. Needs only one small query if both servers agree. */
@@ -132,9 +130,7 @@ public final class KeyLoader {
                 round.skipped.add(describe(key) + ": has another value here");
             }
         });
-        List<QualifiedKey> added = round.mode == Mode.DRY_RUN
-                ? missing
-                : copy(peer, missing, atPeer, own, round).stored();
+        List<QualifiedKey> added = round.mode == Mode.DRY_RUN ? missing : copy(peer, missing, atPeer, own, round);
         for (QualifiedKey key : added) {
             round.addedValues.put(key, Objects.requireNonNull(atPeer.values().get(key)));
             round.skipped.remove(deletedHere(key)); // the key may have been skipped for another peer's older value
@@ -150,13 +146,14 @@ public final class KeyLoader {
      * Copies the values and change times of some keys from a peer. Blocks until all writes have ended.
      *
      * @param own the local change times that the caller has seen. A key that has changed since is not copied.
+     * @return the keys that were saved
      */
-    private CopyResult copy(PeerView peer, List<QualifiedKey> keys, KeyValues atPeer, KeyTimes own, RepairRound round) {
+    private List<QualifiedKey> copy(
+            PeerView peer, List<QualifiedKey> keys, KeyValues atPeer, KeyTimes own, RepairRound round) {
         Map<QualifiedKey, CompletableFuture<KVUpdateResult>> writes = new LinkedHashMap<>();
-        keys.forEach(key -> writes.put(key, startCopy(peer, key, atPeer, own.timeOf(key))));
+        keys.forEach(key -> writes.put(key, startCopy(peer, key, atPeer, own.timeOf(key), round.mode)));
         List<QualifiedKey> stored = new ArrayList<>();
         int failed = 0;
-        boolean writeFailed = false;
         for (Map.Entry<QualifiedKey, CompletableFuture<KVUpdateResult>> write : writes.entrySet()) {
             try {
                 if (write.getValue().join().exceededLimit().isEmpty()) {
@@ -166,18 +163,17 @@ public final class KeyLoader {
                 }
             } catch (CompletionException e) {
                 failed += e.getCause() instanceof CancellationException ? 0 : 1;
-                writeFailed |= e.getCause() instanceof IOException;
             }
         }
         if (failed > 0) {
-            errors.error(log, "key/value settings of a peer exceed a limit or cannot be written missing={}", failed);
+            errors.error(log, "key/value settings of a peer exceed a limit or cannot be written count={}", failed);
             round.failures.add(failed + " of the key/value settings exceed a limit or cannot be written");
         }
-        return new CopyResult(stored, writeFailed);
+        return stored;
     }
 
     private CompletableFuture<KVUpdateResult> startCopy(
-            PeerView peer, QualifiedKey key, KeyValues atPeer, ChangeTime here) {
+            PeerView peer, QualifiedKey key, KeyValues atPeer, ChangeTime here, Mode mode) {
         Optional<String> previous = valueOf(key);
         // The value of a sticky-drain key records who drained the group and when, so it differs between servers. Keep
         // the local value if both servers have the drain.
@@ -185,7 +181,9 @@ public final class KeyLoader {
                 .map(value -> key.isDrain() ? previous.orElse(value) : value);
         KVChange change = KVChange.of(key.namespace(), key.name(), next.orElse(null))
                 .onlyIf(() -> times.beginCopy(key, here, atPeer.times().timeOf(key)));
-        return kvConfig.submit(key.isDrain() ? change.evenIfUnsaved() : change)
+        // The operator can repeat a failed sync, which then finds the key still missing. A drain must not wait for
+        // that.
+        return kvConfig.submit(mode == Mode.COMMAND && !key.isDrain() ? change : change.evenIfUnsaved())
                 .whenComplete((result, failure) -> {
                     times.endCopy(key);
                     boolean isReplaced = !previous.equals(next) && (previous.isPresent() || key.isDrain());

@@ -33,8 +33,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>At startup, the restored routes are updated from the peers that respond in time. A failed peer never prevents
  *       the start.
- *   <li>The keys and drains of each peer are merged once: at the start, or when the peer first responds. If the keys
- *       cannot be saved, the merge is repeated after the next poll.
+ *   <li>The keys and drains of each peer are merged once: at the start, or when the peer first responds.
  *   <li>After each poll, borrowed brokers and their drains are updated. With {@code repairFromPeers}, this server also
  *       borrows the brokers that it lacks.
  *   <li>{@code mqnamesrv sync} adds what is missing.
@@ -179,10 +178,9 @@ public final class PeerRepair implements AutoCloseable {
             if (!mergedPeers.contains(peer.address())) {
                 round.attempt(peer, () -> {
                     drains.addPending(peer, peer.brokers().activity().keySet());
-                    if (keys.merge(peer, key -> true, round)) {
-                        mergedPeers.add(peer.address());
-                        log.info("merged keys and drains of peer peer={}", peer.address());
-                    }
+                    keys.merge(peer, key -> true, round);
+                    mergedPeers.add(peer.address());
+                    log.info("merged keys and drains of peer peer={}", peer.address());
                 });
             }
         }

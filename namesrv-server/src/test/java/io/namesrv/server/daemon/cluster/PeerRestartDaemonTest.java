@@ -607,7 +607,7 @@ final class PeerRestartDaemonTest {
     }
 
     @Test
-    void merge_is_repeated_until_the_keys_are_saved() throws Exception {
+    void merged_keys_take_effect_on_a_full_disk_and_are_saved_with_the_next_write() throws Exception {
         peer.with("listenPort", FreePorts.forServer()).restart();
         put(daemon, "changed", "old");
         put(daemon, "deleted", "old");
@@ -621,11 +621,8 @@ final class PeerRestartDaemonTest {
         peer.restart();
 
         daemon.internals().repairNow();
-        assertThat(daemon.controller().kvConfig().all())
-                .isEqualTo(Map.of("n", Map.of("changed", "old", "deleted", "old")));
+        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("n", Map.of("changed", "new", "added", "1")));
 
-        daemon.repairDisk();
-        daemon.internals().repairNow();
         put(peer, "changed", "later");
         daemon.internals().repairNow();
         assertThat(daemon.internals().events(EventType.KV_CHANGED))
@@ -635,9 +632,12 @@ final class PeerRestartDaemonTest {
                         "put namespace=n key=changed before=\"old\" after=\"new\"",
                         "delete namespace=n key=deleted before=\"old\" after=none");
 
+        daemon.repairDisk();
+        put(daemon, "other", "1");
         peer.stop();
         daemon.restart();
-        assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("n", Map.of("changed", "new", "added", "1")));
+        assertThat(daemon.controller().kvConfig().all())
+                .isEqualTo(Map.of("n", Map.of("changed", "new", "added", "1", "other", "1")));
     }
 
     @ParameterizedTest
