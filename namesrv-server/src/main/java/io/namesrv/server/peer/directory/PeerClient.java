@@ -63,12 +63,11 @@ public final class PeerClient {
 
     /**
      * Checks that the peer's access control accepts this server, by querying the peer's configuration. The result fails
-     * if the peer denies the query. A query for the route tables would prove nothing, because releases before 1.1 allow
-     * that query for every client.
+     * on any rejection, because a busy peer rejects a query before it checks the account. A query for the route tables
+     * would prove nothing, because releases before 1.1 allow that query for every client.
      */
-    CompletableFuture<Void> checkAdmission() {
-        return send(RemotingCommand.request(RequestCode.GET_NAMESRV_CONFIG, Map.of()))
-                .thenAccept(PeerClient::requirePermission);
+    CompletableFuture<?> checkAdmission() {
+        return query(RemotingCommand.request(RequestCode.GET_NAMESRV_CONFIG, Map.of()));
     }
 
     /** Queries the names of a group's topics. */
@@ -96,14 +95,10 @@ public final class PeerClient {
                 .thenApply(TimedResponse::command);
     }
 
-    private static void requirePermission(RemotingCommand response) {
+    private static RemotingCommand requireSuccess(RemotingCommand response) {
         if (response.code() == ResponseCode.NO_PERMISSION) {
             throw new CompletionException(new DeniedException(response.remark().orElse("access denied")));
         }
-    }
-
-    private static RemotingCommand requireSuccess(RemotingCommand response) {
-        requirePermission(response);
         if (response.code() != ResponseCode.SUCCESS) {
             throw new CompletionException(new IOException("rejected with code " + response.code() + ": "
                     + response.remark().orElse("")));

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the first start of a daemon beside other name servers. */
 final class BootstrapDaemonTest {
@@ -356,13 +357,13 @@ final class BootstrapDaemonTest {
         assertThat(reply.code()).isEqualTo(code);
     }
 
-    @Test
-    void nothing_is_loaded_from_an_earlier_release_that_denies_its_settings() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {ResponseCode.NO_PERMISSION, ResponseCode.SYSTEM_BUSY})
+    void nothing_is_loaded_from_an_earlier_release_that_rejects_the_query_for_its_settings(int code) throws Exception {
         peer.register(master());
         try (FakeNamesrv earlier = FakeNamesrv.unresponsive()
                 .respondWith(request -> request.code() == RequestCode.GET_NAMESRV_CONFIG
-                        ? CompletableFuture.completedFuture(
-                                RemotingCommand.error(ResponseCode.NO_PERMISSION, "access denied"))
+                        ? CompletableFuture.completedFuture(RemotingCommand.error(code, "rejected"))
                         : OlderPeer.EARLIER_RELEASE.respond(peer, request))) {
             bootstrapFrom(earlier.address());
         }

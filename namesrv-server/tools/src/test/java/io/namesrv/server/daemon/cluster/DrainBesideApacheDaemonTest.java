@@ -3,6 +3,7 @@ package io.namesrv.server.daemon.cluster;
 import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
 import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
 import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
@@ -62,6 +63,7 @@ final class DrainBesideApacheDaemonTest {
                     {"brokerAddrTable":{"b1":%s},"clusterAddrTable":{"c1":["b1"]}}""".formatted(group));
             case GET_ALL_TOPIC_LIST_FROM_NAMESERVER ->
                 FakeNamesrv.body(JSON.toJSONString(Map.of("topicList", apachePerms.keySet())));
+            case GET_NAMESRV_CONFIG -> FakeNamesrv.body("listenPort=9876\n");
             default -> RemotingCommand.error(22, "No config item");
         };
     }
