@@ -32,8 +32,8 @@ public enum PeerQuery {
     /** A digest of each broker group's routes. A server sends this query when it compares itself with its peers. */
     DIGESTS("digests"),
     /**
-     * The brokers that are too unreliable to take over the traffic of a drained broker group. The command {@code drain}
-     * sends this query.
+     * The brokers that are too unreliable to take over the traffic of a drained broker group, and the groups that are
+     * lost. The command {@code drain} sends this query.
      */
     UNRELIABLE_BROKERS("unreliableBrokers"),
     /** The clients that query the topic in the field {@code topic}. */

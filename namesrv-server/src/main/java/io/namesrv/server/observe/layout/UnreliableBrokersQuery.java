@@ -15,7 +15,13 @@ import java.util.function.Supplier;
 public final class UnreliableBrokersQuery {
     private static final PeerQuery QUERY = PeerQuery.UNRELIABLE_BROKERS;
 
-    record Body(List<String> brokers) {}
+    /**
+     * The response.
+     *
+     * @param brokers names such as {@code broker-a/0}
+     * @param lostGroups the groups whose brokers were all removed; empty in responses of release 1.0
+     */
+    public record Body(List<String> brokers, List<String> lostGroups) {}
 
     private UnreliableBrokersQuery() {}
 
@@ -25,22 +31,27 @@ public final class UnreliableBrokersQuery {
             if (!QUERY.matches(request)) {
                 return clusterQueries.process(connection, request);
             }
-            Body body = new Body(List.copyOf(states.get().unreliableBrokers()));
+            GroupStates current = states.get();
+            List<String> lostGroups = current.outages().stream()
+                    .map(Outage::group)
+                    .distinct()
+                    .filter(group -> current.of(group) == GroupState.LOST)
+                    .toList();
+            Body body = new Body(List.copyOf(current.unreliableBrokers()), lostGroups);
             return RemotingCommand.success(RecordJson.encode(body)).withExtField(PeerQuery.TABLE_FIELD, QUERY.value());
         };
     }
 
     /** Queries a server. The result is empty if the server does not support the query. */
-    public static CompletableFuture<Optional<List<String>>> send(PeerClient server) {
+    public static CompletableFuture<Optional<Body>> send(PeerClient server) {
         return server.query(QUERY.request()).thenApply(UnreliableBrokersQuery::read);
     }
 
-    private static Optional<List<String>> read(RemotingCommand response) {
+    private static Optional<Body> read(RemotingCommand response) {
         if (!response.fields().has(PeerQuery.TABLE_FIELD)) {
             return Optional.empty();
         }
         String json = new String(response.bodyBytes(), StandardCharsets.UTF_8);
-        return Optional.of(
-                RecordJson.read(RecordJson.parse(json).orElse(json), Body.class).brokers());
+        return Optional.of(RecordJson.read(RecordJson.parse(json).orElse(json), Body.class));
     }
 }

@@ -178,7 +178,12 @@ public final class BrokerDrain implements AutoCloseable {
                     BinaryOperator.maxBy(
                             Comparator.comparing(each -> each.touched().orElse(-1L))));
         }
-        return new DrainResult(broker, undo, List.copyOf(outcomes.values()), aliases, lastSuccess);
+        boolean lost = undo
+                && outcomes.values().stream().noneMatch(DrainResult.Outcome::registered)
+                && unreliableBrokers(ServerInventories.query(servers))
+                        .lostGroups()
+                        .contains(broker);
+        return new DrainResult(broker, undo, lost, List.copyOf(outcomes.values()), aliases, lastSuccess);
     }
 
     /** Reads the routes again after a drain. Returns why the drain is not confirmed, by server address. */

@@ -14,6 +14,7 @@ import java.util.Optional;
  *
  * @param broker the name of the broker group
  * @param undo whether the permission was restored
+ * @param undoOfLostGroup whether the permission was restored for a group that a server reports as lost
  * @param servers the servers in the order of the arguments, each under its first address
  * @param aliases for each further address of a server, its first address
  * @param lastSuccess the time at which all requests were complete; empty if every request failed
@@ -21,6 +22,7 @@ import java.util.Optional;
 public record DrainResult(
         String broker,
         boolean undo,
+        boolean undoOfLostGroup,
         List<Outcome> servers,
         Map<String, String> aliases,
         Optional<Instant> lastSuccess) {
@@ -76,12 +78,16 @@ public record DrainResult(
         return servers.stream().anyMatch(Outcome::reached);
     }
 
-    /** Returns whether at least one server knows the broker or its topics, or has ended its stored drain. */
+    /**
+     * Returns whether at least one server knows the broker or its topics. After an undo, a server also knows the broker
+     * if it has ended its stored drain, or reports it as lost.
+     */
     public boolean known() {
-        return servers.stream()
-                .anyMatch(server -> server.registered()
-                        || server.touched().orElse(0L) > 0
-                        || (undo && server.touched().isPresent() && server.change() == Change.AS_REQUESTED));
+        return undoOfLostGroup
+                || servers.stream()
+                        .anyMatch(server -> server.registered()
+                                || server.touched().orElse(0L) > 0
+                                || (undo && server.touched().isPresent() && server.change() == Change.AS_REQUESTED));
     }
 
     /**

@@ -9,7 +9,6 @@ import io.namesrv.server.peer.directory.PeerClient;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,28 +19,31 @@ import java.util.Set;
  * another server has just started or cannot hear it.
  *
  * @param names names such as {@code broker-a/0}
+ * @param lostGroups the groups that at least one server reports as lost
  * @param failures the failed queries, by server address
  */
-record UnreliableBrokers(Set<String> names, Map<String, ProbeFailure> failures) {
+record UnreliableBrokers(Set<String> names, Set<String> lostGroups, Map<String, ProbeFailure> failures) {
 
     /** Queries all responding servers. Servers that report no outages, such as Apache's, do not count. */
     static UnreliableBrokers query(ServerInventories inventories, RemotingClient client, Duration timeout) {
         Map<String, ProbeFailure> failures = new LinkedHashMap<>();
-        Map<String, Optional<List<String>>> responses = ServerInventories.queryAll(
+        Map<String, Optional<UnreliableBrokersQuery.Body>> responses = ServerInventories.queryAll(
                 inventories.responding(),
                 server -> UnreliableBrokersQuery.send(new PeerClient(client.connection(server.address()), timeout)),
                 failures);
         Set<String> unreliable = new HashSet<>();
         Set<String> working = new HashSet<>();
+        Set<String> lostGroups = new HashSet<>();
         responses.forEach((server, response) -> response.ifPresent(reported -> {
             Set<String> members =
                     membersOf(Objects.requireNonNull(inventories.clusters().get(server)));
-            reported.forEach(members::remove);
+            reported.brokers().forEach(members::remove);
             working.addAll(members);
-            unreliable.addAll(reported);
+            unreliable.addAll(reported.brokers());
+            lostGroups.addAll(reported.lostGroups());
         }));
         unreliable.removeAll(working);
-        return new UnreliableBrokers(unreliable, failures);
+        return new UnreliableBrokers(unreliable, lostGroups, failures);
     }
 
     private static Set<String> membersOf(ClusterInfo clusters) {

@@ -140,6 +140,18 @@ abstract class ClusterCommand extends ConfiguredCommand {
         return () -> context;
     }
 
+    /** Returns the options that a suggested command needs to connect in the same way as this one. */
+    List<String> connectionOptions() {
+        List<String> options = new ArrayList<>();
+        if (tls) {
+            options.add("--tls");
+        }
+        if (credentials != null) {
+            options.addAll(List.of("--credentials", credentials.toString()));
+        }
+        return options;
+    }
+
     /** Returns a listener that prints the progress to standard error every 5 seconds. */
     ProgressListener progress() {
         long[] next = {System.nanoTime() + PROGRESS_INTERVAL_NANOS};

@@ -66,7 +66,9 @@ public final class DrainCommand extends ClusterCommand {
             if (json) {
                 terminal().json(DrainResultPrinter.json(result));
             } else {
-                DrainResultPrinter.lines(result, cliContext.clock().instant()).forEach(terminal()::line);
+                DrainResultPrinter.lines(
+                                result, connectionOptions(), cliContext.clock().instant())
+                        .forEach(terminal()::line);
             }
             terminal().flush();
             if (wait && result.known() && result.lastSuccess().isPresent()) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Converts the result of a drain to text and JSON. */
 public final class DrainResultPrinter {
@@ -51,7 +52,8 @@ public final class DrainResultPrinter {
 
     private DrainResultPrinter() {}
 
-    public static List<String> lines(DrainResult result, Instant now) {
+    /** Describes a result. A suggested command gets the {@code connectionOptions}. */
+    public static List<String> lines(DrainResult result, List<String> connectionOptions, Instant now) {
         String broker = UntrustedText.sanitizeForLog(result.broker());
         List<String> lines = new ArrayList<>();
         for (Outcome server : result.servers()) {
@@ -88,7 +90,7 @@ public final class DrainResultPrinter {
         if (!storing.isEmpty()) {
             lines.add("The name " + broker
                     + " is stored (permWipeSticky): if a broker with this name registers, producers"
-                    + " cannot use it. To remove the name, run: " + undoCommand(broker, storing));
+                    + " cannot use it. To remove the name, run: " + undoCommand(broker, storing, connectionOptions));
         }
         if (!result.known()) {
             return lines;
@@ -113,9 +115,11 @@ public final class DrainResultPrinter {
         return lines;
     }
 
-    private static String undoCommand(String broker, String servers) {
+    private static String undoCommand(String broker, String servers, List<String> connectionOptions) {
         String name = ShellQuoting.quote(broker);
-        String options = "--undo --on " + ShellQuoting.quote(servers);
+        String options = Stream.concat(Stream.of("--undo", "--on", servers), connectionOptions.stream())
+                .map(ShellQuoting::quote)
+                .collect(Collectors.joining(" "));
         return "mqnamesrv drain " + (broker.startsWith("-") ? options + " -- " + name : name + " " + options);
     }
 

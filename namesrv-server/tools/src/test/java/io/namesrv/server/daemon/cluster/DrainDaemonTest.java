@@ -3,6 +3,7 @@ package io.namesrv.server.daemon.cluster;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
@@ -265,6 +266,24 @@ class DrainDaemonTest {
                 .contains("0 topics (the broker is not registered)")
                 .contains("No name server knows a broker b\\u001B9, check the name.")
                 .doesNotContain("\u001b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void undo_succeeds_for_a_lost_broker_but_not_for_a_mistyped_name(boolean sticky) throws Exception {
+        first.with("permWipeSticky", sticky).restart();
+        first.register(master());
+        assertThat(CommandResult.run("drain", "b1", "--on", address(first)).exitCode())
+                .isZero();
+        first.request(master().unregister());
+        await().until(() -> first.brokerGroups().isEmpty());
+
+        await().untilAsserted(() -> assertThat(CommandResult.run("drain", "b1", "--undo", "--on", address(first))
+                        .exitCode())
+                .isZero());
+        assertThat(CommandResult.run("drain", "b2", "--undo", "--on", address(first))
+                        .exitCode())
+                .isOne();
     }
 
     @Test
