@@ -11,6 +11,7 @@ import io.namesrv.remoting.protocol.BodyPool;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.RequestHeader;
+import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.MemoryBudget;
@@ -77,7 +78,7 @@ final class NamesrvProcessors {
         this.bodies = new RegistrationBodyParser(
                 rules, config.get(LimitKeys.JSON_MAX_DEPTH), config.get(LimitKeys.JSON_MAX_NUMBER_LENGTH));
         this.changes = new RejectedChangeAuditor(access, context.eventLog());
-        this.anomalies = new RegistrationAnomalies(context.clock());
+        this.anomalies = new RegistrationAnomalies(state.routes(), context.clock());
         this.rejectionCounter = RequestMetrics.registerRejections(context.metrics());
         this.responder = new RegistrationResponder(
                 state.kvConfig(), context.dynamicConfig(), context.eventLog(), rejectionCounter, anomalies);
@@ -97,7 +98,7 @@ final class NamesrvProcessors {
         return operations;
     }
 
-    /** Returns the observer that counts all requests, and reports the registrations that reach no processor. */
+    /** Returns the observer that counts all requests, and reports the registrations and heartbeats that reach no processor. */
     RequestObserver observer() {
         return new RequestObserver() {
             @Override
@@ -109,6 +110,8 @@ final class NamesrvProcessors {
             public void onRejected(Connection connection, RequestHeader request, RemotingCommandException cause) {
                 if (request.code() == RequestCode.REGISTER_BROKER) {
                     responder.recordUnprocessed(connection, request.toCommand(), cause);
+                } else if (cause.code() == ResponseCode.NO_PERMISSION) {
+                    anomalies.recordDenial(request, cause.remark());
                 }
             }
         };

@@ -87,7 +87,7 @@ public record RemotingModule(
                         routeModule.usage(),
                         new ConnectionMetrics(context.metrics()),
                         new RejectedConnectionRecorder(
-                                access.lockouts(), context.eventLog(), processors.anomalies()::recordRejection),
+                                access.lockouts(), context.eventLog(), processors.anomalies()::recordDenial),
                         new ConnectionLimitEventListener(context.eventLog())),
                 inboundQuota);
         var scanner = new ExpiredBrokerScanner(

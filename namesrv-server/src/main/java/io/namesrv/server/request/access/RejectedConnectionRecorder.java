@@ -2,7 +2,6 @@ package io.namesrv.server.request.access;
 
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.netty.internal.RejectedConnection;
-import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
@@ -18,14 +17,14 @@ public final class RejectedConnectionRecorder implements RejectedConnection.List
     private final LogRateLimiter eventLimiter = new LogRateLimiter(20, Duration.ofSeconds(10));
     private final Lockouts lockouts;
     private final EventLog eventLog;
-    private final BiConsumer<RequestHeader, String> rejectedRegistrations;
+    private final BiConsumer<RequestHeader, String> deniedRequests;
 
-    /** Creates a recorder. {@code rejectedRegistrations} receives the header and the cause if a broker tried to register. */
+    /** Creates a recorder. {@code deniedRequests} receives the first request and the cause, if the server could read it. */
     public RejectedConnectionRecorder(
-            Lockouts lockouts, EventLog eventLog, BiConsumer<RequestHeader, String> rejectedRegistrations) {
+            Lockouts lockouts, EventLog eventLog, BiConsumer<RequestHeader, String> deniedRequests) {
         this.lockouts = lockouts;
         this.eventLog = eventLog;
-        this.rejectedRegistrations = rejectedRegistrations;
+        this.deniedRequests = deniedRequests;
     }
 
     @Override
@@ -40,8 +39,8 @@ public final class RejectedConnectionRecorder implements RejectedConnection.List
         };
         RequestHeader request = rejection.request();
         lockouts.record(remoteAddress, reason, request, rejection.detail());
-        if (request != null && request.code() == RequestCode.REGISTER_BROKER) {
-            rejectedRegistrations.accept(request, rejection.detail());
+        if (request != null) {
+            deniedRequests.accept(request, rejection.detail());
         }
         // ConnectionLimitEventListener records the events of limits.
         if (reason != Reason.CONNECTION_LIMIT && eventLimiter.tryAcquire() >= 0) {

@@ -7,6 +7,7 @@ import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.SkippedTopics;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
@@ -39,18 +40,20 @@ public final class RegistrationAnomalies {
 
     private record Rejection(BrokerIdentity broker, String cause, long lastMillis) {}
 
+    private final RouteInfoManager routes;
     private final MonotonicClock clock;
     private final Map<String, SkippedTopics> skipped = new LinkedHashMap<>();
     private final Map<Contest, Takeovers> takeovers = new LinkedHashMap<>();
     private final Map<List<String>, Rejection> rejections = new LinkedHashMap<>();
     private final Map<String, StaleTopics> stale = new LinkedHashMap<>();
 
-    public RegistrationAnomalies(MonotonicClock clock) {
+    public RegistrationAnomalies(RouteInfoManager routes, MonotonicClock clock) {
+        this.routes = routes;
         this.clock = clock;
     }
 
     synchronized void record(Registered registered, BrokerIdentity broker) {
-        rejections.remove(List.of(broker.brokerName(), broker.brokerAddr()));
+        rejections.remove(keyOf(broker));
         registered.skipped().ifPresent(topics -> putLatest(skipped, broker.brokerName(), topics));
         for (RegistrationConflict conflict : registered.conflicts()) {
             if (conflict.kind() == Kind.ID_TAKEN_OVER || conflict.kind() == Kind.ADDRESS_TAKEN_OVER) {
@@ -61,25 +64,40 @@ public final class RegistrationAnomalies {
         }
     }
 
-    /** Records a registration of which the server has read only the header. */
-    public void recordRejection(RequestHeader registration, String cause) {
-        recordRejection(BrokerIdentity.ofRejected(registration.toCommand()), cause);
+    /**
+     * Records the sender of a denied request if the request is a registration or a heartbeat. Heartbeats count because a
+     * broker with a short timeout is evicted before its next registration.
+     */
+    public void recordDenial(RequestHeader request, String cause) {
+        if (request.code() == RequestCode.REGISTER_BROKER) {
+            recordRejection(BrokerIdentity.ofRejected(request.toCommand()), cause);
+        } else if (request.code() == RequestCode.BROKER_HEARTBEAT || request.code() == RequestCode.QUERY_DATA_VERSION) {
+            // A heartbeat can lack the ID of its broker, so the identity comes from the routes.
+            BrokerIdentity sender =
+                    BrokerIdentity.fromRawFields(request.toCommand().extFields());
+            routes.membersOfGroup(sender.brokerName()).stream()
+                    .filter(member -> member.brokerAddr().equals(sender.brokerAddr()))
+                    .forEach(member -> recordRejection(BrokerIdentity.of(member), cause));
+        }
     }
 
-    /** The names can come from a peer without any permission, so their length is limited. */
+    /** The names can come from a caller without any permission, so their length is limited. */
     synchronized void recordRejection(BrokerIdentity broker, String cause) {
-        String group = UntrustedText.sanitizeForLog(broker.brokerName());
-        String address = UntrustedText.sanitizeForLog(broker.brokerAddr());
         BrokerIdentity shown = new BrokerIdentity(
-                UntrustedText.sanitizeForLog(broker.clusterName()), group, broker.brokerId(), address);
-        putLatest(
-                rejections,
-                List.of(group, address),
-                new Rejection(shown, UntrustedText.sanitizeForLog(cause), clock.millis()));
+                UntrustedText.sanitizeForLog(broker.clusterName()),
+                UntrustedText.sanitizeForLog(broker.brokerName()),
+                broker.brokerId(),
+                UntrustedText.sanitizeForLog(broker.brokerAddr()));
+        putLatest(rejections, keyOf(broker), new Rejection(shown, UntrustedText.sanitizeForLog(cause), clock.millis()));
+    }
+
+    private static List<String> keyOf(BrokerIdentity broker) {
+        return List.of(
+                UntrustedText.sanitizeForLog(broker.brokerName()), UntrustedText.sanitizeForLog(broker.brokerAddr()));
     }
 
     /** Compares the table of a master with the routes of its group. */
-    void recordTopics(Registered registered, Registration registration, RouteInfoManager routes) {
+    void recordTopics(Registered registered, Registration registration) {
         if (!registration.broker().isMaster()) {
             return;
         }
@@ -123,7 +141,7 @@ public final class RegistrationAnomalies {
         return Map.copyOf(skipped);
     }
 
-    /** Returns the brokers whose latest registration was recently rejected, with the cause. */
+    /** Returns the brokers that were recently rejected and have not registered since, with the cause. */
     public synchronized Map<BrokerIdentity, String> rejections() {
         rejections.values().removeIf(entry -> clock.millis() - entry.lastMillis() >= REGISTRATION_GAP_MILLIS);
         Map<BrokerIdentity, String> causes = new LinkedHashMap<>();

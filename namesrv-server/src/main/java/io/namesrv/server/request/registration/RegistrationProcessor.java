@@ -137,7 +137,7 @@ public final class RegistrationProcessor implements AsyncRequestProcessor {
                 deleteMissing(),
                 request.fingerprint());
         if (result instanceof Registered registered) {
-            responder.anomalies().recordTopics(registered, registration, routes);
+            responder.anomalies().recordTopics(registered, registration);
             if (registered.first()) {
                 RegistrationResponder.logClampedTimeout(registration, request, connection);
             }

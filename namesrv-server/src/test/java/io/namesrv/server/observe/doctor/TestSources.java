@@ -46,7 +46,7 @@ public final class TestSources {
                 routes,
                 new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE),
                 new RemovalHistory(routes, eventLog, Clock.systemUTC(), 1),
-                new RegistrationAnomalies(clock),
+                new RegistrationAnomalies(routes, clock),
                 new Lockouts(clock),
                 silence,
                 new ConnectionStatsCache(List::of, () -> 0),

@@ -90,7 +90,7 @@ class RegistrationProcessorTest {
                         config,
                         new EventLog(16, Clock.systemUTC()),
                         rejections::add,
-                        new RegistrationAnomalies(() -> 0)),
+                        new RegistrationAnomalies(routes, () -> 0)),
                 quota,
                 Runnable::run);
     }

@@ -65,8 +65,9 @@ class RegistrationQueueTest {
                         .load());
         KVConfigManager kvConfig =
                 new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE);
+        RouteInfoManager routes = new RouteInfoManager(() -> 0);
         processor = new RegistrationProcessor(
-                new RouteInfoManager(() -> 0),
+                routes,
                 config,
                 decoder,
                 Mockito.mock(RouteChangePublisher.class),
@@ -75,7 +76,7 @@ class RegistrationQueueTest {
                         config,
                         new EventLog(16, Clock.systemUTC()),
                         rejection -> {},
-                        new RegistrationAnomalies(() -> 0)),
+                        new RegistrationAnomalies(routes, () -> 0)),
                 inboundQuota,
                 executorTasks::add);
     }

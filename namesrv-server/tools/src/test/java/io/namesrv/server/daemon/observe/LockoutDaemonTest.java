@@ -227,6 +227,47 @@ class LockoutDaemonTest {
                 .doesNotContain("Start the broker"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"accounts, true", "accounts, false", "tls, true", "tls, false"})
+    void broker_that_is_evicted_after_denied_heartbeats_is_not_told_to_start(String restriction, boolean hasOwnCode)
+            throws Exception {
+        TestBroker broker = TestBroker.slave().with("heartbeatTimeoutMillis", 10_000);
+        Request heartbeat = hasOwnCode ? broker.heartbeat() : broker.queryDataVersion();
+        if (restriction.equals("accounts")) {
+            restartWithAccounts(ACCOUNTS);
+            daemon.request(broker.register().signed("brokers", "secret-3"));
+            daemon.request(heartbeat);
+        } else {
+            daemon.with("routeSnapshotEnable", true).restart();
+            daemon.register(broker);
+            restartWithTls("enforcing", "none");
+            sendRejected(heartbeat.frame());
+        }
+
+        clock.advance(11_000);
+        daemon.internals().scanNow();
+
+        assertThat(daemon.routes().brokers())
+                .noneMatch(live -> live.brokerAddr().equals(TestBroker.SLAVE_ADDR));
+        assertThat(causes())
+                .singleElement()
+                .asString()
+                .startsWith("This name server rejects the registrations of b1/1 at 10.0.0.2:10911");
+    }
+
+    @Test
+    void rejection_of_a_broker_whose_name_is_escaped_ends_with_its_registration() throws Exception {
+        restartWithAccounts(ACCOUNTS);
+        Request registration =
+                TestBroker.numbered(2).cluster("c2").name("b2\u200E").register();
+
+        daemon.request(registration);
+        assertThat(causes()).hasSize(1);
+
+        daemon.request(registration.signed("brokers", "secret-3"));
+        assertThat(causes()).isEmpty();
+    }
+
     @Test
     void silenced_probe_does_not_change_the_advice_for_a_lost_broker() throws Exception {
         daemon.with("checksSilenced", "locked_out:127.0.0.1/*");
@@ -310,6 +351,20 @@ class LockoutDaemonTest {
         assertThat(causes())
                 .contains(
                         "This name server rejects a client at 127.0.0.1: too many connections are open (connectionsPerIpMax).");
+    }
+
+    @Test
+    void printed_undo_of_a_mistyped_drain_works_if_tls_is_enforced() throws Exception {
+        int listenPort = FreePorts.forServer();
+        daemon.with("listenPort", listenPort)
+                .with("comparePeers", "127.0.0.1:" + listenPort)
+                .with("permWipeSticky", true);
+        restartWithTls("enforcing", "none");
+
+        String undo = run("drain", "typo").out().split("run: mqnamesrv ", 2)[1].strip();
+
+        assertThat(run(undo.split(" ")).exitCode()).isZero();
+        assertThat(daemon.controller().kvConfig().all()).isEmpty();
     }
 
     @Test
