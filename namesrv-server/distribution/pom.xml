@@ -27,6 +27,12 @@
       <artifactId>namesrv-tools</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.namesrv</groupId>
+      <artifactId>namesrv-tools</artifactId>
+      <version>${project.version}</version>
+      <classifier>apache-main</classifier>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>

@@ -62,6 +62,45 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- Apache's main class has its own jar. In an application, it would clash with the class of Apache's server. -->
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <excludes>
+                <exclude>org/**</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>apache-main</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>apache-main</classifier>
+              <includes>
+                <include>org/**</include>
+              </includes>
+            </configuration>
+          </execution>
+          <!-- The test helper that the system tests use. -->
+          <execution>
+            <id>test-helpers</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/CliInvocation*.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Creates namesrv-server/target/namesrv, from which bin/mqnamesrv runs. The module distribution completes it. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -81,24 +120,6 @@
               </descriptors>
               <finalName>namesrv</finalName>
               <outputDirectory>${server.target}</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- The test helper that the system tests use. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>test-helpers</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/CliInvocation*.class</include>
-              </includes>
             </configuration>
           </execution>
         </executions>

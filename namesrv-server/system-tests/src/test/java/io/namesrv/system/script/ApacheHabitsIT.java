@@ -7,9 +7,12 @@ import io.namesrv.server.support.DaemonProcess;
 import io.namesrv.server.support.DaemonProcess.ExitResult;
 import io.namesrv.system.support.Scripts;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -156,6 +159,23 @@ final class ApacheHabitsIT {
                     .content()
                     .contains(Scripts.bootSuccessMessage(port));
         }
+    }
+
+    @Test
+    void main_class_of_apache_is_in_no_jar_that_applications_depend_on() throws Exception {
+        List<String> jarsWithClass = new ArrayList<>();
+        try (DirectoryStream<Path> jars =
+                Files.newDirectoryStream(scripts.root().resolve("lib"), "*.jar")) {
+            for (Path jar : jars) {
+                try (ZipFile content = new ZipFile(jar.toFile())) {
+                    if (content.getEntry("org/apache/rocketmq/namesrv/NamesrvStartup.class") != null) {
+                        jarsWithClass.add(jar.getFileName().toString());
+                    }
+                }
+            }
+        }
+
+        assertThat(jarsWithClass).singleElement().asString().endsWith("-apache-main.jar");
     }
 
     @ParameterizedTest
