@@ -43,6 +43,17 @@ set "others=%others:HeapSize=%"
 set "others=%others:RAMPercentage=%"
 if not defined HEAP_OPTS if "%others%"=="%options%" set "HEAP_OPTS=-Xms128m -Xmx1g -XX:GCTimeRatio=2"
 
+rem The default collector is G1. On a small machine the JVM would choose the serial one, which fails with a large -Xmn.
+set options=%options% %HEAP_OPTS% %_JAVA_OPTIONS%
+set options=%options:"=%
+set "others=%options:+UseSerialGC=%"
+set "others=%others:+UseParallelGC=%"
+set "others=%others:+UseZGC=%"
+set "others=%others:+UseShenandoahGC=%"
+set "others=%others:+UseEpsilonGC=%"
+set "collector="
+if "%others%"=="%options%" set "collector=-XX:+UseG1GC"
+
 if defined one_shot goto command
 
 if not defined NAMESRV_LOG_FORMAT set "NAMESRV_LOG_FORMAT=file"
@@ -61,7 +72,7 @@ if not exist "%gc_dir%" mkdir "%gc_dir%"
 rem Each start creates a GC log. The newest 10 files stay; those of running processes cannot be deleted.
 for /f "skip=10 delims=" %%f in ('dir /b /a-d /o-d "%gc_dir%\gc-*.log*" 2^>nul ^| findstr /r /c:"^gc-[0-9][0-9]*\.log"') do del "%gc_dir%\%%f" 2>nul
 
-"%java%" -XX:MaxTenuringThreshold=1 -XX:InlineSmallCode=1000 -Dio.netty.leakDetection.level=disabled %JAVA_OPT% %HEAP_OPTS% ^
+"%java%" %collector% -XX:MaxTenuringThreshold=1 -XX:InlineSmallCode=1000 -Dio.netty.leakDetection.level=disabled %JAVA_OPT% %HEAP_OPTS% ^
  -XX:+ExitOnOutOfMemoryError -XX:-OmitStackTraceInFastThrow ^
  -XX:+IgnoreUnrecognizedVMOptions -XX:MaxDirectMemorySize=512m ^
  -XX:Tier3InvocationThreshold=600 -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=1000000 ^
@@ -79,7 +90,7 @@ exit /b %ERRORLEVEL%
 
 rem Commands write no log files.
 :command
-"%java%" %JAVA_OPT% %HEAP_OPTS% -XX:+IgnoreUnrecognizedVMOptions -XX:MaxDirectMemorySize=512m ^
+"%java%" %collector% %JAVA_OPT% %HEAP_OPTS% -XX:+IgnoreUnrecognizedVMOptions -XX:MaxDirectMemorySize=512m ^
  -Dfile.encoding=UTF-8 -Dfastjson2.parser.safeMode=true ^
  --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ^
  -Dlogback.configurationFile="%install_dir%\conf\logback-none.xml" -Dio.namesrv.installation="%install_dir%" ^

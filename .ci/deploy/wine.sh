@@ -57,6 +57,12 @@ mqshutdown_needs_no_jps() {
     await is_stopped
 }
 
+collector_is_g1_unless_the_options_select_another() {
+    small="-XX:ActiveProcessorCount=1 -Xms256m -Xmx256m -Xmn256m -Xlog:gc"
+    JAVA_OPT_EXT=$small prints 'Using G1' script mqnamesrv.cmd version
+    JAVA_OPT_EXT="$small -XX:+UseParallelGC" prints 'Using Parallel' script mqnamesrv.cmd version
+}
+
 stale_pid_file_stops_nothing() {
     test -s "$pid_file"
     prints '^No mqnamesrv running' script mqshutdown.cmd namesrv
@@ -70,5 +76,6 @@ stale_pid_file_stops_nothing() {
 } >"$logs/wine.log" 2>&1
 cd "$drive/apps (x86)"/namesrv-*/bin || exit
 check wine server_starts_with_the_default_heap commands_work_and_write_no_gc_log mqshutdown_stops_the_server_and_no_command \
-    heap_size_and_log_format_apply mqshutdown_needs_no_jps stale_pid_file_stops_nothing
+    heap_size_and_log_format_apply mqshutdown_needs_no_jps stale_pid_file_stops_nothing \
+    collector_is_g1_unless_the_options_select_another
 wineserver -k
