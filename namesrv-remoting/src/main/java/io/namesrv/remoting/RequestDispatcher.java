@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Dispatches every request. First checks the address of the sender, the state of the server and the credentials. Then
  * responds on the fast path or passes the request to its processor. Each two-way request gets exactly one response.
- * Responses from peers are ignored, because this server sends no two-way requests.
+ * Responses are ignored, because this server sends no two-way requests on the connections that it accepts.
  */
 public final class RequestDispatcher {
     private static final Logger log = LoggerFactory.getLogger(RequestDispatcher.class);

@@ -387,7 +387,7 @@ public final class ConfigKeys {
     public static final ConfigKey<Duration> COMPARE_PEERS_INTERVAL_SECONDS = key(
                     "comparePeersIntervalSeconds", seconds(intIn(10, 86_400)), 60)
             .doc("Seconds between two comparisons with comparePeers. A comparison fetches only the routes that "
-                    + "may differ. If a peer runs Apache's NameServer or another release, it fetches all routes.");
+                    + "may differ. If a peer runs Apache's NameServer or another build, it fetches all routes.");
 
     // Accepted for compatibility with Apache's files
     public static final ConfigKey<String> PRODUCT_ENV_NAME = key("productEnvName", TEXT, "center")

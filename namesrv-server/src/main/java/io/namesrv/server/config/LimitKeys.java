@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Declares the limits for the data that peers can send, and for the data that the server stores for them. The limits
+ * Declares the limits for the data that callers can send, and for the data that the server stores for them. The limits
  * are read at startup. The value 0 disables a limit. See also {@link ConfigKeys}.
  */
 public final class LimitKeys {

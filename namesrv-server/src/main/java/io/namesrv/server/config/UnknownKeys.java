@@ -161,7 +161,7 @@ final class UnknownKeys {
     }
 
     /**
-     * Returns whether the value turns the restriction off. The TLS test mode trusts all peers, so for this setting the
+     * Returns whether the value turns the restriction off. The TLS test mode trusts all callers, so for this setting the
      * result is true if the value turns the mode on.
      */
     private static boolean isHarmless(String name, String value) {

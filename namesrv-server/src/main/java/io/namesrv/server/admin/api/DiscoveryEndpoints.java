@@ -30,7 +30,7 @@ public final class DiscoveryEndpoints {
 
     private static final int PROXIES_MAX = 10_000;
 
-    /** The allowed hosts. Addresses come from untrusted peers, and Prometheus builds URLs from them. */
+    /** The allowed hosts. Addresses come from untrusted brokers, and Prometheus builds URLs from them. */
     private static final Pattern HOST = Pattern.compile("[\\w.:-]+");
 
     record TargetGroup(List<String> targets, Map<String, String> labels) {}

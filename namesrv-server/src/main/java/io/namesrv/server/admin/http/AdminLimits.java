@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param connections the maximum number of connections. A further connection replaces an idle one, or gets status 503.
  * @param idleTimeout the time without received data after which a connection is closed. It is also the maximum time
- *     that the peer can take to read a response.
+ *     that the caller can take to read a response.
  * @param requestTimeout the maximum time from the first to the last byte of a request
  * @param unsentBytes the maximum total size of the responses that are not sent yet. A request whose response would
  *     exceed this total gets status 503. If no other response is waiting, a response of any size is sent.

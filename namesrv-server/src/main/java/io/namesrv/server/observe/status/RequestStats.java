@@ -26,13 +26,13 @@ import org.slf4j.LoggerFactory;
 
 /** Counts all requests and measures their durations, for status and metrics. Logs slow requests. Thread-safe. */
 public final class RequestStats implements RequestObserver {
-    /** The code under which unsupported requests are counted, so that peers cannot create any number of counters. */
+    /** The code under which unsupported requests are counted, so that callers cannot create any number of counters. */
     public static final int UNSUPPORTED_CODE = -1;
 
     private static final Logger log = LoggerFactory.getLogger(RequestStats.class);
 
     /**
-     * The maximum number of different unsupported request codes that are counted. Without a limit, peers could fill the
+     * The maximum number of different unsupported request codes that are counted. Without a limit, callers could fill the
      * memory by sending many different codes.
      */
     private static final int UNSUPPORTED_CODES_MAX = 64;

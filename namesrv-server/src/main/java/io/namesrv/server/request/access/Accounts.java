@@ -14,7 +14,7 @@ import javax.crypto.SecretKey;
  * The content of an accounts file. Immutable.
  *
  * @param byAccessKey the accounts that sign requests, by access key
- * @param trusted the peers that need no signature
+ * @param trusted the callers that need no signature
  */
 record Accounts(Map<String, Account> byAccessKey, List<Trusted> trusted) {
 
@@ -47,7 +47,7 @@ record Accounts(Map<String, Account> byAccessKey, List<Trusted> trusted) {
     }
 
     /**
-     * Peers that need no signature because of their address, their certificate, or both.
+     * Callers that need no signature because of their address, their certificate, or both.
      *
      * @param certificate the name that the certificate must contain, ignoring case; empty if no certificate is
      *     required. {@code *.example.com} matches all names that end with {@code .example.com}.
@@ -67,7 +67,7 @@ record Accounts(Map<String, Account> byAccessKey, List<Trusted> trusted) {
         }
     }
 
-    /** Returns whether at least one trusted peer is identified by its certificate. */
+    /** Returns whether at least one trusted caller is identified by its certificate. */
     boolean requireCertificates() {
         return trusted.stream().anyMatch(peer -> !peer.certificate().isEmpty());
     }
@@ -76,7 +76,7 @@ record Accounts(Map<String, Account> byAccessKey, List<Trusted> trusted) {
         return Optional.ofNullable(byAccessKey.get(accessKey));
     }
 
-    /** Returns the permissions that a peer has if it does not sign its requests. */
+    /** Returns the permissions that a caller has if it does not sign its requests. */
     Set<AccessPermission> permissionsWithoutSignature(InetSocketAddress address, List<String> certificateNames) {
         Set<AccessPermission> permissions = EnumSet.noneOf(AccessPermission.class);
         for (Trusted peer : trusted) {

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Access control for port 9876.
  *
- * <p>First, the address of the peer must be allowed ({@link AddressAllowlists}). If there is an accounts file, it must
+ * <p>First, the address of the caller must be allowed ({@link AddressAllowlists}). If there is an accounts file, it must
  * also grant the required permission to the address, to the certificate, or to the account that has signed the request.
  * The signature is verified only if the address and the certificate do not already grant the permission.
  */

@@ -27,7 +27,7 @@ final class PeerAuthState {
     /** The names in the client certificate; empty if there is no certificate, or if certificates are not verified. */
     final List<String> certificateNames;
 
-    /** The permissions that the peer has without a signature. They are valid until the accounts file is reloaded. */
+    /** The permissions that the caller has without a signature. They are valid until the accounts file is reloaded. */
     private record UnsignedPermissions(Accounts accounts, Set<AccessPermission> permissions) {}
 
     private volatile @Nullable UnsignedPermissions unsignedPermissions;
@@ -61,7 +61,7 @@ final class PeerAuthState {
         return authState;
     }
 
-    /** Returns the permissions that the peer has without a signature. */
+    /** Returns the permissions that the caller has without a signature. */
     @SuppressWarnings("ReferenceEquality") // each reload creates a new object
     Set<AccessPermission> permissionsWithoutSignature(Accounts accounts, Connection connection) {
         UnsignedPermissions cached = unsignedPermissions;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies an encoded route by its inputs, except for the versions, which {@link VersionedCache} checks. Queue
  * entries, mappings, order configurations and write stops are compared by identity: they stay the same objects until they change, and
- * the tables share equal queue entries. This is fast, and peers cannot choose inputs with colliding hashes.
+ * the tables share equal queue entries. This is fast, and callers cannot choose inputs with colliding hashes.
  */
 record ResponseKey(RouteLayout layout, String orderTopicConf, Set<String> writeStops, int viewId, Dialect dialect) {
     /** The estimated memory of a queue entry or of a mapped queue, in bytes. */

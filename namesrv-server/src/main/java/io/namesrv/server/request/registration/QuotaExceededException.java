@@ -4,7 +4,7 @@ import io.namesrv.remoting.GlobalInboundQuota;
 
 /**
  * Thrown when the quota for decoded requests is used up. The request can be retried unless it needs more than the whole
- * quota. The exception has no stack trace, because stack traces are expensive and remote peers can cause many
+ * quota. The exception has no stack trace, because stack traces are expensive and remote programs can cause many
  * exceptions.
  */
 final class QuotaExceededException extends RuntimeException {

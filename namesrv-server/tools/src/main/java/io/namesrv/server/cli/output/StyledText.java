@@ -3,7 +3,7 @@ package io.namesrv.server.cli.output;
 import java.util.Optional;
 
 /**
- * A text with a style. The constructor escapes control characters, so that names from peers cannot control the
+ * A text with a style. The constructor escapes control characters, so that names from the network cannot control the
  * terminal.
  */
 public record StyledText(String text, AnsiStyle style) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Scanner;
 
 /**
- * Writes the output of the commands to standard output and standard error. Text from peers passes through {@link
+ * Writes the output of the commands to standard output and standard error. Text from servers passes through {@link
  * StyledText}, which escapes control characters. Colours are used only on a terminal.
  */
 public final class Terminal {

@@ -3,7 +3,7 @@ package io.namesrv.server.cli.output;
 import io.namesrv.remoting.protocol.UntrustedText;
 import java.util.function.IntPredicate;
 
-/** Makes text from peers safe for a terminal and calculates its width. */
+/** Makes text from the network safe for a terminal and calculates its width. */
 public final class TerminalText {
     /** The maximum length of a text, in characters. */
     static final int MAX_LENGTH = 2048;
