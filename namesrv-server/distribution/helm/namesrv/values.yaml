@@ -6,7 +6,7 @@ replicas: 3
 clusterDomain: cluster.local
 
 image:
-  # Name of the image. Build it with share/docker/Dockerfile.
+  # Name of the image, optionally with its tag or digest. Build it with share/docker/Dockerfile.
   repository: namesrv
   # Tag of the image. The default is the appVersion of the chart.
   tag: ""
@@ -54,7 +54,7 @@ persistence:
   enabled: true
   # Size of each volume. To change a value of this section later, see docs/install.md.
   size: 1Gi
-  # Storage class. Empty: the default of the cluster.
+  # Storage class. Empty: the default of the cluster. "-": no class, for volumes that already exist.
   storageClass: ""
 
 tls:

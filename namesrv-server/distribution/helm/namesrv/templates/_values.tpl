@@ -46,16 +46,29 @@ grafanaDashboard: {}
 {{- end }}
 
 {{/*
-A value as text. The lines of a block are a list.
+A value as text. The lines of a block are a list. Their comments are removed, because a comment in the joined line would
+hide all later entries.
 JSON has the escapes of a properties file, and writes large numbers without an exponent.
 */}}
 {{- define "namesrv.text" -}}
 {{- if kindIs "slice" . }}
 {{- range $i, $item := . }}{{ if $i }},{{ end }}{{ include "namesrv.text" $item }}{{ end }}
 {{- else if and (kindIs "string" .) (contains "\n" (toString .)) }}
-{{- include "namesrv.text" (regexSplit `[,;]?\s*\n\s*` (trim .) -1) }}
+{{- $lines := ternary (regexReplaceAll `(?m)(^|\s)(#|＃|//).*` . "") . (contains "\n" (trim .)) }}
+{{- include "namesrv.text" (regexSplit `[,;]?\s*\n\s*` (trim $lines) -1) }}
 {{- else }}
 {{- toRawJson . | trimPrefix "\"" | trimSuffix "\"" }}
+{{- end }}
+{{- end }}
+
+{{/* The image. Its name can already contain a tag or digest. */}}
+{{- define "namesrv.image" -}}
+{{- if not (regexMatch `:[^/]*$` .Values.image.repository) }}
+{{- .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+{{- else if .Values.image.tag }}
+{{- fail (printf "image.repository: %s already has a tag or digest, so image.tag must be empty" .Values.image.repository) }}
+{{- else }}
+{{- .Values.image.repository }}
 {{- end }}
 {{- end }}
 
@@ -140,7 +153,7 @@ removes one of two variables with the same name removes both.
 {{- else if not $claim }}
 {{- else if ne (include "namesrv.quantity" $claim.resources.requests.storage) (include "namesrv.quantity" $wanted.size) }}
 {{- $change = printf "change persistence.size from %v" $claim.resources.requests.storage }}
-{{- else if ne (default "" $claim.storageClassName) (default "" $wanted.storageClass) }}
+{{- else if ne (default "" $claim.storageClassName) (default "" $wanted.storageClass | trimPrefix "-") }}
 {{- $change = printf "change persistence.storageClass from %q" (default "" $claim.storageClassName) }}
 {{- end }}
 {{- $seen := dict }}

@@ -49,7 +49,7 @@ spec:
         {{- end }}
       containers:
         - name: namesrv
-          image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+          image: {{ include "namesrv.image" . | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: [nameserver, -c, /etc/namesrv/config/namesrv.properties]
           env:
@@ -126,7 +126,7 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         {{- with .Values.persistence.storageClass }}
-        storageClassName: {{ quote . }}
+        storageClassName: {{ trimPrefix "-" . | quote }}
         {{- end }}
         resources:
           requests:

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 final class ValueText {
     private static final String QUOTES = "\"\"''\u201C\u201D\u2018\u2019";
 
-    /** A comment after a value that contains no blanks, such as a number. */
-    private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)(?:[#\uFF03]|//)");
+    /** A comment after a value that contains no blanks, such as a number. It ends with its line, because a list can have several. */
+    private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)(?:[#\uFF03]|//).*");
 
     /** Matches a probable comment after a free-form value, such as a path. */
     private static final Pattern PROBABLE_COMMENT = Pattern.compile("\\s[#\uFF03]|(?:^|\\s)(?:[#\uFF03;]|//)\\s");
@@ -18,7 +18,7 @@ final class ValueText {
     private ValueText() {}
 
     /**
-     * Removes surrounding blanks, byte order marks and quotes, and a comment after the value.
+     * Removes surrounding blanks, byte order marks and quotes, and comments.
      *
      * @param anyCharacter whether the value can contain any character, so that a comment cannot be recognized reliably
      * @throws ConfigException if such a value probably contains a comment; the message is only the reason
@@ -37,7 +37,7 @@ final class ValueText {
             throw new ConfigException(
                     "a comment needs a line of its own; if this is not a comment, put the value in double quotes");
         }
-        return strip(unquote(strip(value.substring(0, comment.start()))));
+        return strip(unquote(strip(comment.replaceAll(""))));
     }
 
     private static String unquote(String value) {

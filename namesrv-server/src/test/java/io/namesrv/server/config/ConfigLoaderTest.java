@@ -11,10 +11,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.remoting.CidrSet;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -147,6 +149,19 @@ class ConfigLoaderTest {
                         "listenPort=3 source=\"system property namesrv.listenPort\"",
                         "protocolVersion=1 source=\"file " + file + "\"")
                 .noneMatch(line -> line.startsWith("bindAddress"));
+    }
+
+    @Test
+    void comments_in_a_variable_with_several_lines_hide_no_entry() throws Exception {
+        String list = "# office\n10.0.0.0/8 # wired\n# remote\n192.168.0.0/16 # vpn\n";
+
+        LoadedConfig loaded =
+                new ConfigLoader(properties(home), Map.of("NAMESRV_CONF_CLIENT_ALLOW_CIDRS", list)).load();
+
+        CidrSet allowed = loaded.config().get(ConfigKeys.CLIENT_ALLOW_CIDRS);
+        assertThat(List.of("10.0.0.1", "192.168.0.1", "203.0.113.1"))
+                .filteredOn(host -> allowed.contains(new InetSocketAddress(host, 1)))
+                .containsExactly("10.0.0.1", "192.168.0.1");
     }
 
     @Test

@@ -134,6 +134,39 @@ final class HelmChartTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "mq/namesrv:2, mq/namesrv:2",
+        "mq/namesrv@sha256:abcd, mq/namesrv@sha256:abcd",
+        "mq:5000/namesrv, mq:5000/namesrv:VERSION"
+    })
+    void name_of_the_image_can_contain_a_tag_a_digest_or_a_port(String repository, String image) throws Exception {
+        assertThat(at(containerWith("image: {repository: '" + repository + "'}"), "image"))
+                .isEqualTo(image.replace("VERSION", System.getProperty("namesrv.version")));
+    }
+
+    @Test
+    void dash_selects_no_storage_class() throws Exception {
+        Object statefulSet = objectsWith("persistence: {storageClass: '-'}").get("StatefulSet/namesrv");
+
+        assertThat(at(statefulSet, "spec.volumeClaimTemplates[0].spec.storageClassName"))
+                .isEqualTo("");
+    }
+
+    @Test
+    void comments_in_a_block_hide_no_entry() throws Exception {
+        Map<String, Map<?, ?>> objects = objectsWith("""
+                settings:
+                  clientAllowCidrs: |
+                    # office
+                    10.0.0.0/8, # wired
+                    # remote
+                    192.168.0.0/16 # vpn
+                """);
+
+        assertThat(setting(objects, "clientAllowCidrs")).containsExactly("10.0.0.0/8,192.168.0.0/16");
+    }
+
     @Test
     void lines_of_a_block_are_the_entries_of_a_list(@TempDir Path directory) throws Exception {
         Path values = Files.writeString(directory.resolve("values.yaml"), """
@@ -233,6 +266,7 @@ final class HelmChartTest {
         "'addressViews.views[0].name=external,addressViews.views[0].patern=a:1', patern",
         "addressViews.views[0].port=9877, name",
         "'addressViews.views[0].name=a,addressViews.views[0].port=9557', port 9557 is already in use",
+        "'image.repository=namesrv:1,image.tag=v2', image.tag must be empty",
         "clusterDomain=.cluster.local, clusterDomain",
         "resources.limits.memory=512m, 'resources.limits.memory: 512m is less than a megabyte'",
         "resources.limit.memory=1Gi, limit",
