@@ -154,6 +154,15 @@ check_options() {
     done
 }
 
+# Exits if the heap options contain an invalid JAVA_HEAP_SIZE, such as 512 or 512Mi. The JVM's message would not name it.
+check_heap_size() {
+    case ${JAVA_HEAP_SIZE:+$(heap_options)} in *"-Xmx${JAVA_HEAP_SIZE-}") ;; *) return 0 ;; esac
+    if ! printf '%s\n' "$JAVA_HEAP_SIZE" | grep -Eqx ' *([0-9]+[kKmMgGtT]|[0-9]{7,}) *'; then
+        warn "JAVA_HEAP_SIZE is $JAVA_HEAP_SIZE (expected: a size such as 512m or 2g)"
+        exit 1
+    fi
+}
+
 # Removes the options that only one process can use from the environment of a command, which often runs with the variables of
 # the server: those that open a port, attach an agent, write files, run programs or occupy the whole heap. The JVM's own
 # variables can contain quotes.
@@ -273,6 +282,7 @@ find_user_home
 # All JVM options of the environment. The JVM reads the last three variables itself, so this script cannot drop their options.
 user_options="${JAVA_OPT-} ${HEAP_OPTS-} ${JAVA_OPT_EXT-} ${JDK_JAVA_OPTIONS-} ${JAVA_TOOL_OPTIONS-} ${_JAVA_OPTIONS-}"
 find_collector
+check_heap_size
 
 # Images of RocketMQ read these variables. Their usual values were chosen for a demonstration, and too small a heap would
 # limit the routes.

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * can start with one or two dashes.
  *
  * @param configFile the value of {@code -c}
- * @param warnings the warnings about {@code start}, {@code KEY=VALUE} and shell operators, which Apache's
+ * @param warnings the warnings about {@code start}, {@code KEY=VALUE}, addresses and shell operators, which Apache's
  *     {@code mqnamesrv} ignores too
  */
 public record CommandLineArguments(Action action, Optional<Path> configFile, List<String> warnings) {
@@ -57,6 +57,12 @@ public record CommandLineArguments(Action action, Optional<Path> configFile, Lis
     private static final Pattern TYPOGRAPHIC_DASH =
             Pattern.compile("-?[^\\x00-\\x7F]+-?(c|configFile|n|namesrvAddr|p|printConfigItem|h|help|V|version)(=.*)?");
 
+    /** An option and its value in one argument, as in the arguments of a container. Apache's script splits it. */
+    private static final Pattern OPTION_WITH_VALUE =
+            Pattern.compile("\\s*--?(c|configFile|n|namesrvAddr)\\s+\\S.*", Pattern.DOTALL);
+
+    private static final Pattern ADDRESS = Pattern.compile("\\S+:\\d+;?");
+
     private static final Pattern SETTING = Pattern.compile("[\\w.]+=");
 
     /** The operators that end a shell command. Compose and systemd use no shell, and pass them on as arguments. */
@@ -81,7 +87,13 @@ public record CommandLineArguments(Action action, Optional<Path> configFile, Lis
     }
 
     public static CommandLineArguments parse(String... args) throws UsageException {
-        Deque<String> remaining = new ArrayDeque<>(List.of(args));
+        Deque<String> remaining = new ArrayDeque<>();
+        for (String arg : args) {
+            remaining.addAll(
+                    OPTION_WITH_VALUE.matcher(arg).matches()
+                            ? List.of(arg.strip().split("\\s+", -1))
+                            : List.of(arg));
+        }
         Action action = Action.RUN;
         Optional<Path> configFile = Optional.empty();
         List<String> warnings = new ArrayList<>();
@@ -125,10 +137,13 @@ public record CommandLineArguments(Action action, Optional<Path> configFile, Lis
             return "argument start is ignored (mqnamesrv needs no command to start)";
         }
         Matcher setting = SETTING.matcher(argument);
-        if (!setting.lookingAt()) {
-            throw new UsageException(describeUnknown(argument));
+        if (setting.lookingAt()) {
+            return "argument " + setting.group() + "... is ignored (settings belong in the file for -c)";
         }
-        return "argument " + setting.group() + "... is ignored (settings belong in the file for -c)";
+        if (!argument.startsWith("-") && ADDRESS.matcher(argument).matches()) {
+            return "argument " + argument + " is ignored (the settings bindAddress and listenPort select the address)";
+        }
+        throw new UsageException(describeUnknown(argument));
     }
 
     /** Describes an argument that is neither an option nor a command, and how to correct it. */

@@ -57,6 +57,13 @@ class CommandLineArgumentsTest {
                                 "argument autoCreateTopicEnable=... is ignored (settings belong in the file for -c)")));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"-c x", " --configFile  x ", "-n a:9876 -c x"})
+    void options_and_their_values_can_be_one_argument(String argument) throws UsageException {
+        assertThat(CommandLineArguments.parse(argument))
+                .isEqualTo(new CommandLineArguments(Action.RUN, Optional.of(Path.of("x")), List.of()));
+    }
+
     /** A script passes an empty argument if it quotes a variable that is not set. */
     @Test
     void empty_arguments_are_ignored() throws UsageException {

@@ -94,9 +94,29 @@ final class ScriptArgumentsIT {
         assertThat(result.exitCode()).isZero();
     }
 
+    @Test
+    void output_of_the_jvm_does_not_mix_with_that_of_a_command() throws Exception {
+        String plain = scripts.run("sh", "mqnamesrv", "status", "--help").out();
+
+        ExitResult result = scripts.with("JAVA_OPT_EXT", "-XX:+PrintCommandLineFlags -XX:+PrintFlagsFinal")
+                .run("sh", "mqnamesrv", "status", "--help");
+
+        assertThat(result.out()).isEqualTo(plain).contains("--json");
+        assertThat(result.err()).contains("MaxHeapSize");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"512", "512Mi", "1GB", "1.5g", "-Xmx1g"})
+    void invalid_heap_size_is_named(String size) throws Exception {
+        assertThat(scripts.with("JAVA_HEAP_SIZE", size).run("sh", "mqnamesrv"))
+                .isEqualTo(new ExitResult(
+                        1, "", "runserver.sh: JAVA_HEAP_SIZE is " + size + " (expected: a size such as 512m or 2g)\n"));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "start, argument start is ignored (mqnamesrv needs no command to start)",
+        "ns1:9876, argument ns1:9876 is ignored (the settings bindAddress and listenPort select the address)",
         "adminToken=secret, argument adminToken=... is ignored (settings belong in the file for -c)"
     })
     void argument_that_apache_ignores_starts_the_server_with_a_warning(String argument, String warning)
