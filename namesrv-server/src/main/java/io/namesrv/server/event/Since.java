@@ -11,7 +11,9 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,6 +40,8 @@ public record Since(long seq, Optional<Instant> time, boolean relative) {
             Map.of('S', 1, 'M', 60, 'H', 3600, 'D', 86_400, 'W', 604_800);
     private static final Pattern TIME = Pattern.compile(
             "(?<date>\\d{4}-\\d\\d-\\d\\d)?(?:(?:^|[T ])(?<time>\\d\\d?:[\\d:.]+) ?(?<zone>Z|UTC|[+-][\\d:]+)?)?");
+    private static final Pattern TWELVE_HOUR_TIME =
+            Pattern.compile("(?<=^|[T ])(0?[1-9]|1[0-2])(:[\\d:.]+)? ?([AP])\\.?M\\b\\.?");
 
     /**
      * Reads a sequence number, a Unix time, an age, a date with an optional time, or a time of day. A time of day means
@@ -53,6 +57,7 @@ public record Since(long seq, Optional<Instant> time, boolean relative) {
                 .replace("YESTERDAY", now.toLocalDate().minusDays(1).toString())
                 .replace('/', '-')
                 .replace(',', '.');
+        text = TWELVE_HOUR_TIME.matcher(text).replaceFirst(Since::to24Hours);
         Matcher time = TIME.matcher(text);
         try {
             if (isUnixTime(text, now)) {
@@ -78,6 +83,11 @@ public record Since(long seq, Optional<Instant> time, boolean relative) {
         }
         throw new IllegalArgumentException(
                 "expected a sequence number, an age such as 30m or 1h30m, or a time such as today, 14:30 or 2026-01-31T14:30Z");
+    }
+
+    private static String to24Hours(MatchResult time) {
+        int hour = Integer.parseInt(time.group(1)) % 12 + (time.group(3).equals("P") ? 12 : 0);
+        return hour + Objects.requireNonNullElse(time.group(2), ":00");
     }
 
     /** A date with an hour, such as 2026013114, has ten digits too. As a Unix time, it would be in the future. */

@@ -27,6 +27,10 @@ class SinceTest {
         "1773100800, 2026-03-10T00:00:00Z",
         "'2026-03-01 10:00:01,123', 2026-03-01T02:00:01.123Z",
         "2026/03/01 10:00:01 UTC, 2026-03-01T10:00:01Z",
+        "2:30 PM, 2026-03-09T06:30:00Z",
+        "10:20am, 2026-03-10T02:20:00Z",
+        "12 a.m., 2026-03-09T16:00:00Z",
+        "yesterday 12:05 PM, 2026-03-09T04:05:00Z",
         "9:30, 2026-03-10T01:30:00Z",
         "14\uFF1A30, 2026-03-09T06:30:00Z",
         "03:00Z, 2026-03-10T03:00:00Z",
@@ -40,7 +44,7 @@ class SinceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "-1", "1month", "1.5h", "25:00", "2026-02-30", "99999999999999999999"})
+    @ValueSource(strings = {"", "-1", "1month", "1.5h", "25:00", "14:00 AM", "2026-02-30", "99999999999999999999"})
     void other_text_is_rejected(String typed) {
         assertThatIllegalArgumentException().isThrownBy(() -> Since.read(typed, NOW));
     }

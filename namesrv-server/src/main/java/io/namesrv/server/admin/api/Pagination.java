@@ -1,5 +1,6 @@
 package io.namesrv.server.admin.api;
 
+import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.json.RecordJson.Inline;
@@ -102,6 +103,11 @@ public final class Pagination {
                 .filter(request::has)
                 .map(name -> name + "=" + request.parameter(name).orElseThrow())
                 .collect(Collectors.joining(" "));
-        return total > 0 || given.isEmpty() ? Optional.empty() : Optional.of(new Note("nothing matches " + given));
+        if (total > 0 || given.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isList = UserText.split(request.parameter("q").orElse("")).size() > 1;
+        return Optional.of(
+                new Note("nothing matches " + given + (isList ? " (the search text cannot be a list)" : "")));
     }
 }

@@ -33,6 +33,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +49,10 @@ public final class BrokerDrain implements AutoCloseable {
      * @param failures the failed queries for these brokers, by server address
      */
     public record Preview(Impact impact, TruncatedNames unreliable, Map<String, ProbeFailure> failures) {}
+
+    /** The separators of lists, typographic dashes, and quotes. */
+    private static final Pattern PASTED_CHARACTER =
+            Pattern.compile("[,;\\uFF0C\\uFF1B\\u3001\\u2010-\\u2015\\u2212\"'\\p{Pi}\\p{Pf}]");
 
     private final CompareOptions options;
     private final Supplier<Optional<SslContext>> tls;
@@ -68,8 +74,13 @@ public final class BrokerDrain implements AutoCloseable {
         this.servers = ServerProbe.of(addresses, 1, options, tls);
     }
 
-    /** Returns the group that a typed text names: as it is registered, without blanks, or by its master. */
-    public String groupOf(String typed) {
+    /**
+     * Returns the group that a typed text names: as it is registered, without blanks, or by its master.
+     *
+     * @throws IllegalArgumentException if the text of a drain names no group and looks pasted, because a sticky drain
+     *     would store it. An undo accepts every name, so that it can remove such a drain.
+     */
+    public String groupOf(String typed, boolean undo) {
         if (typed.matches("[\\w.-]+")) {
             return typed;
         }
@@ -77,14 +88,20 @@ public final class BrokerDrain implements AutoCloseable {
         List<BrokerData> groups = ServerInventories.query(servers).clusters().values().stream()
                 .flatMap(clusters -> clusters.brokerAddrTable().values().stream())
                 .toList();
-        return Stream.concat(
+        Optional<String> known = Stream.concat(
                         groups.stream().filter(group -> group.brokerName().equals(typed)),
                         groups.stream()
                                 .filter(group -> text.equals(group.brokerName() + "/" + MasterAddress.ID)
                                         || text.equals(group.brokerAddrs().get(MasterAddress.ID))))
                 .map(BrokerData::brokerName)
-                .findFirst()
-                .orElse(text);
+                .findFirst();
+        Matcher pasted = PASTED_CHARACTER.matcher(text);
+        if (known.isEmpty() && !undo && pasted.find()) {
+            throw new IllegalArgumentException("no name server lists a broker " + UntrustedText.sanitizeForLog(text)
+                    + ", which contains the character " + pasted.group()
+                    + " (expected: one broker group, without quotes or typographic dashes)");
+        }
+        return known.orElse(text);
     }
 
     /**

@@ -58,7 +58,7 @@ public final class DrainCommand extends ClusterCommand {
         List<String> addresses = servers.isEmpty() ? findServers("name all of them with -n") : servers;
         try (BrokerDrain drain =
                 new BrokerDrain(parseAddresses(addresses), compareOptions(), tls(), cliContext.clock())) {
-            broker = drain.groupOf(broker);
+            broker = drain.groupOf(broker, undo);
             if (!undo && !noImpact) {
                 reviewImpact(drain);
             }

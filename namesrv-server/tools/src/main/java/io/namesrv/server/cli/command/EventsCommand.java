@@ -1,5 +1,6 @@
 package io.namesrv.server.cli.command;
 
+import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.api.EventEndpoint;
 import io.namesrv.server.admin.api.Pagination.Page;
 import io.namesrv.server.admin.api.TextFilter;
@@ -25,6 +26,9 @@ public final class EventsCommand extends AdminCommand {
 
     /** The number of past events that {@code --follow} prints first. */
     private static final int DEFAULT_HISTORY = 10;
+
+    /** A number up to this one is probably an age without its unit or a time without colons. */
+    private static final long SHORT_NUMBER_MAX = 235_959;
 
     @Parameters(arity = "0..1", paramLabel = "TEXT", description = "part of a name, an address or the text")
     private Optional<String> text = Optional.empty();
@@ -68,8 +72,14 @@ public final class EventsCommand extends AdminCommand {
         if (maximum < 0) {
             throw new CliException("--limit: " + maximum + " (expected: 0 or more)");
         }
+        joinUnquotedKinds();
         joinUnquotedTime();
         Since start = readSince();
+        if (start.seq() > 0 && start.seq() <= SHORT_NUMBER_MAX) {
+            terminal()
+                    .error("--since " + start.seq()
+                            + " is read as a sequence number; for an age or a time, type 30m or 10:30");
+        }
         // The server applies an age to its own clock, but does not know the time zone of the user.
         Optional<?> sinceValue = start.time().isEmpty() || start.relative() ? since : start.time();
         String query = AdminClient.parameter("kind", kind)
@@ -104,6 +114,15 @@ public final class EventsCommand extends AdminCommand {
                 ? 0
                 : RecordJson.read(latest.getLast(), Event.Json.class).seq();
         return new EventStreamReader(client, cliContext, this::onStreamEvent).readEvents(Math.max(lastSeq, newestSeq));
+    }
+
+    /** Without quotes, the shell splits a list with a blank after its comma, and its second word arrives as TEXT. */
+    private void joinUnquotedKinds() {
+        if (text.isPresent()
+                && kind.filter(kinds -> UserText.ascii(kinds).endsWith(",")).isPresent()) {
+            kind = Optional.of(kind.get() + text.get());
+            text = Optional.empty();
+        }
     }
 
     /** Without quotes, the shell splits a time such as {@code 2026-01-31 14:30}, and its second word arrives as TEXT. */

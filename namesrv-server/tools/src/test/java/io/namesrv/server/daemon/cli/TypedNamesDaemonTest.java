@@ -31,6 +31,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that commands accept names and times as the product prints them and as operators type them. */
@@ -71,6 +72,49 @@ class TypedNamesDaemonTest {
         daemon.request(broker.unregister());
         await().until(() -> run("dismiss", name).exitCode() == 0);
         assertThat(run("doctor").out()).doesNotContain("has not returned");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"b-1,b-2 | ,", "b\u20131 | \u2013", "\u201Cb-1\u201D | \u201C"})
+    void drain_names_a_pasted_character_and_stores_nothing(String name, String character) throws Exception {
+        daemon.with("permWipeSticky", true).restart();
+        daemon.register(numbered(1).name("b-1"), numbered(2).name("b-2"));
+
+        Result result = run("drain", name, "-n", "127.0.0.1:" + daemon.port());
+
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.err())
+                .contains(
+                        "no name server lists a broker " + name + ", which contains the character " + character + " (");
+        assertThat(daemon.controller().kvConfig().all()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"brokers", "topics", "events"})
+    void list_as_a_search_text_is_named(String command) throws Exception {
+        daemon.register(numbered(1), numbered(2));
+
+        assertThat(run(command, "b1,b2").err())
+                .startsWith("nothing matches q=b1,b2 (the search text cannot be a list)");
+    }
+
+    @Test
+    void kinds_can_have_a_blank_after_the_comma() throws Exception {
+        daemon.register(numbered(1));
+
+        assertThat(run("events", "--kind", "daemon_started,", "broker_registered")
+                        .out()
+                        .lines())
+                .map(line -> line.split(" +", -1)[1])
+                .containsExactly("daemon_started", "broker_registered");
+    }
+
+    @Test
+    void short_number_is_named_as_a_sequence_number() {
+        assertThat(run("events", "--since", "30").err()).startsWith("--since 30 is read as a sequence number;");
+        assertThat(run("events", "--since", "0").err()).doesNotContain("sequence number");
     }
 
     @Test
