@@ -143,6 +143,34 @@ final class QueueChecks {
         }
     }
 
+    /** Describes the groups of a topic that accept messages which consumers cannot read; empty if there are none. */
+    static List<Phrase> describeUnreadMessages(String topic, List<TopicQueueEntry> entries) {
+        List<String> writeOnly = new ArrayList<>();
+        List<String> partlyRead = new ArrayList<>();
+        for (TopicQueueEntry entry : entries) {
+            QueueData queues = entry.declared();
+            if (ClusterBalance.isActive(queues) && (queues.perm() & PermName.READ) == 0) {
+                writeOnly.add(entry.brokerName());
+            } else if (hasUnreadQueues(queues)) {
+                partlyRead.add(entry.brokerName());
+            }
+        }
+        List<Phrase> sentences = new ArrayList<>();
+        if (!writeOnly.isEmpty()) {
+            sentences.add(Phrase.of(
+                    "Consumers cannot read the messages of {} that are sent to {}: the permission of the topic or brokerPermission is write-only there.",
+                    topic,
+                    Phrase.join(writeOnly)));
+        }
+        if (!partlyRead.isEmpty()) {
+            sentences.add(Phrase.of(
+                    "Consumers cannot read all messages of {}: some write queues on {} are not read queues.",
+                    topic,
+                    Phrase.join(partlyRead)));
+        }
+        return sentences;
+    }
+
     private static boolean hasUnreadQueues(QueueData queues) {
         return ClusterBalance.isActive(queues)
                 && (queues.perm() & PermName.READ) != 0

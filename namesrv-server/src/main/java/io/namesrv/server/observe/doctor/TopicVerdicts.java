@@ -235,8 +235,9 @@ final class TopicVerdicts {
         boolean ordered = inspection.config().get(ConfigKeys.ORDER_MESSAGE_ENABLE);
         boolean ok = (writers.isEmpty() ? readable : writers.stream().anyMatch(this::isReachable))
                 && !(ordered && related.containsKey(CheckName.ORDER_CONF_BROKEN));
+        List<Phrase> unread = readable ? QueueChecks.describeUnreadMessages(topic, visible) : List.of();
         Phrase summary = (ok || writers.isEmpty()) && Collections.disjoint(related.keySet(), FAILURES)
-                ? summary(!writers.isEmpty(), readable)
+                ? unread.stream().findFirst().orElseGet(() -> summary(!writers.isEmpty(), readable))
                 : Phrase.of("Clients get a route for {}, but their requests can fail.", topic);
         if (ok && related.containsKey(CheckName.LOCKED_OUT)) {
             summary = Phrase.of("{} has a route, but clients that this name server rejects do not get it.", topic);
@@ -254,6 +255,8 @@ final class TopicVerdicts {
             int groups = visible.size() + lost.size();
             sentences.add(1, Phrase.of("Producers use {} of its {} groups: {}.", writers.size(), groups, clauses));
         }
+        sentences.addAll(
+                1, unread.stream().filter(Predicate.not(sentences::contains)).toList());
         if (ok && restrictsClients()) {
             sentences.add(Phrase.of(
                     "This holds only for admitted clients. This name server does not know whom the others reject."));
@@ -261,7 +264,9 @@ final class TopicVerdicts {
         Set<Severity> severities = EnumSet.noneOf(Severity.class);
         related.keySet()
                 .forEach(check -> severities.add(CheckDescription.of(check).severity()));
-        if (!ok || obstacles.stream().anyMatch(obstacle -> obstacle.state().isFailure())) {
+        if (!ok
+                || !unread.isEmpty()
+                || obstacles.stream().anyMatch(obstacle -> obstacle.state().isFailure())) {
             severities.add(Severity.WARNING);
         } else if (writers.isEmpty() || !readable || !obstacles.isEmpty()) {
             severities.add(Severity.INFO);

@@ -333,4 +333,8 @@ export const CHINESE_DIAGNOSES = {
     '把该 Broker 的 brokerIP1 设为客户端能够访问的地址，然后重启该 Broker。',
   'Sends to {} may fail: the latest registration of {} did not contain it. Repeat this query in a minute.':
     '向 {0} 发送消息可能失败：{1} 最近一次注册不包含该主题。请在一分钟后重新查询。',
+  'Consumers cannot read the messages of {} that are sent to {}: the permission of the topic or brokerPermission is write-only there.':
+    '消费者无法读取 {0} 中发往 {1} 的消息：那里的主题权限或 brokerPermission 为只写。',
+  'Consumers cannot read all messages of {}: some write queues on {} are not read queues.':
+    '消费者无法读取 {0} 的部分消息：{1} 上有些写队列不是读队列。',
 };
