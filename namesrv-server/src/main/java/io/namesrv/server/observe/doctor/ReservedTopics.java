@@ -28,7 +28,7 @@ final class ReservedTopics {
                 name -> name.equals(row.cluster()) || name.equals(row.queues().brokerName()));
     }
 
-    /** Returns an empty result for the name of an application's topic. */
+    /** Returns an empty result for the name of an application's topic, and for an illegal consumer group. */
     static Optional<Verdict> explain(String topic, GroupStates states) {
         Set<String> clusters = states.groups().values().stream()
                 .map(BrokerData::cluster)
@@ -36,13 +36,17 @@ final class ReservedTopics {
         if (clusters.isEmpty()) {
             return Optional.empty();
         } else if (topic.contains("%RETRY%")) {
-            return harmless(Phrase.of(
-                    "{} does not exist yet: no consumer of this group has connected to a broker. This is harmless.",
-                    topic));
+            return unusedByGroup(
+                    topic,
+                    Phrase.of(
+                            "{} does not exist yet: no consumer of this group has connected to a broker. This is harmless.",
+                            topic));
         } else if (topic.contains("%DLQ%")) {
-            return harmless(Phrase.of(
-                    "{} does not exist yet: no message of this group has used up its retries. This is harmless.",
-                    topic));
+            return unusedByGroup(
+                    topic,
+                    Phrase.of(
+                            "{} does not exist yet: no message of this group has used up its retries. This is harmless.",
+                            topic));
         } else if (topic.contains("%LMQ%")) {
             return harmless(Phrase.of(
                     "{} is a light message queue, which only its broker knows. Do not create it. Clients use the route of its parent topic, so explain that topic.",
@@ -75,6 +79,12 @@ final class ReservedTopics {
                     Phrase.of("{} does not exist. RocketMQ creates this topic itself when a feature needs it.", topic));
         }
         return Optional.empty();
+    }
+
+    private static Optional<Verdict> unusedByGroup(String topic, Phrase text) {
+        return ClientTopicRules.checkName(topic).isPresent()
+                ? Optional.empty()
+                : harmless(ClientTopicRules.withGroupLimit(topic, text));
     }
 
     private static Optional<Verdict> harmless(Phrase text) {

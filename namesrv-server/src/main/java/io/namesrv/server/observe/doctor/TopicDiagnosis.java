@@ -312,9 +312,15 @@ final class TopicDiagnosis {
 
     /** Describes a topic that has never existed, as far as this server knows. */
     Finding unknown(String topic, List<String> similar) {
-        Phrase text = Phrase.of("Clients get no route for {}: no broker has registered this topic.", topic);
+        Optional<Phrase> illegal = ClientTopicRules.checkName(topic);
+        Phrase text = illegal.isPresent()
+                ? Phrase.of("Clients get no route for {}: {}.", topic, illegal.get())
+                : Phrase.of("Clients get no route for {}: no broker has registered this topic.", topic);
         if (!similar.isEmpty()) {
             text = Phrase.of("{} Did you mean {}?", text, similar.get(0));
+        }
+        if (illegal.isPresent()) {
+            return new Finding(topic, text).advising(Advice.CORRECT_CLIENT, List.of());
         }
         List<String> absent = Stream.concat(
                         states.outages().stream().map(Outage::group), states.groups().keySet().stream())

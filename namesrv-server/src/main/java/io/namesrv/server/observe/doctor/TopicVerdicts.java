@@ -210,7 +210,9 @@ final class TopicVerdicts {
         }
         List<String> similar = SimilarTopics.find(inspection.sources().routes().allTopicList(), topic);
         String usualAdvice = CheckDescription.of(CheckName.TOPIC_MISSING).advice();
-        Severity severity = diagnosis.autoCreators().isEmpty() ? Severity.ERROR : Severity.WARNING;
+        boolean creatable = !diagnosis.autoCreators().isEmpty()
+                && ClientTopicRules.checkName(topic).isEmpty();
+        Severity severity = creatable ? Severity.WARNING : Severity.ERROR;
         return failure(severity, diagnosis.unknown(topic, similar).orAdvising(usualAdvice), similar);
     }
 

@@ -337,4 +337,11 @@ export const CHINESE_DIAGNOSES = {
     '消费者无法读取 {0} 中发往 {1} 的消息：那里的主题权限或 brokerPermission 为只写。',
   'Consumers cannot read all messages of {}: some write queues on {} are not read queues.':
     '消费者无法读取 {0} 的部分消息：{1} 上有些写队列不是读队列。',
+  'its name contains the character {} ({}), but RocketMQ allows only a-z A-Z 0-9 % | _ - in names':
+    '其名称含有字符“{0}”（{1}），而 RocketMQ 只允许名称使用 a-z A-Z 0-9 % | _ - 这些字符',
+  'its name has {} characters, but RocketMQ allows at most {}': '其名称有 {0} 个字符，而 RocketMQ 最多允许 {1} 个',
+  'the name of its consumer group has {} characters, but RocketMQ allows at most {}':
+    '其消费组名称有 {0} 个字符，而 RocketMQ 最多允许 {1} 个',
+  '{} However, clients of 5.5.1 reject consumer group names with more than {} characters.':
+    '{0}不过，5.5.1 的客户端会拒绝超过 {1} 个字符的消费组名称。',
 };

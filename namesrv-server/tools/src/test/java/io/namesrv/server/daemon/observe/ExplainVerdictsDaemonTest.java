@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
+import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the verdict and the exit codes of {@code explain} for mistakes in topics and address views. */
@@ -75,5 +77,63 @@ final class ExplainVerdictsDaemonTest {
         daemon.register(broker(1, new Topic("orders").perm(0)), broker(2, new Topic("orders")));
 
         assertThat(verdict("orders")).startsWith("Producers can send to orders, and consumers can read it.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "my.topic, . (U+002E)",
+        "${rocketmq.topic}, $ (U+0024)",
+        "orders:TagA, : (U+003A)",
+        "a+b, + (U+002B)",
+        "订单, 订 (U+8BA2)",
+        "%RETRY%my.group, . (U+002E)"
+    })
+    void missing_topic_with_an_illegal_character_is_not_to_be_created(String topic, String character) throws Exception {
+        daemon.register(broker(1, new Topic("other")));
+
+        assertThat(verdict(topic))
+                .containsExactly(
+                        "Clients get no route for " + topic + ": its name contains the character " + character
+                                + ", but RocketMQ allows only a-z A-Z 0-9 % | _ - in names.",
+                        Advice.CORRECT_CLIENT.text());
+        assertThat(exitCodes(topic)).containsExactly(1, 1);
+    }
+
+    @Test
+    void illegal_name_still_gets_the_similar_topic() throws Exception {
+        daemon.register(broker(1, new Topic("my_topic")));
+
+        assertThat(verdict("my.topic").get(0)).endsWith(" in names. Did you mean my_topic?");
+    }
+
+    @Test
+    void missing_topic_with_a_long_name_is_not_to_be_created() throws Exception {
+        daemon.register(broker(1, new Topic("other")));
+        String longest = "t".repeat(127);
+
+        assertThat(verdict(longest)).endsWith(Advice.SEND_FIRST.text());
+        assertThat(verdict(longest + "t"))
+                .containsExactly(
+                        "Clients get no route for " + longest
+                                + "t: its name has 128 characters, but RocketMQ allows at most 127.",
+                        Advice.CORRECT_CLIENT.text());
+    }
+
+    @Test
+    void retry_topic_has_the_limits_of_its_consumer_group() throws Exception {
+        daemon.register(broker(1, new Topic("other")));
+
+        assertThat(verdict("%RETRY%group+orders")).singleElement().asString().endsWith("This is harmless.");
+        assertThat(verdict("%RETRY%" + "g".repeat(120)))
+                .singleElement()
+                .asString()
+                .endsWith("This is harmless.");
+        assertThat(verdict("%RETRY%" + "g".repeat(121)))
+                .singleElement()
+                .asString()
+                .endsWith("However, clients of 5.5.1 reject consumer group names with more than 120 characters.");
+        assertThat(exitCodes("%DLQ%" + "g".repeat(255))).containsExactly(1, 0);
+        assertThat(verdict("%DLQ%" + "g".repeat(256)).get(0))
+                .endsWith(": the name of its consumer group has 256 characters, but RocketMQ allows at most 255.");
     }
 }
