@@ -3,6 +3,7 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.observe.doctor.finding.Phrase;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,7 +18,26 @@ final class ClientTopicRules {
     private static final Pattern ILLEGAL = Pattern.compile("[^%|a-zA-Z0-9_-]");
     private static final Pattern GROUP_PREFIX = Pattern.compile("%RETRY%|%DLQ%");
 
+    /** {@code TopicValidator.NOT_ALLOWED_SEND_TOPIC_SET} of 5.5.1. Releases up to 5.3.3 lack the last two topics. */
+    private static final Set<String> INTERNAL = Set.of(
+            "SCHEDULE_TOPIC_XXXX",
+            "RMQ_SYS_TRANS_HALF_TOPIC",
+            "RMQ_SYS_TRANS_OP_HALF_TOPIC",
+            "TRANS_CHECK_MAX_TIME_TOPIC",
+            "SELF_TEST_TOPIC",
+            "OFFSET_MOVED_EVENT",
+            "RMQ_SYS_ROCKSDB_TRANS_HALF_TOPIC",
+            "RMQ_SYS_ROCKSDB_TRANS_OP_HALF_TOPIC");
+
     private ClientTopicRules() {}
+
+    /** Returns a sentence if producers must not send to this topic, regardless of its permission. */
+    static Optional<Phrase> checkSend(String topic) {
+        return INTERNAL.contains(topic)
+                ? Optional.of(Phrase.of(
+                        "{} is an internal topic of the brokers. RocketMQ forbids producers to send to it.", topic))
+                : Optional.empty();
+    }
 
     /** Returns a clause that states why no client can create a topic with this name; empty if the name is legal. */
     static Optional<Phrase> checkName(String topic) {

@@ -67,6 +67,9 @@ final class TopicVerdicts {
     private final List<TopicQueueEntry> queues;
     private final List<RemovedQueues> lost;
 
+    /** The sentence that forbids sends to an internal topic; empty for other topics. */
+    private final Optional<Phrase> internal;
+
     /** The findings about the topic and its brokers, most severe first. */
     private final Map<CheckName, List<Finding>> related = new EnumMap<>(CheckName.class);
 
@@ -76,6 +79,7 @@ final class TopicVerdicts {
         this.diagnosis = new TopicDiagnosis(inspection, true);
         this.queues = diagnosis.queuesOf(topic);
         this.lost = inspection.lostQueues().getOrDefault(topic, List.of());
+        this.internal = ClientTopicRules.checkSend(topic);
         Set<String> brokers = new HashSet<>();
         for (TopicQueueEntry entry : queues) {
             BrokerData group = inspection.states().groups().get(entry.brokerName());
@@ -223,6 +227,8 @@ final class TopicVerdicts {
 
     private List<Phrase> sentences(Phrase first, Optional<Finding> advising) {
         List<Phrase> sentences = new ArrayList<>(List.of(first));
+        // No repair lets producers send to an internal topic, so this fact precedes any other cause.
+        internal.filter(sentence -> !sentence.equals(first)).ifPresent(sentence -> sentences.add(0, sentence));
         related.values().stream()
                 .flatMap(List::stream)
                 .limit(FINDINGS_MAX)
@@ -239,7 +245,7 @@ final class TopicVerdicts {
                 && !(ordered && related.containsKey(CheckName.ORDER_CONF_BROKEN));
         List<Phrase> unread = readable ? QueueChecks.describeUnreadMessages(topic, visible) : List.of();
         Phrase summary = (ok || writers.isEmpty()) && Collections.disjoint(related.keySet(), FAILURES)
-                ? unread.stream().findFirst().orElseGet(() -> summary(!writers.isEmpty(), readable))
+                ? internal.or(() -> unread.stream().findFirst()).orElseGet(() -> summary(!writers.isEmpty(), readable))
                 : Phrase.of("Clients get a route for {}, but their requests can fail.", topic);
         if (ok && related.containsKey(CheckName.LOCKED_OUT)) {
             summary = Phrase.of("{} has a route, but clients that this name server rejects do not get it.", topic);
@@ -251,7 +257,7 @@ final class TopicVerdicts {
         List<Obstacle> obstacles = diagnosis.obstacles(topic, visible, lost).stream()
                 .filter(obstacle -> diagnosis.expectsWrites(obstacle.queues()))
                 .toList();
-        if (!obstacles.isEmpty()) {
+        if (!obstacles.isEmpty() && internal.isEmpty()) {
             Phrase clauses =
                     Phrase.join(obstacles.stream().map(Obstacle::clause).toList());
             int groups = visible.size() + lost.size();
@@ -270,7 +276,7 @@ final class TopicVerdicts {
                 || !unread.isEmpty()
                 || obstacles.stream().anyMatch(obstacle -> obstacle.state().isFailure())) {
             severities.add(Severity.WARNING);
-        } else if (writers.isEmpty() || !readable || !obstacles.isEmpty()) {
+        } else if (writers.isEmpty() || !readable || !obstacles.isEmpty() || internal.isPresent()) {
             severities.add(Severity.INFO);
         }
         List<String> commands = worst.map(Finding::commands).orElse(List.of());

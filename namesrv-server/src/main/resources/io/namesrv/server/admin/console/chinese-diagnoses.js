@@ -344,4 +344,6 @@ export const CHINESE_DIAGNOSES = {
     '其消费组名称有 {0} 个字符，而 RocketMQ 最多允许 {1} 个',
   '{} However, clients of 5.5.1 reject consumer group names with more than {} characters.':
     '{0}不过，5.5.1 的客户端会拒绝超过 {1} 个字符的消费组名称。',
+  '{} is an internal topic of the brokers. RocketMQ forbids producers to send to it.':
+    '{0} 是 Broker 的内部主题。RocketMQ 禁止生产者向它发送消息。',
 };

@@ -1,11 +1,13 @@
 package io.namesrv.server.daemon.observe;
 
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.observe.doctor.finding.Advice;
+import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
@@ -135,5 +137,38 @@ final class ExplainVerdictsDaemonTest {
         assertThat(exitCodes("%DLQ%" + "g".repeat(255))).containsExactly(1, 0);
         assertThat(verdict("%DLQ%" + "g".repeat(256)).get(0))
                 .endsWith(": the name of its consumer group has 256 characters, but RocketMQ allows at most 255.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SCHEDULE_TOPIC_XXXX",
+                "RMQ_SYS_TRANS_HALF_TOPIC",
+                "RMQ_SYS_TRANS_OP_HALF_TOPIC",
+                "TRANS_CHECK_MAX_TIME_TOPIC",
+                "SELF_TEST_TOPIC",
+                "OFFSET_MOVED_EVENT",
+                "RMQ_SYS_ROCKSDB_TRANS_HALF_TOPIC",
+                "RMQ_SYS_ROCKSDB_TRANS_OP_HALF_TOPIC"
+            })
+    void topic_that_forbids_sends_is_called_internal(String topic) throws Exception {
+        daemon.register(broker(1, new Topic(topic)));
+        String internal = topic + " is an internal topic of the brokers. RocketMQ forbids producers to send to it.";
+
+        assertThat(verdict(topic)).containsExactly(internal);
+        assertThat(exitCodes(topic)).containsExactly(0, 0);
+
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
+
+        assertThat(verdict(topic)).startsWith(internal);
+        assertThat(exitCodes(topic)).containsExactly(0, 1);
+    }
+
+    @Test
+    void system_topic_that_allows_sends_is_not_called_internal() throws Exception {
+        daemon.register(broker(1, new Topic("RMQ_SYS_TRACE_TOPIC")));
+
+        assertThat(verdict("RMQ_SYS_TRACE_TOPIC"))
+                .containsExactly("Producers can send to RMQ_SYS_TRACE_TOPIC, and consumers can read it.");
     }
 }
