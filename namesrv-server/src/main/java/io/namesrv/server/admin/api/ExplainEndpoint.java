@@ -105,7 +105,11 @@ public final class ExplainEndpoint {
                 .map(all -> zone.map(name -> ZoneFilter.filter(all, name)).orElse(all));
         CompletableFuture<Verdict> pending = waiting
                 ? CompletableFuture.completedFuture(Verdict.whileWaiting(topic, Duration.ofMillis(waitMillis)))
-                : inspector.verdict(topic, route, ViewParameters.client(request).orElse(null));
+                : inspector.verdict(
+                        topic,
+                        route,
+                        response.view(),
+                        ViewParameters.client(request).orElse(null));
         String wait = "needWaitForService: route queries are rejected for another " + waitMillis + " ms";
         steps.add(new Step("service", !waiting, waiting ? wait : "route queries are accepted"));
         if (!views.all().isEmpty()) {

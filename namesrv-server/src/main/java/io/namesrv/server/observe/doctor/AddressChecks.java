@@ -3,6 +3,7 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.TopicRouteData;
+import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.ConnectionStats;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.netty.HostPort;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The checks of the broker addresses that clients get. */
 final class AddressChecks {
@@ -110,16 +112,38 @@ final class AddressChecks {
         return !hiding.isEmpty() && hiding.containsAll(clientViews);
     }
 
-    /** Finds the brokers of a route that a client cannot reach, because it runs on another machine. */
-    static List<Finding> loopbacksFor(InetAddress client, TopicRouteData route) {
-        if (client.isLoopbackAddress() || localAddresses().contains(client)) {
-            return List.of();
-        }
+    /**
+     * Finds the addresses in a route that lead a client to its own machine. The object of a finding is the broker if the
+     * client runs on another machine. Otherwise it is the view, because the address can work on the broker's machine.
+     *
+     * @param client null for any client of the view
+     */
+    static List<Finding> unusableFor(
+            @Nullable InetAddress client, AddressView view, TopicRouteData route, RouteInfoManager routes) {
+        boolean remote = client != null
+                && !client.isLoopbackAddress()
+                && !localAddresses().contains(client);
         List<Finding> findings = new ArrayList<>();
         for (BrokerData group : route.brokerDatas()) {
             group.brokerAddrs().forEach((id, address) -> {
-                if (hostOf(address).filter(AddressChecks::isLoopback).isPresent()) {
-                    String name = group.brokerName() + "/" + id;
+                String host = hostOf(address).orElse("");
+                if (!isWildcard(host) && !(remote && isLoopback(host))) {
+                    return;
+                }
+                String name = group.brokerName() + "/" + id;
+                Optional<Integer> line = routes.membersOfGroup(group.brokerName()).stream()
+                        .flatMap(member -> view.lineOf(member, address).stream())
+                        .findFirst();
+                if (line.isPresent()) {
+                    Phrase cause = Phrase.of(
+                            "Line {} of the view {} gives {} the address {}, which leads each client to its own machine.",
+                            line.get(),
+                            view.name(),
+                            name,
+                            address);
+                    findings.add(new Finding(remote ? name : view.name(), cause)
+                            .advising(Advice.CORRECT_VIEW_RULE, List.of()));
+                } else if (client != null && isLoopback(host)) {
                     Phrase cause = Phrase.of(
                             "A client at {} gets the loopback address {} for {}, which leads to its own machine.",
                             NetUtil.toAddressString(client),

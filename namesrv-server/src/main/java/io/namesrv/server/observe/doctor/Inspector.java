@@ -11,6 +11,7 @@ import io.namesrv.server.observe.doctor.finding.Verdict;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.status.ServerPhase;
 import io.namesrv.server.process.JobScheduler;
+import io.namesrv.server.route.view.AddressView;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -74,14 +75,14 @@ public final class Inspector implements AutoCloseable {
 
     /** Returns the verdict on a topic for a client that gets {@code route}. Also works during the start. */
     public CompletableFuture<Verdict> verdict(String topic, Optional<TopicRouteData> route) {
-        return verdict(topic, route, null);
+        return verdict(topic, route, AddressView.NONE, null);
     }
 
-    /** Like {@link #verdict(String, Optional)}, for the client at an address; null stands for any client. */
+    /** Like {@link #verdict(String, Optional)}, for the client at an address; null stands for any client of the view. */
     public CompletableFuture<Verdict> verdict(
-            String topic, Optional<TopicRouteData> route, @Nullable InetAddress client) {
+            String topic, Optional<TopicRouteData> route, AddressView view, @Nullable InetAddress client) {
         return submit(() ->
-                checks.verdictsOf(topic, config.current(), clock.instant()).judge(route, client));
+                checks.verdictsOf(topic, config.current(), clock.instant()).judge(route, view, client));
     }
 
     /** Returns the number of findings of each check in the latest run; 0 before the first run. Does not block. */

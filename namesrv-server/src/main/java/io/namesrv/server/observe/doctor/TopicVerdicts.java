@@ -25,6 +25,7 @@ import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.request.access.AddressAllowlists;
 import io.namesrv.server.request.access.Lockout;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
+import io.namesrv.server.route.view.AddressView;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -112,7 +113,9 @@ final class TopicVerdicts {
      * @param route the route that the client gets with its zone and address view
      * @param client the address of the client; null for any client
      */
-    Verdict judge(Optional<TopicRouteData> route, @Nullable InetAddress client) {
+    Verdict judge(Optional<TopicRouteData> route, AddressView view, @Nullable InetAddress client) {
+        route.ifPresent(data -> relateAddresses(AddressChecks.unusableFor(
+                client, view, data, inspection.sources().routes())));
         if (client == null) {
             relateLockouts(lockout -> lockout.mayUse(topic));
             return withOtherLockouts(judge(route));
@@ -124,12 +127,19 @@ final class TopicVerdicts {
             return failure(
                     Severity.ERROR, new Finding(host, cause).advising(Advice.ALLOW_ADDRESS, List.of()), List.of());
         }
-        List<Finding> loopbacks =
-                route.map(data -> AddressChecks.loopbacksFor(client, data)).orElse(List.of());
-        if (!loopbacks.isEmpty()) {
-            related.putIfAbsent(CheckName.BROKER_ADDRESS_UNUSABLE, loopbacks);
-        }
         return judge(route);
+    }
+
+    /** Adds the findings about the addresses in a route, unless the check has already reported their broker. */
+    private void relateAddresses(List<Finding> findings) {
+        List<String> reported = related.getOrDefault(CheckName.BROKER_ADDRESS_UNUSABLE, List.of()).stream()
+                .map(Finding::object)
+                .toList();
+        findings.stream()
+                .filter(finding -> !reported.contains(finding.object()))
+                .forEach(finding -> related.computeIfAbsent(
+                                CheckName.BROKER_ADDRESS_UNUSABLE, first -> new ArrayList<>())
+                        .add(finding));
     }
 
     /** Warns of rejected clients of other topics. They do not make this topic fail, but its next client may be rejected too. */

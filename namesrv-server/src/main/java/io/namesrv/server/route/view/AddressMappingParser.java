@@ -25,6 +25,8 @@ final class AddressMappingParser {
     /** The line number of the rule that assigns each target address. The keys are canonical addresses. */
     private final Map<String, Integer> targetLines = new HashMap<>();
 
+    private final List<String> warnings = new ArrayList<>();
+
     private AddressMappingParser() {}
 
     static AddressMapping parse(YamlMap view) throws BadYamlException {
@@ -32,17 +34,17 @@ final class AddressMappingParser {
         AddressMapping mapping = new AddressMapping(
                 parser.byAddress(view.map("addresses")),
                 parser.byName(view.map("brokers")),
-                pattern(view),
+                parser.pattern(view),
                 omitUnmapped(view),
-                warnings(view));
+                parser.warnings(view));
         if (mapping.omitUnmapped() && mapping.pattern().isEmpty() && parser.targetLines.isEmpty()) {
             throw view.invalidValue("unmapped", "omits all brokers (expected: addresses, brokers or pattern)");
         }
         return mapping;
     }
 
-    private static List<String> warnings(YamlMap view) throws BadYamlException {
-        List<String> warnings = new ArrayList<>();
+    /** Returns the probable mistakes of a view. Must be called after its rules have been read. */
+    private List<String> warnings(YamlMap view) throws BadYamlException {
         for (String key : List.of("addresses", "brokers")) {
             if (view.keys().contains(key) && view.map(key).keys().isEmpty()) {
                 warnings.add("line " + view.line(key) + ": " + key + ": has no rules");
@@ -116,15 +118,27 @@ final class AddressMappingParser {
         if (otherLine != null) {
             throw map.invalidValue(key, address + " is already the address of the broker in line " + otherLine);
         }
+        warnOfWildcard(address, map.line(key));
         return new Target(address, map.line(key));
     }
 
-    private static Optional<AddressTemplate> pattern(YamlMap view) throws BadYamlException {
+    /** Checks an address, or a pattern whose port can be a placeholder. */
+    private void warnOfWildcard(String address, int line) {
+        String host = address.replaceFirst(":[^:]*$", "");
+        if (List.of("0.0.0.0", "::").contains(HostPort.canonicalHost(host))) {
+            warnings.add("line " + line + ": " + address
+                    + " is a wildcard address (expected: an address that clients can connect to)");
+        }
+    }
+
+    private Optional<AddressTemplate> pattern(YamlMap view) throws BadYamlException {
         String pattern = UserText.ascii(view.text("pattern"));
-        return pattern.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        view.parsed("pattern", pattern, text -> AddressTemplate.parse(text, view.line("pattern"))));
+        if (pattern.isEmpty()) {
+            return Optional.empty();
+        }
+        int line = view.line("pattern");
+        warnOfWildcard(pattern, line);
+        return Optional.of(view.parsed("pattern", pattern, text -> AddressTemplate.parse(text, line)));
     }
 
     private static boolean omitUnmapped(YamlMap view) throws BadYamlException {

@@ -156,6 +156,13 @@ public final class AddressView {
         return mapping.addressOf(Broker.of(member));
     }
 
+    /** Returns the line of the rule that gives a broker this address; empty if no rule does. */
+    public Optional<Integer> lineOf(BrokerLiveInfo member, String address) {
+        return mapping.find(Broker.of(member))
+                .filter(target -> target.address().equals(address))
+                .map(AddressMapping.Target::line);
+    }
+
     private SortedMap<Long, String> addresses(BrokerData group, Map<String, Long> actingMasterIds) {
         SortedMap<Long, String> addresses = new TreeMap<>();
         group.brokerAddrs().forEach((shownId, registered) -> {

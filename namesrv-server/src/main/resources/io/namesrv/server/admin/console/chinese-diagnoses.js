@@ -346,4 +346,8 @@ export const CHINESE_DIAGNOSES = {
     '{0}不过，5.5.1 的客户端会拒绝超过 {1} 个字符的消费组名称。',
   '{} is an internal topic of the brokers. RocketMQ forbids producers to send to it.':
     '{0} 是 Broker 的内部主题。RocketMQ 禁止生产者向它发送消息。',
+  'Line {} of the view {} gives {} the address {}, which leads each client to its own machine.':
+    '地址视图 {1} 在第 {0} 行把 {2} 的地址设为 {3}，它指向每个客户端自己的机器。',
+  'Give the broker an address in addressViewsFile that the clients of this view can reach.':
+    '在 addressViewsFile 中为该 Broker 指定此视图的客户端能够访问的地址。',
 };

@@ -281,4 +281,21 @@ final class AddressViewsFileTest {
         assertThatThrownBy(() -> mapping("brokers: {b1: 'mq:1', b1/0: 'mq:2'}"))
                 .hasMessageEndingWith("line 4: b1/0: another rule names the same broker");
     }
+
+    @Test
+    void wildcard_target_loads_with_a_warning() throws IOException {
+        AddressMapping mapping = mapping("""
+                addresses: {'10.0.0.9:1': '[0::0]:1'}
+                brokers: {b1: '0.0.0.0:2', b2: {1: '0.0.0.0:3'}, b3: '127.0.0.1:4'}
+                pattern: '0.0.0.0:{port}'""");
+        String problem = " is a wildcard address (expected: an address that clients can connect to)";
+
+        assertThat(mapping.addressOf(MASTER)).contains("0.0.0.0:2");
+        assertThat(mapping.warnings())
+                .containsExactly(
+                        "line 4: [0::0]:1" + problem,
+                        "line 5: 0.0.0.0:2" + problem,
+                        "line 5: 0.0.0.0:3" + problem,
+                        "line 6: 0.0.0.0:{port}" + problem);
+    }
 }

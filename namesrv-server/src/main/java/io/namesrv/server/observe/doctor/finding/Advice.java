@@ -36,6 +36,7 @@ public enum Advice {
     CORRECT_CLIENT("Correct the name in the client. Do not create a topic with this name."),
     CORRECT_NAME("Remove the blank from brokerClusterName or brokerName, and restart the broker."),
     SET_BROKER_IP("Set brokerIP1 of the broker to an address that the client can reach, and restart the broker."),
+    CORRECT_VIEW_RULE("Give the broker an address in addressViewsFile that the clients of this view can reach."),
     ALLOW_ADDRESS(
             "If the program is yours, add its network to the list of allowed addresses, and restart the name servers one at a time."),
     GIVE_KEYS(

@@ -11,6 +11,8 @@ import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,16 @@ final class ExplainVerdictsDaemonTest {
         return new CliInvocation(daemon.home())
                 .with("adminPort", adminPort)
                 .run(Stream.concat(Stream.of(command), Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    /** Starts the server with a view whose rule is in line 4, and returns the file. */
+    private Path startWithView(String rule) throws Exception {
+        Path file = Files.writeString(
+                daemon.home().resolve("views.yml"),
+                "views:\n- name: far\n  networks: [192.0.2.0/24, 127.0.0.1]\n  " + rule + "\n");
+        daemon.with("addressViewsFile", file).restart();
+        daemon.register(broker(1, new Topic("orders")));
+        return file;
     }
 
     private List<String> verdict(String... arguments) {
@@ -170,5 +182,37 @@ final class ExplainVerdictsDaemonTest {
 
         assertThat(verdict("RMQ_SYS_TRACE_TOPIC"))
                 .containsExactly("Producers can send to RMQ_SYS_TRACE_TOPIC, and consumers can read it.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"brokers: {b1: '0.0.0.0:10911'}", "pattern: '0.0.0.0:{port}'"})
+    void wildcard_address_of_a_view_is_reported_with_its_line(String rule) throws Exception {
+        startWithView(rule);
+        String[] expected = {
+            "Clients get a route for orders, but their requests can fail.",
+            "Line 4 of the view far gives b1/0 the address 0.0.0.0:10911, which leads each client to its own machine.",
+            Advice.CORRECT_VIEW_RULE.text()
+        };
+
+        assertThat(verdict("orders", "--client", "192.0.2.7")).containsExactly(expected);
+        assertThat(verdict("orders", "--view", "far")).containsExactly(expected);
+        assertThat(verdict("orders")).containsExactly("Producers can send to orders, and consumers can read it.");
+        assertThat(exitCodes("orders", "--client", "192.0.2.7")).containsExactly(0, 1);
+        assertThat(exitCodes("orders", "--client", "127.0.0.1")).containsExactly(0, 0);
+        assertThat(exitCodes("orders", "--view", "far")).containsExactly(0, 0);
+        assertThat(run("doctor").out().replaceAll("\\s+", " ")).contains("line 4: 0.0.0.0:", "is a wildcard address");
+    }
+
+    @Test
+    void loopback_address_of_a_view_is_corrected_in_the_view_and_not_in_the_broker() throws Exception {
+        startWithView("pattern: '127.0.0.1:{port}'");
+
+        assertThat(verdict("orders", "--client", "192.0.2.7"))
+                .endsWith(
+                        "Line 4 of the view far gives b1/0 the address 127.0.0.1:10911, which leads each client to its own machine.",
+                        Advice.CORRECT_VIEW_RULE.text());
+        assertThat(exitCodes("orders", "--client", "192.0.2.7")).containsExactly(0, 1);
+        assertThat(verdict("orders", "--client", "127.0.0.1")).hasSize(1);
+        assertThat(verdict("orders", "--view", "far")).hasSize(1);
     }
 }
