@@ -53,6 +53,7 @@ import io.namesrv.server.peer.directory.PeerReadiness;
 import io.namesrv.server.peer.repair.DisagreementFinder;
 import io.namesrv.server.peer.repair.KeyLoader;
 import io.namesrv.server.request.query.RouteQueryService;
+import io.namesrv.server.route.view.AddressViewsLoader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -140,7 +141,8 @@ public final class AdminModule {
 
     private List<ReloadedSource> reloadedSources(NamesrvConfig config, ReloadingSslContexts tls) {
         List<ReloadedSource> reloaded = new ArrayList<>();
-        remoting.viewsLoader().ifPresent(loader -> reloaded.add(new ReloadedSource("views", loader::problem)));
+        remoting.viewsLoader()
+                .ifPresent(loader -> reloaded.add(new ReloadedSource(AddressViewsLoader.SOURCE_NAME, loader::problem)));
         if (config.get(ConfigKeys.NSADDR_FILE).isPresent()
                 || !config.get(ConfigKeys.NSADDR_DNS).isEmpty()) {
             reloaded.add(new ReloadedSource("nsaddr", nameServers::problem));

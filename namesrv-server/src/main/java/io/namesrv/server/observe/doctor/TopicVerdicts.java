@@ -26,6 +26,7 @@ import io.namesrv.server.request.access.AddressAllowlists;
 import io.namesrv.server.request.access.Lockout;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import io.namesrv.server.route.view.AddressView;
+import io.namesrv.server.route.view.AddressViewsLoader;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -74,6 +75,9 @@ final class TopicVerdicts {
     /** The findings about the topic and its brokers, most severe first. */
     private final Map<CheckName, List<Finding>> related = new EnumMap<>(CheckName.class);
 
+    /** Why the file of the address views is not in effect; empty if it is. */
+    private final List<Finding> viewReloads;
+
     TopicVerdicts(String topic, Inspection inspection, Map<CheckName, CheckResult> results) {
         this.topic = topic;
         this.inspection = inspection;
@@ -81,6 +85,10 @@ final class TopicVerdicts {
         this.queues = diagnosis.queuesOf(topic);
         this.lost = inspection.lostQueues().getOrDefault(topic, List.of());
         this.internal = ClientTopicRules.checkSend(topic);
+        this.viewReloads = Stream.ofNullable(results.get(CheckName.RELOAD_FAILED))
+                .flatMap(result -> result.findings().stream())
+                .filter(finding -> finding.object().equals(AddressViewsLoader.SOURCE_NAME))
+                .toList();
         Set<String> brokers = new HashSet<>();
         for (TopicQueueEntry entry : queues) {
             BrokerData group = inspection.states().groups().get(entry.brokerName());
@@ -116,6 +124,16 @@ final class TopicVerdicts {
     Verdict judge(Optional<TopicRouteData> route, AddressView view, @Nullable InetAddress client) {
         route.ifPresent(data -> relateAddresses(AddressChecks.unusableFor(
                 client, view, data, inspection.sources().routes())));
+        Verdict verdict = judgeFor(route, client);
+        if (viewReloads.isEmpty() || queues.isEmpty() || (client == null && view.isNone())) {
+            return verdict;
+        }
+        Finding reload = viewReloads.get(0);
+        Phrase cause = Phrase.of("{} This result uses the last version of the file that took effect.", reload.phrase());
+        return withWarning(verdict, List.of(cause), reload.advice());
+    }
+
+    private Verdict judgeFor(Optional<TopicRouteData> route, @Nullable InetAddress client) {
         if (client == null) {
             relateLockouts(lockout -> lockout.mayUse(topic));
             return withOtherLockouts(judge(route));
@@ -148,12 +166,18 @@ final class TopicVerdicts {
         if (!verdict.ok() || lockouts.isEmpty()) {
             return verdict;
         }
+        List<Phrase> causes =
+                lockouts.stream().limit(LOCKOUTS_MAX).map(Finding::phrase).toList();
+        return withWarning(verdict, causes, lockouts.get(0).advice());
+    }
+
+    private static Verdict withWarning(Verdict verdict, List<Phrase> causes, String advice) {
         List<Phrase> sentences = new ArrayList<>(verdict.sentences());
-        lockouts.stream().limit(LOCKOUTS_MAX).forEach(finding -> sentences.add(finding.phrase()));
-        sentences.add(Phrase.ofAdvice(lockouts.get(0).advice()));
+        sentences.addAll(causes);
+        sentences.add(Phrase.ofAdvice(advice));
         String severity =
                 verdict.severity().filter(Severity.ERROR.label()::equals).orElse(Severity.WARNING.label());
-        return new Verdict(true, Optional.of(severity), sentences, verdict.similar(), verdict.commands());
+        return new Verdict(verdict.ok(), Optional.of(severity), sentences, verdict.similar(), verdict.commands());
     }
 
     /** Adds only the first lockouts, so that the findings about the topic itself stay visible. */

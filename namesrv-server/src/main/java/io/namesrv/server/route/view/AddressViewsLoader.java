@@ -18,6 +18,9 @@ import org.slf4j.LoggerFactory;
  * port is in use or a rule adds a conflict between brokers, the change waits until that problem is resolved.
  */
 public final class AddressViewsLoader {
+    /** The name of the file in health checks and findings. */
+    public static final String SOURCE_NAME = "views";
+
     private static final Logger log = LoggerFactory.getLogger(AddressViewsLoader.class);
     private static final int LOGGED_LINES_MAX = 50;
 

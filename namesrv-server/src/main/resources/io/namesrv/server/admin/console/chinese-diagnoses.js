@@ -350,4 +350,5 @@ export const CHINESE_DIAGNOSES = {
     '地址视图 {1} 在第 {0} 行把 {2} 的地址设为 {3}，它指向每个客户端自己的机器。',
   'Give the broker an address in addressViewsFile that the clients of this view can reach.':
     '在 addressViewsFile 中为该 Broker 指定此视图的客户端能够访问的地址。',
+  '{} This result uses the last version of the file that took effect.': '{0}本结果依据的是该文件最近一次生效的版本。',
 };

@@ -3,6 +3,7 @@ package io.namesrv.server.daemon.observe;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
@@ -13,6 +14,8 @@ import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -214,5 +217,29 @@ final class ExplainVerdictsDaemonTest {
         assertThat(exitCodes("orders", "--client", "192.0.2.7")).containsExactly(0, 1);
         assertThat(verdict("orders", "--client", "127.0.0.1")).hasSize(1);
         assertThat(verdict("orders", "--view", "far")).hasSize(1);
+    }
+
+    @Test
+    void failed_reload_of_the_views_is_part_of_each_verdict_that_depends_on_them() throws Exception {
+        Path file = startWithView("brokers: {b1: 'far:1'}\n  unmapped: omit");
+        daemon.register(broker(2, new Topic("hidden")));
+        Files.writeString(file, "  misspelt: true\n", StandardOpenOption.APPEND);
+        await().atMost(Duration.ofSeconds(30)).until(() -> run("doctor").out().contains("Reloading views has failed"));
+
+        for (List<String> verdict : List.of(
+                verdict("orders", "--client", "192.0.2.7"),
+                verdict("orders", "--client", "203.0.113.1"),
+                verdict("orders", "--view", "far"),
+                verdict("hidden", "--view", "far"))) {
+            assertThat(verdict)
+                    .filteredOn(line -> line.startsWith("Reloading views has failed: "))
+                    .singleElement()
+                    .asString()
+                    .contains("line 6: misspelt")
+                    .endsWith("This result uses the last version of the file that took effect.");
+        }
+        assertThat(verdict("orders")).noneMatch(line -> line.startsWith("Reloading"));
+        assertThat(exitCodes("orders", "--client", "192.0.2.7")).containsExactly(0, 0);
+        assertThat(exitCodes("%RETRY%g", "--client", "192.0.2.7")).containsExactly(1, 0);
     }
 }
