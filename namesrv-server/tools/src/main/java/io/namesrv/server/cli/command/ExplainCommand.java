@@ -13,15 +13,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code explain}: shows whether clients can use a topic, and step by step how they get its route. */
-@Command(footer = "Exit code 1 if there is no route.")
+@Command(
+        footer = {
+            "Exit code 1 if there is no route.",
+            "With --strict, exit code 1 if the topic is missing, is neither readable nor writable, or cannot be used"
+                    + " because of a broker, a drain, an address, a zone, a view, its order configuration or a"
+                    + " rejection by the name server. Exit code 0 if its absence is harmless, if other groups replace"
+                    + " a failed one, or if it is only internal, or read-only or write-only by its own permission or"
+                    + " queue numbers."
+        })
 public final class ExplainCommand extends AdminCommand {
     @Parameters(paramLabel = "TOPIC", description = "complete name of the topic")
     private String topic = "";
 
-    @Option(
-            names = "--strict",
-            description =
-                    "exit code 1 if clients cannot use the topic, even if it has a route; 0 if its absence is harmless")
+    @Option(names = "--strict", description = "derive the exit code from the verdict instead of the route (see below)")
     private boolean strict;
 
     @Mixin

@@ -242,4 +242,19 @@ final class ExplainVerdictsDaemonTest {
         assertThat(exitCodes("orders", "--client", "192.0.2.7")).containsExactly(0, 0);
         assertThat(exitCodes("%RETRY%g", "--client", "192.0.2.7")).containsExactly(1, 0);
     }
+
+    @ParameterizedTest
+    @CsvSource({"4, 4, 4, 0", "4, 4, 2, 0", "4, 0, 6, 0", "0, 4, 6, 0", "4, 4, 0, 1", "0, 0, 6, 1"})
+    void strict_accepts_a_topic_that_is_declared_for_one_direction(int read, int write, int permission, int exitCode)
+            throws Exception {
+        daemon.register(broker(1, new Topic("orders", read, write, permission, 0)));
+
+        assertThat(exitCodes("orders")).containsExactly(0, exitCode);
+    }
+
+    @Test
+    void help_names_the_exceptions_of_strict() {
+        assertThat(run("explain", "--help").out().replaceAll("\\s+", " "))
+                .contains("read-only or write-only by its own permission or queue numbers");
+    }
 }
