@@ -35,8 +35,11 @@ goto next_argument
 rem There is no default if the JVM options set a heap size.
 :heap
 if not defined HEAP_OPTS if defined JAVA_HEAP_SIZE set "HEAP_OPTS=-Xms%JAVA_HEAP_SIZE% -Xmx%JAVA_HEAP_SIZE%"
-set options=x %JAVA_OPT% %JAVA_OPT_EXT% %JDK_JAVA_OPTIONS% %JAVA_TOOL_OPTIONS%
-set options=%options:"=%
+rem Delayed expansion keeps cmd from interpreting the options, which can contain a pipe character, as in http.nonProxyHosts.
+setlocal EnableDelayedExpansion
+set "options=x !JAVA_OPT! !HEAP_OPTS! !JAVA_OPT_EXT! !JDK_JAVA_OPTIONS! !JAVA_TOOL_OPTIONS! !_JAVA_OPTIONS!"
+set options=!options:"=!
+endlocal & set "options=%options%"
 set "others=%options:-Xms=%"
 set "others=%others:-Xmx=%"
 set "others=%others:HeapSize=%"
@@ -44,8 +47,6 @@ set "others=%others:RAMPercentage=%"
 if not defined HEAP_OPTS if "%others%"=="%options%" set "HEAP_OPTS=-Xms128m -Xmx1g -XX:GCTimeRatio=2"
 
 rem The default collector is G1. On a small machine the JVM would choose the serial one, which fails with a large -Xmn.
-set options=%options% %HEAP_OPTS% %_JAVA_OPTIONS%
-set options=%options:"=%
 set "others=%options:+UseSerialGC=%"
 set "others=%others:+UseParallelGC=%"
 set "others=%others:+UseZGC=%"
@@ -88,9 +89,9 @@ for /f "skip=10 delims=" %%f in ('dir /b /a-d /o-d "%gc_dir%\gc-*.log*" 2^>nul ^
  io.namesrv.server.NamesrvStartup %*
 exit /b %ERRORLEVEL%
 
-rem Commands write no log files.
+rem Commands write no log files. Scripts parse their standard output, so the JVM must not print there.
 :command
-"%java%" %collector% %JAVA_OPT% %HEAP_OPTS% -XX:+IgnoreUnrecognizedVMOptions -XX:MaxDirectMemorySize=512m ^
+"%java%" %collector% -XX:+DisplayVMOutputToStderr %JAVA_OPT% %HEAP_OPTS% -XX:+IgnoreUnrecognizedVMOptions -XX:MaxDirectMemorySize=512m ^
  -Dfile.encoding=UTF-8 -Dfastjson2.parser.safeMode=true ^
  --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ^
  -Dlogback.configurationFile="%install_dir%\conf\logback-none.xml" -Dio.namesrv.installation="%install_dir%" ^

@@ -63,6 +63,12 @@ collector_is_g1_unless_the_options_select_another() {
     JAVA_OPT_EXT="$small -XX:+UseParallelGC" prints 'Using Parallel' script mqnamesrv.cmd version
 }
 
+variables_of_the_jvm_can_contain_a_pipe_and_quotes() {
+    options='-Dhttp.nonProxyHosts=localhost|127.0.0.1 -Dname="a&b" -XX:+UseSerialGC -Xlog:gc'
+    _JAVA_OPTIONS=$options prints 'Using Serial' script mqnamesrv.cmd version
+    JAVA_TOOL_OPTIONS=$options prints 'Using Serial' script mqnamesrv.cmd version
+}
+
 stale_pid_file_stops_nothing() {
     test -s "$pid_file"
     prints '^No mqnamesrv running' script mqshutdown.cmd namesrv
@@ -77,5 +83,5 @@ stale_pid_file_stops_nothing() {
 cd "$drive/apps (x86)"/namesrv-*/bin || exit
 check wine server_starts_with_the_default_heap commands_work_and_write_no_gc_log mqshutdown_stops_the_server_and_no_command \
     heap_size_and_log_format_apply mqshutdown_needs_no_jps stale_pid_file_stops_nothing \
-    collector_is_g1_unless_the_options_select_another
+    collector_is_g1_unless_the_options_select_another variables_of_the_jvm_can_contain_a_pipe_and_quotes
 wineserver -k
