@@ -61,9 +61,9 @@ JSON has the escapes of a properties file, and writes large numbers without an e
 {{- end }}
 {{- end }}
 
-{{/* The image. Its name can already contain a tag or digest. */}}
+{{/* The image. Its name can already contain a tag or digest. If the name ends with @sha256, image.tag is the digest. */}}
 {{- define "namesrv.image" -}}
-{{- if not (regexMatch `:[^/]*$` .Values.image.repository) }}
+{{- if or (hasSuffix "@sha256" .Values.image.repository) (not (regexMatch `:[^/]*$` .Values.image.repository)) }}
 {{- .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 {{- else if .Values.image.tag }}
 {{- fail (printf "image.repository: %s already has a tag or digest, so image.tag must be empty" .Values.image.repository) }}

@@ -146,6 +146,12 @@ final class HelmChartTest {
     }
 
     @Test
+    void tag_can_complete_a_digest() throws Exception {
+        assertThat(at(containerWith("image: {repository: 'namesrv:1@sha256', tag: abcd}"), "image"))
+                .isEqualTo("namesrv:1@sha256:abcd");
+    }
+
+    @Test
     void dash_selects_no_storage_class() throws Exception {
         Object statefulSet = objectsWith("persistence: {storageClass: '-'}").get("StatefulSet/namesrv");
 
