@@ -47,6 +47,19 @@ final class EntryChecker {
     void check(ConfigKey<?> key, Entry entry) {
         checkRepetition(Optional.ofNullable(previous.put(entry.key(), entry)), entry);
         checkBackslashes(key, entry);
+        checkComments(key, entry);
+    }
+
+    /** Warns of a comment that may hide a value. An address list that becomes empty in this way admits everybody. */
+    private void checkComments(ConfigKey<?> key, Entry entry) {
+        List<String> lines = entry.naturalLines();
+        boolean hidesLines = lines.subList(0, lines.size() - 1).stream().anyMatch(ValueText::containsComment);
+        boolean hidesList = key.type().equals(ValueType.NETS) && ValueText.startsWithComment(entry.value());
+        if (hidesLines || hidesList) {
+            problems.warning(key.name() + ": everything after the start of the comment is ignored; put the comment on a"
+                    + " line before the setting, from "
+                    + file.atLine(entry.lineNumber()).location());
+        }
     }
 
     private static boolean isText(Entry entry, boolean inXmlComment) {

@@ -40,6 +40,16 @@ final class ValueText {
         return strip(unquote(strip(comment.replaceAll(""))));
     }
 
+    /** Returns whether a text that is not free-form begins with a comment. */
+    static boolean startsWithComment(String text) {
+        return COMMENT.matcher(strip(text)).lookingAt();
+    }
+
+    /** Returns whether a text that is not free-form contains a comment. */
+    static boolean containsComment(String text) {
+        return COMMENT.matcher(text).find();
+    }
+
     private static String unquote(String value) {
         for (int i = 0; i < QUOTES.length(); i += 2) {
             char open = QUOTES.charAt(i);

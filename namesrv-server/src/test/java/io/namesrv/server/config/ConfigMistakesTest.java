@@ -210,6 +210,20 @@ final class ConfigMistakesTest {
                 .isEqualTo("C:\\data\\\u6570");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "# office 10.0.0.0/8",
+                "\\\n  # office \\\n  10.0.0.0/8",
+                "10.0.0.0/8, # office \\\n  192.168.0.0/16"
+            })
+    void comment_that_hides_entries_causes_a_warning(String value) throws Exception {
+        assertThat(loaded(home, "clientAllowCidrs=" + value).warnings())
+                .containsExactly(
+                        "clientAllowCidrs: everything after the start of the comment is ignored; put the comment"
+                                + " on a line before the setting" + from(1));
+    }
+
     @Test
     void repeated_key_causes_a_warning() throws Exception {
         assertThat(loaded(home, "adminAllowCidrs=10.0.0.0/28", "", "adminAllowCidrs=10.0.1.0/28")
