@@ -181,8 +181,8 @@ public final class KeyLoader {
                 .map(value -> key.isDrain() ? previous.orElse(value) : value);
         KVChange change = KVChange.of(key.namespace(), key.name(), next.orElse(null))
                 .onlyIf(() -> times.beginCopy(key, here, atPeer.times().timeOf(key)));
-        // The operator can repeat a failed sync, which then finds the key still missing. A drain must not wait for
-        // that.
+        // A copy takes effect even if it cannot be saved. The exception is an ordinary key in a sync: it stays missing,
+        // so that the operator can repeat the command.
         return kvConfig.submit(mode == Mode.COMMAND && !key.isDrain() ? change : change.evenIfUnsaved())
                 .whenComplete((result, failure) -> {
                     times.endCopy(key);
