@@ -24,6 +24,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -270,6 +271,13 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     public DaemonConnection connect() throws IOException {
         DaemonConnection opened = new DaemonConnection(new Socket(InetAddress.getLoopbackAddress(), port()), brokers);
         connections.add(opened);
+        return opened;
+    }
+
+    /** Opens a connection like {@link #connect}, with a PROXY header that names an IPv4 address as its source. */
+    public DaemonConnection connectFrom(String host) throws IOException {
+        DaemonConnection opened = connect();
+        opened.writeBytes(("PROXY TCP4 " + host + " 10.0.0.1 4000 9876\r\n").getBytes(StandardCharsets.US_ASCII));
         return opened;
     }
 

@@ -75,8 +75,9 @@ final class ClientTopicRules {
                 : text;
     }
 
+    /** Returns the consumer group of a retry or dead-letter topic, without the topic that follows it in a POP retry topic. */
     private static Optional<String> groupOf(String topic) {
         Matcher prefix = GROUP_PREFIX.matcher(topic);
-        return prefix.find() ? Optional.of(topic.substring(prefix.end())) : Optional.empty();
+        return prefix.find() ? Optional.of(topic.substring(prefix.end()).split("\\+", 2)[0]) : Optional.empty();
     }
 }

@@ -150,14 +150,18 @@ final class TopicVerdicts {
 
     /** Adds the findings about the addresses in a route, unless the check has already reported their broker. */
     private void relateAddresses(List<Finding> findings) {
-        List<String> reported = related.getOrDefault(CheckName.BROKER_ADDRESS_UNUSABLE, List.of()).stream()
-                .map(Finding::object)
-                .toList();
-        findings.stream()
-                .filter(finding -> !reported.contains(finding.object()))
-                .forEach(finding -> related.computeIfAbsent(
-                                CheckName.BROKER_ADDRESS_UNUSABLE, first -> new ArrayList<>())
-                        .add(finding));
+        for (Finding finding : findings) {
+            List<Finding> reported =
+                    related.computeIfAbsent(CheckName.BROKER_ADDRESS_UNUSABLE, first -> new ArrayList<>());
+            Predicate<Finding> isSameBroker = other -> other.object().equals(finding.object());
+            if (finding.advice().equals(Advice.CORRECT_VIEW_RULE.text())) {
+                reported.removeIf(
+                        isSameBroker); // the rule replaces the registered address, so changing that does not help
+            }
+            if (reported.stream().noneMatch(isSameBroker)) {
+                reported.add(finding);
+            }
+        }
     }
 
     /** Warns of rejected clients of other topics. They do not make this topic fail, but its next client may be rejected too. */

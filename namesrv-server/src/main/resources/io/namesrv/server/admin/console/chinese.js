@@ -334,7 +334,7 @@ export const CHINESE = {
   'Keys that differ between name servers': '各 NameServer 上不一致的 KV 配置',
   'Settings that differ between name servers': '各 NameServer 的配置不一致',
   'Expiring certificates': '即将过期的证书',
-  'View rules that match no broker': '未匹配任何 Broker 的视图规则',
+  'View rules that are unused or wrong': '未使用或有误的视图规则',
   'Nearly reached limits': '接近上限的资源',
   'Skipped': '已跳过',
   'Affected: {}': '涉及：{0}',

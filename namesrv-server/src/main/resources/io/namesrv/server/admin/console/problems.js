@@ -69,7 +69,7 @@ const CHECKS = {
   peer_settings_differ: [t`Settings that differ between name servers`, 'compare'],
   certificate_expiring: [t`Expiring certificates`, 'health'],
   limit_nearly_reached: [t`Nearly reached limits`, 'health'],
-  view_rule_unused: [t`View rules that match no broker`, 'config'],
+  view_rule_unused: [t`View rules that are unused or wrong`, 'config'],
 };
 
 export const checkTitle = name => CHECKS[name]?.[0] ?? name;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.support.Request;
@@ -140,7 +141,10 @@ final class ExplainVerdictsDaemonTest {
     void retry_topic_has_the_limits_of_its_consumer_group() throws Exception {
         daemon.register(broker(1, new Topic("other")));
 
-        assertThat(verdict("%RETRY%group+orders")).singleElement().asString().endsWith("This is harmless.");
+        assertThat(verdict("%RETRY%" + "g".repeat(60) + "+" + "t".repeat(70)))
+                .singleElement()
+                .asString()
+                .endsWith("This is harmless.");
         assertThat(verdict("%RETRY%" + "g".repeat(120)))
                 .singleElement()
                 .asString()
@@ -204,6 +208,23 @@ final class ExplainVerdictsDaemonTest {
         assertThat(exitCodes("orders", "--client", "127.0.0.1")).containsExactly(0, 0);
         assertThat(exitCodes("orders", "--view", "far")).containsExactly(0, 0);
         assertThat(run("doctor").out().replaceAll("\\s+", " ")).contains("line 4: 0.0.0.0:", "is a wildcard address");
+    }
+
+    @Test
+    void wrong_rule_is_reported_instead_of_the_unusable_address_that_it_replaces() throws Exception {
+        startWithView("brokers: {b1: '0.0.0.0:10911'}");
+        daemon.with("proxyProtocolFrom", "127.0.0.1").restart();
+        daemon.connectFrom("10.0.0.1")
+                .request(broker(1, new Topic("orders")).addr("127.0.0.1:10911").register());
+        daemon.connectFrom("203.0.113.1")
+                .request(Request.of(RequestCode.GET_ROUTEINFO_BY_TOPIC).with("topic", "orders"));
+        await().untilAsserted(() ->
+                assertThat(verdict("orders")).anyMatch(line -> line.contains("has registered the loopback address")));
+
+        assertThat(verdict("orders", "--client", "192.0.2.7"))
+                .endsWith(
+                        "Line 4 of the view far gives b1/0 the address 0.0.0.0:10911, which leads each client to its own machine.",
+                        Advice.CORRECT_VIEW_RULE.text());
     }
 
     @Test

@@ -97,12 +97,6 @@ class LockoutDaemonTest {
         }
     }
 
-    private DaemonConnection connectFrom(String host) throws IOException {
-        DaemonConnection connection = daemon.connect();
-        connection.writeBytes(("PROXY TCP4 " + host + " 10.0.0.1 4000 9876\r\n").getBytes(UTF_8));
-        return connection;
-    }
-
     private static Request query(@Nullable String account, String secret) {
         return account == null ? QUERY : QUERY.signed(account, secret);
     }
@@ -174,7 +168,7 @@ class LockoutDaemonTest {
                 .restart();
         assertThat(run("explain", "t1", "--client", "203.0.113.1").out())
                 .startsWith("A client at 203.0.113.1 gets no routes: its address is not in clientAllowCidrs.");
-        DaemonConnection client = connectFrom("203.0.113.1");
+        DaemonConnection client = daemon.connectFrom("203.0.113.1");
 
         client.request(QUERY);
         clock.advance(30_000);
@@ -305,11 +299,11 @@ class LockoutDaemonTest {
                 .restart();
         TestBroker readOnly =
                 TestBroker.master().topics(new TestBroker.Topic("t1").perm(4), new TestBroker.Topic("t2"));
-        connectFrom("10.0.0.1").request(readOnly.register().signed("brokers", "secret-3"));
+        daemon.connectFrom("10.0.0.1").request(readOnly.register().signed("brokers", "secret-3"));
         for (int host = 0; host < Findings.LIMIT; host++) {
-            connectFrom("192.0.2." + host).request(QUERY);
+            daemon.connectFrom("192.0.2." + host).request(QUERY);
         }
-        connectFrom("203.0.113.1").request(QUERY);
+        daemon.connectFrom("203.0.113.1").request(QUERY);
 
         CliInvocation.Result result = run("explain", "t1", "--strict", "--client", "203.0.113.1");
 
@@ -319,7 +313,7 @@ class LockoutDaemonTest {
 
     @Test
     void proxy_that_is_not_listed_is_named() throws Exception {
-        DaemonConnection client = connectFrom("203.0.113.1");
+        DaemonConnection client = daemon.connectFrom("203.0.113.1");
         client.send(QUERY);
 
         assertThat(client.isClosedByServer()).isTrue();
