@@ -52,8 +52,8 @@ public final class PauseAwareClock implements MonotonicClock {
         }
 
         /**
-         * Records a pause. It begins at the last tick or reading, because other threads may have run after the last
-         * tick.
+         * Records a pause. The pause begins at the last tick or the last reading, whichever is later, because a reading
+         * also proves that the process was running.
          */
         State pausedUntil(long now, long lastRead) {
             long start = lastRead - lastTick > 0 ? lastRead : lastTick;

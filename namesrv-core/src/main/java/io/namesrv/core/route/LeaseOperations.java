@@ -152,9 +152,9 @@ final class LeaseOperations {
     }
 
     /**
-     * Removes the queues of a group that came from the snapshot or a peer, and that no broker has registered since.
-     * Does nothing yet if the member with the smallest id is provisional, because its next registration may contain
-     * these queues.
+     * Removes a group's restored queues: the queues that came from the snapshot or a peer, and that no broker has
+     * registered since. Postpones the removal if the member with the smallest ID is provisional, because its next
+     * registration may contain these queues.
      */
     private static void removeUnconfirmedQueues(
             RouteTables tables, RouteTransaction transaction, String group, long now) {

@@ -20,9 +20,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Fills empty tables from a snapshot. All entries are provisional: they are removed unless their broker registers.
- * Entries that violate the invariants or limits of the tables are skipped, since the snapshot may be damaged or written
- * by another program.
+ * Fills empty tables from a snapshot. The restored brokers are provisional. Such a broker expires unless it registers,
+ * sends heartbeats or is confirmed by a peer; see {@link Lease}.
+ *
+ * <p>Entries that violate the invariants or limits of the tables are skipped, since the snapshot may be damaged or
+ * written by another program.
  */
 final class RouteRestore {
     private final RouteTables tables;

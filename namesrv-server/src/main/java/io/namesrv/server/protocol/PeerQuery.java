@@ -16,11 +16,15 @@ import java.util.Optional;
  * not respond to unknown codes.
  */
 public enum PeerQuery {
-    /** The registered, provisional and removed brokers. A server sends this query each time it polls a peer. */
+    /**
+     * The registered, provisional and removed brokers. A server sends this query each time it polls a peer. It adds the
+     * header field {@code missingTopics}, to also get the unknown topics that clients keep querying at the peer.
+     */
     BROKERS("brokers"),
     /**
      * For each broker group: how long ago each member sent a heartbeat or was removed, how long ago the group's drain
-     * began or ended, and how many times its queues have changed. A server sends this query each time it polls a peer.
+     * began or ended, and how many times its queues have changed. A server sends this query after {@link #BROKERS} in
+     * each poll, unless the peer is Apache's server.
      */
     ACTIVITY("activity"),
     /** The age of the last change of each key/value setting. */

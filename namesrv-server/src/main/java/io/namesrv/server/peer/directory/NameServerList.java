@@ -141,7 +141,7 @@ public final class NameServerList implements AutoCloseable {
             file.reload();
         } else {
             config.get(ConfigKeys.NSADDR_DNS).forEach(this::resolve);
-            if (unresolved.isEmpty()) { // resolve has logged a failed query
+            if (unresolved.isEmpty()) { // otherwise, resolve() has already logged the problem
                 problem()
                         .ifPresent(
                                 problem -> dnsWarnings.warn(log, "name server list is incomplete reason={}", problem));

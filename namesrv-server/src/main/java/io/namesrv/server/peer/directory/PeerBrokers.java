@@ -29,8 +29,8 @@ public record PeerBrokers(
         List<String> missingTopics) {
 
     /**
-     * Peers report a broker's removal this much later than it happened, so the reported time can be in the future.
-     * Without this margin, a last request that reaches another server late would look like the broker's return.
+     * A peer adds this margin to the time of a broker's removal, so the reported time can be in the future. Without the
+     * margin, the broker's last request could reach another server after that time, and look like the broker's return.
      */
     private static final long REMOVAL_AHEAD_MILLIS = 1_000;
 

@@ -62,9 +62,11 @@ public final class PeerClient {
     }
 
     /**
-     * Checks that the peer's access control accepts this server, by querying the peer's configuration. The result fails
-     * on any rejection, because a busy peer rejects a query before it checks the account. A query for the route tables
-     * would prove nothing, because releases before 1.1 allow that query for every client.
+     * Checks that the peer admits this server, by querying the peer's configuration. A query for the route tables would
+     * prove nothing, because releases before 1.1 allow that query for every client.
+     *
+     * <p>The result fails on any rejection. Even the response "busy" leaves the admission unknown, because the peer
+     * sends it before it checks the account.
      */
     CompletableFuture<?> checkAdmission() {
         return query(RemotingCommand.request(RequestCode.GET_NAMESRV_CONFIG, Map.of()));

@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param reason why the last poll has failed; empty if the peer has responded
  * @param denies whether the last poll has failed because the peer denies this server access
  * @param brokers the latest response, which is outdated if the peer does not respond
- * @param servingSince the time since which the peer has responded to every poll with at least one registered broker, on
- *     {@code ServerClocks.brokers}. Repair uses it to decide whether all brokers have had time to register at the peer.
+ * @param servingSince the time since which every poll has shown at least one registered broker at the peer. Its clock
+ *     is {@code ServerClocks.brokers}. Repair uses it to decide whether all brokers have had time to register there.
  */
 public record PeerView(
         String address,

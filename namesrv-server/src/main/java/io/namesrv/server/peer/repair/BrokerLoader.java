@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 public final class BrokerLoader {
     /**
      * A borrowed group's topics are normally read again when the peer reports a change. They are read at this interval
-     * if the peer reports no changes, or if a limit made the last transfer incomplete.
+     * if the peer cannot report changes, like Apache's server, or if a limit made the last transfer incomplete.
      */
     private static final long REREAD_MILLIS = 60_000;
 

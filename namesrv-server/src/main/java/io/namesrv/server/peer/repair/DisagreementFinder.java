@@ -87,7 +87,8 @@ public final class DisagreementFinder {
         keysByPeer.values().forEach(settings -> stored.addAll(settings.values().keySet()));
 
         // Also compare the groups that have a sticky drain at only some servers. The other servers may have a
-        // non-sticky drain, which counts as equal.
+        // non-sticky drain of all topics, which counts as equal to the sticky drain. A non-sticky drain has no key, so
+        // the group's queues must be read to detect it.
         SortedSet<String> drained = new TreeSet<>(groups);
         stored.stream()
                 .filter(QualifiedKey::isDrain)

@@ -71,8 +71,8 @@ public final class DrainLoader {
                 // registration ends the copied drain. The group must then stay pending, so that the drain is copied
                 // again.
                 boolean hasRegistered = hasRegisteredMaster(group);
-                // A local reset may only mean that this server lost its connection to the broker. The peer's state then
-                // wins, even if its change is older.
+                // RESET means that a registration or removal of the broker has ended the drain here. The cause may be
+                // just a lost connection to this server, so the peer's state wins even if its change is older.
                 if (own.kind() == DrainChange.Kind.RESET
                         || latest.brokers().drainOf(group).isAfter(own)) {
                     apply(latest, group, own, round);

@@ -107,7 +107,7 @@ public final class KeyLoader {
             return valueOf(key).isEmpty();
         }
         // The peer is Apache's server. No operator has changed the key here, so the peer's value may replace the local
-        // one. If the peer has no brokers, it may be outdated. Its keys are then taken only if this server has none.
+        // one. However, a peer without brokers may be outdated, so it wins only if this server has no keys at all.
         return !peer.brokers().offers().isEmpty() || kvConfig.all().isEmpty();
     }
 

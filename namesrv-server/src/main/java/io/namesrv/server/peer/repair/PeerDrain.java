@@ -20,8 +20,8 @@ record PeerDrain(String group, DrainExtent extent, Set<String> topics) {
             Set<String> drained = rows.topics(group, TopicQueueEntry::isDrained);
             return new PeerDrain(group, DrainExtent.of(drained.size(), all.size()), drained);
         }
-        // Apache's server does not mark a drain. A topic counts as drained if it is read-only there, although the
-        // broker has registered it here as writable.
+        // Apache's server does not mark a drain. A topic therefore counts as drained if both conditions hold: it is
+        // read-only at the peer, and the broker has registered it as writable at this server.
         Set<String> readOnly = rows.topics(group, queue -> !isWritable(queue.perm()));
         List<String> declaredWritable = all.stream()
                 .filter(topic -> queuesOf(routes, topic, group)

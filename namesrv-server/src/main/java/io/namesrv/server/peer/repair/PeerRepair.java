@@ -110,7 +110,8 @@ public final class PeerRepair implements AutoCloseable {
                                     List.of(timeout, hasSnapshot ? TIMEOUT_WITH_SNAPSHOT : PeerDirectory.TIMEOUT)),
                             timeout.dividedBy(LATE_PEER_DIVISOR));
             PeerReports reports = reportsOf(peers.views(name -> true), round);
-            mergeOnce(reports.peers(), round); // keys first: if time runs out, brokers resend only the routes
+            // Load the keys first, in case time runs out. Brokers resend their routes, but nobody resends the keys.
+            mergeOnce(reports.peers(), round);
             brokers.start(
                     reports,
                     round,

@@ -115,7 +115,10 @@ final class BrokerProbe implements AutoCloseable {
         reaches = true;
     }
 
-    /** Records the time of the latest heartbeat. A heartbeat of a silent broker shows that only the probes fail. */
+    /**
+     * Records the time of the latest heartbeat. If it arrives after the probes have timed out, the broker is alive, and
+     * the probes do not reach it.
+     */
     void onHeartbeat(long time) {
         lastHeartbeat = time;
         if (contradictedAt == NEVER && timedOut(waitingSince, time)) {
@@ -124,7 +127,10 @@ final class BrokerProbe implements AutoCloseable {
         }
     }
 
-    /** Restarts the timeout, unless the broker was already silent at the time {@code before}. */
+    /**
+     * Restarts the timeout after this server was unable to probe, for example during a pause. Does nothing if the
+     * broker was already silent at {@code before}, the start of that interruption.
+     */
     void restartTimeout(long before, long now) {
         if (waitingSince != NEVER && !isSilent(before)) {
             waitingSince = now;
@@ -141,8 +147,9 @@ final class BrokerProbe implements AutoCloseable {
     }
 
     /**
-     * Returns whether the broker sends heartbeats although its probes fail. When a link returns, a heartbeat can arrive
-     * before the next probe starts, so that probe must fail too.
+     * Returns whether the broker sends heartbeats although its probes fail. The result stays false for
+     * {@link #TIMEOUT_MILLIS} after the first such heartbeat, because the link may just have recovered, and the next
+     * probe may succeed.
      */
     boolean isBlocked(long now) {
         return timedOut(contradictedAt, now);

@@ -28,7 +28,10 @@ public final class ExpiredBrokerScanner implements AutoCloseable {
     private static final String NAME = "expired broker scanner";
     private static final int MAX_MISSED_SCANS = 12;
 
-    /** Delays up to this number of milliseconds are not fatal, because they can occur on a busy machine. */
+    /**
+     * The minimum time without a completed scan before {@link #checkProgress} makes the server exit. With a short scan
+     * interval, a busy machine could otherwise cause that exit.
+     */
     private static final long MIN_LATE_MILLIS = 10_000;
 
     private final RouteInfoManager routes;
@@ -69,7 +72,8 @@ public final class ExpiredBrokerScanner implements AutoCloseable {
     /**
      * Schedules the scans. The first one runs after one interval.
      *
-     * @param awaitReads runs before each scan, so that no broker expires while its heartbeat is unread
+     * @param awaitReads waits until the I/O threads have read their connections. It runs before each scan, so that no
+     *     broker expires while its heartbeat is unread.
      */
     public void start(Runnable awaitReads) {
         lastProgress = clock.millis();
@@ -104,9 +108,11 @@ public final class ExpiredBrokerScanner implements AutoCloseable {
     }
 
     /**
-     * Reports a fatal error, once, if no scan has completed within {@value #MAX_MISSED_SCANS} intervals because the
-     * scanner hangs or always throws. The routes would otherwise contain dead brokers forever, and a second scanner
-     * would wait for the same lock. Another thread must call this method regularly.
+     * Reports a fatal error, once, if no scan has completed within {@value #MAX_MISSED_SCANS} intervals. Another thread
+     * must call this method regularly.
+     *
+     * <p>A scanner that hangs or always throws would leave dead brokers in the routes forever. Starting a new scanner
+     * would not help, because it would wait for the same lock.
      */
     public void checkProgress(Consumer<String> onFatalError) {
         long limit = Math.max(MAX_MISSED_SCANS * interval.toMillis(), MIN_LATE_MILLIS);

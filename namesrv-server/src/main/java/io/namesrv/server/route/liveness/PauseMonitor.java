@@ -7,7 +7,10 @@ import io.namesrv.server.event.EventType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Advances the clock of the leases, and reports when the process or an I/O thread has stood still. */
+/**
+ * Calls {@link PauseAwareClock#tick}, and reports each pause that the clock detects. The server runs this task only
+ * after its I/O threads have read their connections, so a blocked I/O thread also counts as a pause.
+ */
 public final class PauseMonitor implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(PauseMonitor.class);
 

@@ -34,9 +34,12 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Notices within seconds that a registered broker does not respond. TCP keepalive on the registration connection shows a
- * cut link. With {@code silentBrokerWriteStop}, masters are also {@linkplain BrokerProbe probed}, which shows a suspended
- * process too, and silent masters lose their writes. No broker is removed. Runs on its own thread.
+ * Notices within seconds that a registered broker does not respond. TCP keepalive on the registration connection
+ * detects a broken network link. Never removes a broker. Runs on its own thread.
+ *
+ * <p>With {@code silentBrokerWriteStop}, the monitor also {@linkplain BrokerProbe probes} the masters, which detects
+ * a suspended process too. It then makes the group of a silent master read-only in the routes, if
+ * {@link WriteStopPolicy} allows it.
  */
 public final class SilenceMonitor implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SilenceMonitor.class);
@@ -52,7 +55,7 @@ public final class SilenceMonitor implements AutoCloseable {
     /**
      * The latest observations.
      *
-     * @param silent the time since which each silent broker has been reported, in milliseconds of the broker clock
+     * @param silent when each silent broker was first reported as silent, in milliseconds on {@link PauseAwareClock}
      * @param probed the time of the last response of each master that probes reach
      * @param blocked the probed address of each master that sends heartbeats although its probes fail
      */
@@ -200,7 +203,8 @@ public final class SilenceMonitor implements AutoCloseable {
             probe.onHeartbeat(broker.lease().lastHeartbeatMillis());
         }
         Optional<LinkState> link = links.apply(broker.connection().value());
-        // Without a connection, only a heartbeat ends the silence.
+        // If the connection has closed, TCP no longer reports the state of the link. A link that was cut then counts as
+        // cut until the next heartbeat arrives.
         watch.linkCut = link.map(LinkState::cut)
                 .orElse(watch.linkCut
                         && previous.lease().lastHeartbeatMillis()
@@ -269,7 +273,10 @@ public final class SilenceMonitor implements AutoCloseable {
                         UntrustedText.sanitizeForLog(broker.brokerAddr()));
     }
 
-    /** Returns the masters that probes reach. Returns none if there is nothing to decide, which is the normal case. */
+    /**
+     * Returns the masters that probes reach. Returns an empty list in the normal case, in which no broker is silent and
+     * no group has a write stop.
+     */
     private List<Master> masters(long now) {
         List<Master> masters = new ArrayList<>();
         if (!observations.silent().isEmpty() || !writeStops.groups().isEmpty()) {
@@ -279,7 +286,8 @@ public final class SilenceMonitor implements AutoCloseable {
                     long since = probe.isSilent(now)
                             ? probe.waitingSince()
                             : observations.silent().getOrDefault(member, now);
-                    // Clients can usually reach a master that only this server cannot reach.
+                    // A master does not count as silent if a peer has heard from it since it fell silent here. Clients
+                    // can usually still reach such a master.
                     boolean silent = watch.isSilent(now)
                             && contactAtPeers.apply(watch.broker.broker()).orElse(since) - since
                                     < WriteStopPolicy.LATER_ROUND_MILLIS;
@@ -298,7 +306,8 @@ public final class SilenceMonitor implements AutoCloseable {
         List<String> changed = Stream.concat(previous.stream(), stopped.stream())
                 .filter(group -> previous.contains(group) != stopped.contains(group))
                 .toList();
-        writeStops.set(stopped); // before the version, so that no response has a new version with old data
+        // Set the write stops before the route version changes, so that no response has the new version with old data.
+        writeStops.set(stopped);
         publisher.changed(routes.writeStopChanged(changed), "monitor");
         for (String group : changed) {
             if (routes.membersOfGroup(group).stream()

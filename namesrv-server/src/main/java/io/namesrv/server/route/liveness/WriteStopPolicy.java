@@ -6,12 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Decides which silent masters lose their writes. {@link WriteStops} applies the guards for single topics. Not thread-safe. */
+/**
+ * Decides which groups get a write stop because their master is silent. {@link WriteStops} decides which topics are
+ * exempt. Not thread-safe.
+ */
 final class WriteStopPolicy {
     /** The time that masters get to recover after most of them were silent at once. */
     private static final long RECOVERY_MILLIS = 5_000;
 
-    /** A response that is at least this much later than the start of a probe belongs to a later round. */
+    /**
+     * All masters are probed together, in rounds. A response that arrives at least this long after the start of a round
+     * counts as a response to a later round.
+     */
     static final long LATER_ROUND_MILLIS = 1_000;
 
     /** A master that keeps falling silent must respond for this long before it gets writes again. */
@@ -26,7 +32,11 @@ final class WriteStopPolicy {
      */
     record Master(String group, boolean silent, long waitingSince, long lastResponse) {}
 
-    /** @param stops the number of write stops without a stable period between them */
+    /**
+     * The recent write stops of a group.
+     *
+     * @param stops the number of write stops since the master last responded for {@link #STABLE_MILLIS} without a gap
+     */
     private record History(int stops, long lastSilent) {}
 
     private final Map<String, History> histories = new HashMap<>();
@@ -36,7 +46,8 @@ final class WriteStopPolicy {
     /**
      * Returns the groups that get no writes now.
      *
-     * @param mayStop false if this server cannot trust its own observations; existing stops then continue
+     * @param mayStop whether new write stops may begin; false shortly after a pause of this server. Existing write
+     *     stops continue in both cases.
      */
     Set<String> decide(List<Master> masters, boolean mayStop, long now) {
         if (2 * masters.stream().filter(Master::silent).count() > masters.size()) {
@@ -76,8 +87,8 @@ final class WriteStopPolicy {
     }
 
     /**
-     * Returns whether half of the masters have responded after a master fell silent. Otherwise, the network of this
-     * server may have failed, and the other masters are about to be silent too.
+     * Returns whether at least half of the masters have responded since {@code silent} stopped responding. If not, this
+     * server's own network may have failed, and the other masters may soon be silent too.
      */
     private static boolean othersRespond(Master silent, List<Master> masters) {
         return 2

@@ -29,8 +29,8 @@ public final class WriteStops {
     }
 
     /**
-     * Returns the stopped groups if the topic has one of them, and otherwise an empty set. Order topics and static topics
-     * are exempt, because their producers must not choose another queue.
+     * Returns all groups with a write stop if the topic has queues in any of them, and otherwise an empty set. Order
+     * topics and static topics are exempt, because their producers must not choose another queue.
      */
     public Set<String> affecting(String topic, RouteLayout layout) {
         Set<String> stopped = groups;

@@ -1,4 +1,4 @@
-/** Background jobs around the leases: the scanner, the clock, and the observation of silent brokers. */
+/** Background jobs that evict expired brokers, detect pauses of this server, and detect silent brokers. */
 @NullMarked
 package io.namesrv.server.route.liveness;
 
