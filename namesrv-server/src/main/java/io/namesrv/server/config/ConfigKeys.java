@@ -251,7 +251,7 @@ public final class ConfigKeys {
     public static final ConfigKey<Integer> SERVER_SELECTOR_THREADS = key("serverSelectorThreads", intIn(0, 4096), 3)
             .doc(
                     "Number of threads that read from and write to connections. 0: twice the number of processors. "
-                            + "If this setting is not set, a machine with 3 processors uses 2 threads, and a smaller one uses 1.");
+                            + "If this setting is not set, the server uses one thread fewer than it has processors, but at least 1 and at most 3.");
     public static final ConfigKey<Duration> SERVER_CHANNEL_MAX_IDLE_TIME_SECONDS = key(
                     "serverChannelMaxIdleTimeSeconds", seconds(NON_NEGATIVE), 120)
             .doc("Seconds without traffic after which a connection is closed. 0: never. Use at least 35: "

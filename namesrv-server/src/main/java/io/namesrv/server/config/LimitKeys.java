@@ -66,8 +66,9 @@ public final class LimitKeys {
             .doc("Maximum number of route queries that wait for a change (routeWaitMillis), for all "
                     + "connections together. Further queries get a response immediately.");
     public static final ConfigKey<Long> ROUTE_WATCH_MEMORY_MAX = key("routeWatchMemoryMax", LONG_LIMIT, 134_217_728L)
-            .doc("Maximum memory in bytes for all clients that use namesrv-route-watch. Further clients poll "
-                    + "their routes. The default is at most 1/12 of the heap.");
+            .doc(
+                    "Maximum memory in bytes for all clients that use namesrv-route-watch. If this memory is "
+                            + "used up, further clients poll their routes instead of watching them. The default is at most 1/12 of the heap.");
     public static final ConfigKey<Integer> CHANNEL_OUTBOUND_MAX = key("channelOutboundMax", LIMIT, 8_388_608)
             .doc("Maximum size of the unsent responses of one connection in bytes. If the unsent responses "
                     + "exceed the limit, the connection is closed. A single response can be larger than the "
