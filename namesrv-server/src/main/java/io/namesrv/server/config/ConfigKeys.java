@@ -136,14 +136,15 @@ public final class ConfigKeys {
     public static final ConfigKey<Strictness> ORDER_CONF_CHECK = key(
                     "orderConfCheck", oneOf(Strictness.class, "warn", "strict"), "warn")
             .updatable()
-            .doc("What happens if the new value of an order topic does not have the form "
-                    + "name:number;name:number, which producers require. warn: the value is stored, and a "
+            .doc("What happens if a new order configuration is not in the form that producers require, such as "
+                    + "broker-a:8;broker-b:8 (broker name and number of queues). warn: the value is stored, and a "
                     + "warning is logged. strict: the change is rejected.");
     public static final ConfigKey<Boolean> PERM_WIPE_STICKY = key("permWipeSticky", BOOL, false)
             .updatable()
             .affects(Effect.SOME_RESPONSES)
             .doc("If true, a drain (mqnamesrv drain or mqadmin wipeWritePerm) lasts until it is undone, even "
-                    + "after a restart. If false, the drain also ends when the broker restarts or registers a change.");
+                    + "if the broker or the name server restarts. If false, the drain also ends when the broker "
+                    + "restarts or registers a change.");
 
     // Expired brokers
     public static final ConfigKey<Duration> SCAN_NOT_ACTIVE_BROKER_INTERVAL = key(
@@ -167,9 +168,9 @@ public final class ConfigKeys {
     public static final ConfigKey<Boolean> EVICTION_BRAKE = key("evictionBrake", BOOL, false)
             .updatable()
             .affects(Effect.SOME_RESPONSES)
-            .doc("If true, evictions are delayed by 30 seconds when more than half of the brokers are overdue. "
-                    + "This prevents wrong removals when the network of the name server itself fails. evictionBrake "
-                    + "has no effect if there are fewer than four brokers.");
+            .doc("If true, evictions are delayed by 30 seconds when more than half of the brokers have sent no "
+                    + "heartbeat for half of their timeout. This prevents wrong removals when the network of the "
+                    + "name server itself fails. evictionBrake has no effect if there are fewer than four brokers.");
     public static final ConfigKey<Boolean> SILENT_BROKER_WRITE_STOP = key("silentBrokerWriteStop", BOOL, false)
             .updatable()
             .affects(Effect.SOME_RESPONSES)
@@ -179,9 +180,9 @@ public final class ConfigKeys {
 
     // Route snapshot
     public static final ConfigKey<Boolean> ROUTE_SNAPSHOT_ENABLE = key("routeSnapshotEnable", BOOL, true)
-            .doc("If true, routes are saved to disk and are available right after a restart. If false, "
-                    + "there are no routes after a restart until the brokers have registered, as with Apache's "
-                    + "NameServer.");
+            .doc("If true, routes are saved to disk and are available right after a restart. If false, a "
+                    + "restarted server has no routes until it loads them from a peer or, as with Apache's "
+                    + "NameServer, until the brokers have registered.");
     public static final ConfigKey<Path> ROUTE_SNAPSHOT_DIR = key(
                     "routeSnapshotDir", PATH, "${user.home}/.rocketmq_data/namesrv/routeinfo")
             .doc("Directory of the saved routes. Each name server needs its own directory.");
@@ -195,12 +196,12 @@ public final class ConfigKeys {
                     + "have changed, the changes are saved after one second.");
     public static final ConfigKey<Duration> ROUTE_SNAPSHOT_MAX_AGE_MINUTES = key(
                     "routeSnapshotMaxAgeMinutes", minutes(intIn(1, 100_000)), 60)
-            .doc("Maximum downtime of the server in minutes after which the saved routes are still loaded "
-                    + "at startup.");
+            .doc("If the server was down for longer than this number of minutes, it does not load the saved "
+                    + "routes.");
     public static final ConfigKey<List<String>> BOOTSTRAP_PEERS = key("bootstrapPeers", serversUpTo(15), "")
-            .doc("Additional peers (host:port;host:port) from which the server loads routes and key/value "
-                    + "settings, such as servers that are being retired. They are not compared, and may be down. Most "
-                    + "clusters need only comparePeers.");
+            .doc("Additional name servers (host:port;host:port), such as those that are being retired, from "
+                    + "which the server loads routes and key/value settings. They may be down, and the server does "
+                    + "not compare its data with theirs. Most clusters need only comparePeers.");
     public static final ConfigKey<Duration> BOOTSTRAP_TIMEOUT_SECONDS = key(
                     "bootstrapTimeoutSeconds", seconds(intIn(0, 600)), 20)
             .doc("Maximum time in seconds for loading from peers. 0: nothing is loaded from other name "
@@ -208,13 +209,13 @@ public final class ConfigKeys {
     public static final ConfigKey<Set<String>> BOOTSTRAP_NAMESPACES = key(
                     "bootstrapNamespaces", names(",", UserText::split), "")
             .doc("Namespaces of key/value settings to load from Apache's name servers in addition to "
-                    + "ORDER_TOPIC_CONFIG, LMQ and PROXY_EXPORTERS, separated by commas. "
-                    + "This project's servers provide all their namespaces.");
+                    + "ORDER_TOPIC_CONFIG, LMQ and PROXY_EXPORTERS, separated by commas. Apache's NameServer cannot "
+                    + "list its namespaces. From a peer that runs namesrv, all namespaces are loaded.");
 
     public static final ConfigKey<Boolean> REPAIR_FROM_PEERS = key("repairFromPeers", BOOL, false)
             .updatable()
-            .doc("If true, the server borrows the brokers that register at its peers but not at this server, so "
-                    + "that its routes stay complete when a broker cannot reach it.");
+            .doc("If true, the server also serves the routes of brokers that register only at its peers "
+                    + "(borrowed brokers). The routes then stay complete when a broker cannot reach this server.");
 
     // Request processing
     public static final ConfigKey<Integer> CLIENT_REQUEST_THREAD_POOL_NUMS =
@@ -229,8 +230,9 @@ public final class ConfigKeys {
                     + "is the default of this setting.");
     public static final ConfigKey<Integer> DEFAULT_THREAD_POOL_QUEUE_CAPACITY = key(
                     "defaultThreadPoolQueueCapacity", POSITIVE, 10_000)
-            .doc("Maximum number of requests, except route queries, that wait for a thread. Further "
-                    + "requests get the response \"busy\" (code 2).");
+            .doc("Maximum number of requests that wait for a thread in each of three queues: heartbeats and "
+                    + "small registrations, large registrations, and lists and changes. Further requests get the "
+                    + "response \"busy\" (code 2).");
     public static final ConfigKey<Integer> UN_REGISTER_BROKER_QUEUE_CAPACITY = key(
                     "unRegisterBrokerQueueCapacity", POSITIVE, 3000)
             .doc("Maximum number of unregistration requests that wait for a thread. Further ones are rejected. "
@@ -322,8 +324,8 @@ public final class ConfigKeys {
     public static final ConfigKey<Integer> ADMIN_PORT = key("adminPort", PORT, 19876)
             .doc("HTTP port of the admin server, which provides the console, the API and metrics, and which "
                     + "commands such as mqnamesrv status use. 0: no admin server. If you set the port and it is in "
-                    + "use, the startup fails. If the default port is in use, the name server starts without the "
-                    + "admin server. The same applies if listenPort or metricsPort has that number.");
+                    + "use, the startup fails. If you do not set it, and the default port is in use or equals "
+                    + "listenPort or metricsPort, the name server starts without the admin server.");
     public static final ConfigKey<String> ADMIN_BIND_ADDRESS = key("adminBindAddress", HOST, "127.0.0.1")
             .doc("IP address of the admin server. An address other than loopback requires an adminToken.");
     public static final ConfigKey<String> ADMIN_TOKEN = key("adminToken", TEXT, "")
@@ -365,8 +367,9 @@ public final class ConfigKeys {
             .doc("File with the name servers for /rocketmq/nsaddr, one host:port per line. The server reloads the "
                     + "file after each change. Used if nsaddrList is empty.");
     public static final ConfigKey<List<String>> NSADDR_DNS = key("nsaddrDns", serversUpTo(8), "")
-            .doc("DNS names with a port whose addresses are the name servers for /rocketmq/nsaddr, for example a "
-                    + "headless service. Used if nsaddrList and nsaddrFile are empty.");
+            .doc("DNS names (name:port), for example of a headless service. /rocketmq/nsaddr returns the IP "
+                    + "addresses of these names, each with the given port. Used if nsaddrList and nsaddrFile are "
+                    + "empty.");
     public static final ConfigKey<Integer> METRICS_PORT = key("metricsPort", PORT, 0)
             .doc("Additional HTTP port for monitoring systems and probes. This port serves only /metrics, "
                     + "/livez, /readyz, /healthz and /rocketmq/nsaddr. 0: no additional port.");
@@ -374,11 +377,14 @@ public final class ConfigKeys {
             key("metricsBindAddress", HOST, "127.0.0.1").doc("IP address of metricsPort.");
     public static final ConfigKey<Boolean> METRICS_PER_BROKER = key("metricsPerBroker", BOOL, false)
             .doc("If true, the metrics contain the time since the last heartbeat of each broker, for up to "
-                    + "1,000 brokers, and the causes of problems, which name brokers and topics.");
+                    + "1,000 brokers. The metrics of problems then also have labels with the cause and the affected "
+                    + "broker or topic.");
     public static final ConfigKey<List<String>> CHECKS_SILENCED = key("checksSilenced", CheckName.SILENCES, "")
             .updatable()
-            .doc("Findings that status, doctor and the alerts must not report, separated by commas, for example "
-                    + "uneven_queues,topic_on_one_broker:audit. An asterisk in an object matches any text.");
+            .doc("Findings that status, doctor and the alerts must not report, separated by commas, for "
+                    + "example uneven_queues,topic_on_one_broker:audit. CHECK silences all findings of a check, and "
+                    + "CHECK:OBJECT only the finding about one object, such as a topic or broker. An asterisk in "
+                    + "OBJECT matches any text.");
     public static final ConfigKey<List<String>> COMPARE_PEERS = key("comparePeers", serversUpTo(15), "")
             .doc(
                     "All name servers of the cluster (host:port;host:port); the list may include this one. The server loads "
@@ -387,7 +393,8 @@ public final class ConfigKeys {
     public static final ConfigKey<Duration> COMPARE_PEERS_INTERVAL_SECONDS = key(
                     "comparePeersIntervalSeconds", seconds(intIn(10, 86_400)), 60)
             .doc("Seconds between two comparisons with comparePeers. A comparison fetches only the routes that "
-                    + "may differ. If a peer runs Apache's NameServer or another build, it fetches all routes.");
+                    + "may differ. If a peer runs Apache's NameServer or another build of namesrv, the comparison "
+                    + "fetches all routes.");
 
     // Accepted for compatibility with Apache's files
     public static final ConfigKey<String> PRODUCT_ENV_NAME = key("productEnvName", TEXT, "center")

@@ -63,8 +63,9 @@ public final class LimitKeys {
             .doc("Maximum number of unanswered requests per connection. When a connection reaches this "
                     + "number, the server stops reading from it until responses are sent.");
     public static final ConfigKey<Integer> ROUTE_WAITERS_MAX = key("routeWaitersMax", LIMIT, 10_000)
-            .doc("Maximum number of route queries that wait for a change (routeWaitMillis), for all "
-                    + "connections together. Further queries get a response immediately.");
+            .doc("Maximum number of route queries that wait for a route change, for all connections together. "
+                    + "A query requests this wait with the header field routeWaitMillis. Further queries get a "
+                    + "response immediately.");
     public static final ConfigKey<Long> ROUTE_WATCH_MEMORY_MAX = key("routeWatchMemoryMax", LONG_LIMIT, 134_217_728L)
             .doc(
                     "Maximum memory in bytes for all clients that use namesrv-route-watch. If this memory is "
@@ -78,9 +79,9 @@ public final class LimitKeys {
                     + "responses exceed the limit, the connections with the most unsent bytes are closed.");
     public static final ConfigKey<Long> REGISTRATION_IN_FLIGHT_MAX = key(
                     "registrationInFlightMax", LONG_LIMIT, 268_435_456)
-            .doc("Maximum total size in bytes of the unanswered requests of all connections. Above half of "
-                    + "the limit, large requests wait until the server has memory for them. A second limit of "
-                    + "the same size applies to the memory for decoding registrations.");
+            .doc("Maximum total size in bytes of the unanswered requests of all connections. If more than half "
+                    + "of the limit is in use, large requests wait until the server has memory for them. A second "
+                    + "limit of the same size applies to the memory for decoding registrations.");
 
     // Route tables
     public static final ConfigKey<Integer> TOPICS_MAX = key("topicsMax", LIMIT, 500_000)

@@ -35,8 +35,8 @@ final class TlsKeys {
     static final ConfigKey<Path> CONFIG_FILE = key("tls.config.file", PATH_OR_EMPTY, "/etc/rocketmq/tls.properties")
             .doc("properties file with the keys below. The default file can be missing.");
     static final ConfigKey<Boolean> TEST_MODE = key("tls.test.mode.enable", BOOL, true)
-            .doc("if true, the server creates its own certificate, trusts all peers, and ignores the keys below "
-                    + "except `tls.protocols` and `tls.ciphers`");
+            .doc("if true, the server creates its own certificate, trusts all certificates, and ignores the "
+                    + "keys below except `tls.protocols` and `tls.ciphers`");
     static final ConfigKey<Optional<Path>> SERVER_KEY = key("tls.server.keyPath", OPTIONAL_PATH, "")
             .doc("the private key of the server (PEM), the password of the key, and the certificate chain of the "
                     + "server (PEM). The key can have the format PKCS#8, PKCS#1 or SEC1.");

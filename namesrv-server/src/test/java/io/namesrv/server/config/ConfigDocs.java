@@ -215,7 +215,8 @@ final class ConfigDocs {
 
             ## Where a value comes from
 
-            The first source with a non-empty value wins. `mqnamesrv -p` prints each setting with its source.
+            The first source that has a value wins. An empty value counts only for `pidFile` and for settings whose
+            default is empty. `mqnamesrv -p` prints each setting with its source.
 
             1. a system property, such as `-Dnamesrv.listenPort=9886`
             2. an environment variable, such as `NAMESRV_CONF_LISTEN_PORT=9886`
@@ -238,24 +239,30 @@ final class ConfigDocs {
 
             This works for the settings marked "at run time" below, unless a system property or environment variable
             sets them. The change takes effect immediately and is saved in `configStorePath`. If `configStorePath`
-            is not the `-c` file, the next start reads from it only the settings that can change at run time.
+            names a file other than the `-c` file, the next start reads only the "at run time" settings from that
+            other file.
 
             Apache NameServer and `mqnamesrv -p` write `configStorePath` into every file, so copied files often contain
-            a wrong path. namesrv ignores the key, with a warning, if it names the file of another server. If the
-            `-c` file is writable, namesrv also ignores a path that ends in `namesrv/namesrv.properties`.
+            a wrong path. In two cases, namesrv therefore ignores the `configStorePath` in the `-c` file, logs a
+            warning, and saves changes in the `-c` file itself:
+
+            - The path names the configuration file of another server.
+            - The path ends in `/namesrv/namesrv.properties`, and the `-c` file is writable. Such a path is probably
+              just the default path of the user who created the file.
 
             ## Environment variables
 
             | Variable | Meaning |
             | --- | --- |
             | `JAVA_HOME` | The Java installation, unless the archive contains a runtime. The default is the `java` on the `PATH`. |
-            | `JAVA_OPT`, `JAVA_OPT_EXT` | JVM options. If both variables set an option, `JAVA_OPT_EXT` wins. Options that Java 17 rejects are dropped. Except on Windows, commands omit server options such as agents and JMX. |
+            | `JAVA_OPT`, `JAVA_OPT_EXT` | JVM options. If both variables set an option, `JAVA_OPT_EXT` wins. Options that Java 17 rejects are dropped. Except on Windows, commands such as `mqnamesrv status` omit the options that only the server can use, such as agents and JMX. |
             | `JAVA_HEAP_SIZE`, `HEAP_OPTS` | The heap, as `2g` or as `-Xms512m -Xmx2g`. The default is half of the memory, up to 1 GiB. |
             | `NAMESRV_LOG_DIR` | The directory of the logs. Changes to `conf/logback.xml` take effect within 30 seconds. |
             | `NAMESRV_LOG_FORMAT` | `file` (default), `stdout`, or `json` for JSON lines on standard output. |
             | `NAMESRV_CONF_PID_FILE` | Sets `pidFile`. `mqshutdown` then stops only the process whose ID is in this file. |
 
-            `HOME` has no effect. To move the home directory, add `-Duser.home=DIR` to `JAVA_OPT_EXT`.
+            `${user.home}` comes from the system's user database, and from `HOME` only if the user is not found there.
+            To move the home directory, add `-Duser.home=DIR` to `JAVA_OPT_EXT`.
 
             ## Files that namesrv writes
 
@@ -263,9 +270,10 @@ final class ConfigDocs {
               only by their owner.
             - If you mount a single file into a container, its directory must be writable too. namesrv needs that directory to complete an interrupted write.
             - If `kvConfig.json` or a separate `configStorePath` is damaged, namesrv moves it to `NAME.bad-TIME` and
-              loads `NAME.prev` or `NAME.bak`. A damaged `-c` file or an unreadable file prevents the start.
+              loads `NAME.prev`, or else Apache NameServer's backup `NAME.bak`. A damaged `-c` file or an unreadable
+              file prevents the start.
             - You can edit or delete `kvConfig.json` while the server is stopped.
-            - An earlier version may have left a file `NAME.new`. namesrv ignores it and logs a warning.
+            - An earlier release of namesrv may have left a file `NAME.new`. namesrv ignores it and logs a warning.
 
             ## Reference
 

@@ -178,7 +178,7 @@ public final class PeerDirectory implements AutoCloseable {
         try {
             future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException ignored) {
-            // the views show which peers have not responded
+            // each peer's PeerView shows whether that peer has responded
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -172,7 +172,10 @@ public final class DisagreementFinder {
         return Disagreement.ifDifferent(key, versions);
     }
 
-    /** Returns the drain state of a group at one server, from both its sticky and its non-sticky drain. */
+    /**
+     * Returns the drain state of a group at one server. A sticky drain takes precedence. If there is none, the result
+     * describes the non-sticky drain.
+     */
     private static Version drainAt(Version sticky, DrainExtent extent, DrainChange change) {
         if (sticky.value().isPresent()) {
             return sticky;

@@ -16,7 +16,8 @@ final class WriteStopPolicy {
 
     /**
      * All masters are probed together, in rounds. A response that arrives at least this long after the start of a round
-     * counts as a response to a later round.
+     * counts as a response to a later round. Only such a response shows that this server's network still worked after
+     * another master fell silent. A response in the same round may have arrived just before the network failed.
      */
     static final long LATER_ROUND_MILLIS = 1_000;
 
