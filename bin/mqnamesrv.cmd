@@ -35,11 +35,14 @@ goto next_argument
 rem There is no default if the JVM options set a heap size.
 :heap
 if not defined HEAP_OPTS if defined JAVA_HEAP_SIZE set "HEAP_OPTS=-Xms%JAVA_HEAP_SIZE% -Xmx%JAVA_HEAP_SIZE%"
-rem Delayed expansion keeps cmd from interpreting the options, which can contain a pipe character, as in http.nonProxyHosts.
-setlocal EnableDelayedExpansion
-set "options=x !JAVA_OPT! !HEAP_OPTS! !JAVA_OPT_EXT! !JDK_JAVA_OPTIONS! !JAVA_TOOL_OPTIONS! !_JAVA_OPTIONS!"
-set options=!options:"=!
-endlocal & set "options=%options%"
+rem Options can contain a pipe character, as in http.nonProxyHosts. Without their own quotes, they stay inside those of set.
+set "options=x"
+if defined JAVA_OPT set "options=%options% %JAVA_OPT:"=%"
+if defined HEAP_OPTS set "options=%options% %HEAP_OPTS:"=%"
+if defined JAVA_OPT_EXT set "options=%options% %JAVA_OPT_EXT:"=%"
+if defined JDK_JAVA_OPTIONS set "options=%options% %JDK_JAVA_OPTIONS:"=%"
+if defined JAVA_TOOL_OPTIONS set "options=%options% %JAVA_TOOL_OPTIONS:"=%"
+if defined _JAVA_OPTIONS set "options=%options% %_JAVA_OPTIONS:"=%"
 set "others=%options:-Xms=%"
 set "others=%others:-Xmx=%"
 set "others=%others:HeapSize=%"
