@@ -22,6 +22,8 @@
     <file>
       <source>${project.build.directory}/${project.artifactId}-${project.version}-apache-main.jar</source>
       <outputDirectory>lib</outputDirectory>
+      <!-- The names namesrv-*.jar are reserved for the jars with the package io.namesrv. -->
+      <destName>apache-main-${project.version}.jar</destName>
       <fileMode>0644</fileMode>
     </file>
   </files>

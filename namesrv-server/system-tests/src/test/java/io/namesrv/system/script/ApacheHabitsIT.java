@@ -175,7 +175,7 @@ final class ApacheHabitsIT {
             }
         }
 
-        assertThat(jarsWithClass).singleElement().asString().endsWith("-apache-main.jar");
+        assertThat(jarsWithClass).singleElement().asString().startsWith("apache-main-");
     }
 
     @ParameterizedTest

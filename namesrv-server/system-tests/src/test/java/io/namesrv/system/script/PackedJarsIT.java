@@ -71,6 +71,9 @@ final class PackedJarsIT {
     }
 
     private static String fileName(JSONObject component) {
+        if (component.getString("purl").contains("classifier=apache-main")) {
+            return "apache-main-" + component.getString("version") + ".jar"; // renamed by the assembly
+        }
         Matcher classifier = CLASSIFIER.matcher(component.getString("purl"));
         return component.getString("name") + "-" + component.getString("version")
                 + (classifier.find() ? "-" + classifier.group(1) : "") + ".jar";
