@@ -48,6 +48,7 @@ final class ApachePeer implements AutoCloseable {
                             .filter(value -> Key.ORDER.namespace().equals(fields.get("namespace")))
                             .map(value -> json(Map.of("table", Map.of(Key.ORDER.name(), value))))
                             .orElse(RemotingCommand.error(ResponseCode.QUERY_NOT_FOUND, "No config item"));
+                case RequestCode.GET_NAMESRV_CONFIG -> FakeNamesrv.body("listenPort=9876\n");
                 default -> RemotingCommand.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "not supported");
             };
         }

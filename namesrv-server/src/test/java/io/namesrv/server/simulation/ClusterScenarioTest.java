@@ -54,6 +54,11 @@ final class ClusterScenarioTest {
     }
 
     @Test
+    void master_that_only_apaches_server_hears_is_borrowed() throws Exception {
+        run(ClusterSettings.of(Peers.WITH_APACHE, REPAIR), new Cut(MASTER, 0, false), new Cut(MASTER, 1, false));
+    }
+
+    @Test
     void broker_that_is_killed_during_a_stall_is_removed() throws Exception {
         run(ClusterSettings.of(Peers.NONE), new Suspend(0, 4), new StopBroker(MASTER_WITH_HEARTBEATS, Stop.KILL));
     }

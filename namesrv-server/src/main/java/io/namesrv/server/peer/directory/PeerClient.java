@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -36,6 +37,10 @@ public final class PeerClient {
      * Earlier releases ignore it.
      */
     public static final String GROUPS_FIELD = "brokerNames";
+
+    /** The response codes of a denial and of an overloaded server. */
+    private static final Set<Integer> NOT_ADMITTED_CODES =
+            Set.of(ResponseCode.NO_PERMISSION, ResponseCode.SYSTEM_BUSY, ResponseCode.SYSTEM_ERROR);
 
     /** The peer denies this server access, because of the peer's address lists or accounts. */
     static final class DeniedException extends IOException {
@@ -62,14 +67,17 @@ public final class PeerClient {
     }
 
     /**
-     * Checks that the peer admits this server, by querying the peer's configuration. A query for the route tables would
-     * prove nothing, because releases before 1.1 allow that query for every client.
-     *
-     * <p>The result fails on any rejection. Even the response "busy" leaves the admission unknown, because the peer
-     * sends it before it checks the account.
+     * Checks that the peer admits this server, by querying the peer's configuration. The result fails if the peer denies
+     * the query. It also fails if the peer is overloaded, because the peer then rejects a query before it checks the
+     * account. A query for the route tables would prove nothing, because releases before 1.1 allow it for every client.
      */
-    CompletableFuture<?> checkAdmission() {
-        return query(RemotingCommand.request(RequestCode.GET_NAMESRV_CONFIG, Map.of()));
+    CompletableFuture<Void> checkAdmission() {
+        return send(RemotingCommand.request(RequestCode.GET_NAMESRV_CONFIG, Map.of()))
+                .thenAccept(response -> {
+                    if (NOT_ADMITTED_CODES.contains(response.code())) {
+                        requireSuccess(response);
+                    }
+                });
     }
 
     /** Queries the names of a group's topics. */

@@ -231,7 +231,7 @@ public final class PeerDirectory implements AutoCloseable {
     private CompletableFuture<?> poll(PeerView peer, CompletableFuture<Boolean> firstWithBrokers) throws IOException {
         PeerClient client = client(peer.address());
         long timeoutMillis = config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis();
-        CompletableFuture<?> admitted =
+        CompletableFuture<Void> admitted =
                 peer.responds() ? CompletableFuture.completedFuture(null) : client.checkAdmission();
         return admitted.thenCompose(
                         ignored -> client.brokers(clocks, timeoutMillis, () -> firstWithBrokers.complete(true)))

@@ -42,7 +42,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the first start of a daemon beside other name servers. */
 final class BootstrapDaemonTest {
@@ -358,8 +357,13 @@ final class BootstrapDaemonTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {ResponseCode.NO_PERMISSION, ResponseCode.SYSTEM_BUSY})
-    void nothing_is_loaded_from_an_earlier_release_that_rejects_the_query_for_its_settings(int code) throws Exception {
+    @CsvSource({
+        ResponseCode.NO_PERMISSION + ", 0",
+        ResponseCode.SYSTEM_BUSY + ", 0",
+        ResponseCode.SYSTEM_ERROR + ", 0",
+        ResponseCode.REQUEST_CODE_NOT_SUPPORTED + ", 1"
+    })
+    void nothing_is_loaded_from_a_peer_that_may_deny_its_settings(int code, int loadedGroups) throws Exception {
         peer.register(master());
         try (FakeNamesrv earlier = FakeNamesrv.unresponsive()
                 .respondWith(request -> request.code() == RequestCode.GET_NAMESRV_CONFIG
@@ -368,7 +372,7 @@ final class BootstrapDaemonTest {
             bootstrapFrom(earlier.address());
         }
 
-        assertThat(daemon.brokerGroups()).isEmpty();
+        assertThat(daemon.brokerGroups()).hasSize(loadedGroups);
     }
 
     @Test
