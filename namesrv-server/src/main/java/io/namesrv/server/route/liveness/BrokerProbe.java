@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Tests whether the process of a broker runs: connects, closes the sending side, and waits until the broker closes the
  * connection too. The kernel accepts connections for a suspended process, but only the process can close them.
  *
- * <p>A probe sends no data. It therefore needs neither TLS nor credentials, whereas a broker with access control would log
- * an error for each unsigned request. The socket is polled instead of selected, so that probing many brokers causes no
- * wake-ups. Not thread-safe.
+ * <p>A probe sends no data, so it needs neither TLS nor credentials. If it sent an unsigned request instead, a broker
+ * with access control would log an error for each probe. The socket is polled instead of selected, so that probing many
+ * brokers causes no wake-ups. Not thread-safe.
  */
 final class BrokerProbe implements AutoCloseable {
     /** A master is silent if its probes stay without a response for this time. */

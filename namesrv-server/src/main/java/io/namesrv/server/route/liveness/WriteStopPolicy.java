@@ -15,9 +15,10 @@ final class WriteStopPolicy {
     private static final long RECOVERY_MILLIS = 5_000;
 
     /**
-     * All masters are probed together, in rounds. A response that arrives at least this long after the start of a round
-     * counts as a response to a later round. Only such a response shows that this server's network still worked after
-     * another master fell silent. A response in the same round may have arrived just before the network failed.
+     * When a master falls silent, responses from the other masters show that this server's network still works. Such a
+     * response counts only if it arrives at least this long after the start of the silent master's first failed probe.
+     * All masters are probed together, so an earlier response may belong to the same round of probes, and may have
+     * arrived just before the network failed.
      */
     static final long LATER_ROUND_MILLIS = 1_000;
 
