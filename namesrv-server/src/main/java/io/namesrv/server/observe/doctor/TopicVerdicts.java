@@ -155,8 +155,8 @@ final class TopicVerdicts {
                     related.computeIfAbsent(CheckName.BROKER_ADDRESS_UNUSABLE, first -> new ArrayList<>());
             Predicate<Finding> isSameBroker = other -> other.object().equals(finding.object());
             if (finding.advice().equals(Advice.CORRECT_VIEW_RULE.text())) {
-                reported.removeIf(
-                        isSameBroker); // the rule replaces the registered address, so changing that does not help
+                // The rule replaces the registered address, so advice about that address does not help.
+                reported.removeIf(isSameBroker);
             }
             if (reported.stream().noneMatch(isSameBroker)) {
                 reported.add(finding);

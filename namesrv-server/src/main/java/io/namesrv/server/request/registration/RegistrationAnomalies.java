@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -40,11 +41,14 @@ public final class RegistrationAnomalies {
 
     private record Rejection(BrokerIdentity broker, String cause, long lastMillis) {}
 
+    private record Denial(String cause, long lastMillis) {}
+
     private final RouteInfoManager routes;
     private final MonotonicClock clock;
     private final Map<String, SkippedTopics> skipped = new LinkedHashMap<>();
     private final Map<Contest, Takeovers> takeovers = new LinkedHashMap<>();
     private final Map<List<String>, Rejection> rejections = new LinkedHashMap<>();
+    private final Map<List<String>, Denial> deniedHeartbeats = new LinkedHashMap<>();
     private final Map<String, StaleTopics> stale = new LinkedHashMap<>();
 
     public RegistrationAnomalies(RouteInfoManager routes, MonotonicClock clock) {
@@ -54,6 +58,7 @@ public final class RegistrationAnomalies {
 
     synchronized void record(Registered registered, BrokerIdentity broker) {
         rejections.remove(keyOf(broker));
+        deniedHeartbeats.remove(keyOf(broker));
         registered.skipped().ifPresent(topics -> putLatest(skipped, broker.brokerName(), topics));
         for (RegistrationConflict conflict : registered.conflicts()) {
             if (conflict.kind() == Kind.ID_TAKEN_OVER || conflict.kind() == Kind.ADDRESS_TAKEN_OVER) {
@@ -66,19 +71,20 @@ public final class RegistrationAnomalies {
 
     /**
      * Records the sender of a denied request if the request is a registration or a heartbeat. Heartbeats count because a
-     * broker with a short timeout is evicted before its next registration.
+     * broker with a short timeout is evicted before its next registration. Runs on network threads, so it must not
+     * wait for the lock of the routes.
      */
     public void recordDenial(RequestHeader request, String cause) {
         if (request.code() == RequestCode.REGISTER_BROKER) {
             recordRejection(BrokerIdentity.ofRejected(request.toCommand()), cause);
         } else if (request.code() == RequestCode.BROKER_HEARTBEAT || request.code() == RequestCode.QUERY_DATA_VERSION) {
-            // A heartbeat can lack the ID of its broker, so the identity comes from the routes.
-            BrokerIdentity sender =
-                    BrokerIdentity.fromRawFields(request.toCommand().extFields());
-            routes.membersOfGroup(sender.brokerName()).stream()
-                    .filter(member -> member.brokerAddr().equals(sender.brokerAddr()))
-                    .forEach(member -> recordRejection(BrokerIdentity.of(member), cause));
+            recordDeniedHeartbeat(
+                    BrokerIdentity.fromRawFields(request.toCommand().extFields()), cause);
         }
+    }
+
+    private synchronized void recordDeniedHeartbeat(BrokerIdentity broker, String cause) {
+        putLatest(deniedHeartbeats, keyOf(broker), new Denial(UntrustedText.sanitizeForLog(cause), clock.millis()));
     }
 
     /** The names can come from a caller without any permission, so their length is limited. */
@@ -147,6 +153,16 @@ public final class RegistrationAnomalies {
         Map<BrokerIdentity, String> causes = new LinkedHashMap<>();
         rejections.values().forEach(entry -> causes.put(entry.broker(), entry.cause()));
         return causes;
+    }
+
+    /**
+     * Returns why a recent heartbeat of a broker was denied; empty if none was, or if the broker has registered since. A
+     * heartbeat can lack the ID of its broker, so only the name and the address are compared.
+     */
+    public synchronized Optional<String> heartbeatDenial(BrokerIdentity broker) {
+        return Optional.ofNullable(deniedHeartbeats.get(keyOf(broker)))
+                .filter(denial -> clock.millis() - denial.lastMillis() < REGISTRATION_GAP_MILLIS)
+                .map(Denial::cause);
     }
 
     /** Returns the topics that each master no longer registers. They may have been deleted since. */

@@ -36,6 +36,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,6 +134,13 @@ public final class OutageFinder {
         sources.anomalies()
                 .rejections()
                 .forEach((broker, cause) -> all.add(new Observation(broker, Kind.REJECTED, now, 0, cause)));
+        List<LostBroker> lostBrokers = sources.removals().brokers().list();
+        Stream.concat(
+                        brokers.stream().map(BrokerIdentity::of),
+                        lostBrokers.stream().map(OutageFinder::identityOf))
+                .forEach(broker -> sources.anomalies()
+                        .heartbeatDenial(broker)
+                        .ifPresent(cause -> all.add(new Observation(broker, Kind.REJECTED, now, 0, cause))));
         for (BorrowedBroker entry : sources.routes().borrowedBrokers()) {
             // If the heartbeat is late at the peer too, the broker is reported below as late instead of borrowed.
             if (entry.broker().silentMillis(sources.clock().millis()) <= HeartbeatIntervals.LATE_AFTER_MAX_MILLIS) {
@@ -146,12 +154,15 @@ public final class OutageFinder {
         }
         intervals.observe(brokers);
         brokers.forEach(broker -> observe(broker, now).ifPresent(all::add));
-        for (LostBroker lost : sources.removals().brokers().list()) {
-            BrokerIdentity broker = new BrokerIdentity(lost.cluster(), lost.name(), lost.id(), lost.address());
+        for (LostBroker lost : lostBrokers) {
             all.add(new Observation(
-                    broker, kindOf(lost.reason()), lost.at(), HeartbeatIntervals.LATE_AFTER_MAX_MILLIS, ""));
+                    identityOf(lost), kindOf(lost.reason()), lost.at(), HeartbeatIntervals.LATE_AFTER_MAX_MILLIS, ""));
         }
         return all;
+    }
+
+    private static BrokerIdentity identityOf(LostBroker lost) {
+        return new BrokerIdentity(lost.cluster(), lost.name(), lost.id(), lost.address());
     }
 
     private Optional<Observation> observe(BrokerLiveInfo broker, Instant now) {
