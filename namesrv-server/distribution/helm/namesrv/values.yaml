@@ -47,10 +47,13 @@ peers:
   # Also sets repairFromPeers, unless settings has it, so that a new pod keeps the routes until the brokers find its address.
   enabled: true
   # Secret with accessKey and secretKey in the key tools.yml. Required for peers if acl.secretName is set.
+  # Restart the pods after you change this account.
   secretName: ""
 
 persistence:
   # Stores routes, key/value settings and settings changed at run time in a volume. If false, they are lost with the pod.
+  # If peers.enabled is false too, set settings.needWaitForService=true. Otherwise, a rolling update can replace all pods
+  # before the brokers have registered.
   enabled: true
   # Size of each volume. To change a value of this section later, see docs/install.md.
   size: 1Gi
@@ -61,8 +64,10 @@ tls:
   # Secret with the keys tls.crt and tls.key. Empty: the server creates a certificate that clients cannot verify.
   secretName: ""
   # permissive: connections with and without TLS. enforcing: only TLS. disabled: no TLS.
+  # With enforcing and peers.enabled, all outgoing connections use TLS, so brokers must accept TLS to get notifications.
   mode: permissive
   # Client certificates: none, optional or require. They are verified with the key ca.crt of the secret.
+  # With require, outgoing TLS connections trust only ca.crt. They present tls.crt, which must allow client authentication.
   clientAuth: none
 
 acl:

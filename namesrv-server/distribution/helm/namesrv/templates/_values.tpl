@@ -164,7 +164,7 @@ removes one of two variables with the same name removes both.
 {{- $_ := set $seen .name true }}
 {{- end }}
 {{- with $change }}
-{{- fail (printf "cannot %s while the StatefulSet exists; run \"kubectl delete statefulset %s -n %s --cascade=orphan\", which keeps the pods and volumes, and repeat the upgrade (see docs/install.md)" . $name $.Release.Namespace) }}
+{{- fail (printf "cannot %s while the StatefulSet exists; run \"kubectl delete statefulset %s -n %s --cascade=orphan\", which keeps the pods and volumes, and repeat the upgrade (see docs/upgrade.md)" . $name $.Release.Namespace) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -160,7 +160,7 @@ public final class NameServer implements AutoCloseable {
                 : controller.routes().clusterInfo().brokerAddrTable().keySet();
     }
 
-    /** Returns the route that clients get for a topic; empty if the topic has no route. */
+    /** Returns the route of a topic, without write stops and address views; empty if the topic has no route. */
     public Optional<TopicRouteData> route(String topic) {
         NamesrvController controller = running;
         return controller == null ? Optional.empty() : controller.route(topic);

@@ -41,6 +41,7 @@ class ChineseDocsTest {
                 .map(page -> page.getFileName().toString())
                 .contains(
                         "README.md",
+                        "clients.md",
                         "install.md",
                         "migrate.md",
                         "operate.md",

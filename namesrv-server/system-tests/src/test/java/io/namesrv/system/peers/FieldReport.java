@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * Collects the results of the field tests in {@code namesrv-server/system-tests/target/field-report.md}: a table with one line for
- * each situation, release and name server. {@code docs/contributing.md} explains its columns.
+ * each situation, release and name server. {@link #add} and {@link Traffic.Result} explain its columns.
  */
 public final class FieldReport {
     private static final String HEADER = """

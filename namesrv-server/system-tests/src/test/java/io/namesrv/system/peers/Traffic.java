@@ -23,7 +23,9 @@ public final class Traffic implements AutoCloseable {
     private static final Duration DRAIN_LIMIT = Duration.ofMinutes(2);
 
     /**
-     * The result of the producer and the consumer.
+     * The result of the producer and the consumer. With RocketMQ 5.5.0, a consumer sometimes stops reading from a
+     * restarted broker. If a message does not arrive within 45 seconds, a second consumer therefore tries for another
+     * 45 seconds. The message counts as lost only if both consumers miss it.
      *
      * @param acked the number of messages that a broker acknowledged
      * @param received the number of distinct messages that the consumer received
