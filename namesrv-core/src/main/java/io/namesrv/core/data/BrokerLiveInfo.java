@@ -46,7 +46,7 @@ public record BrokerLiveInfo(
 
     private static Lease lease(Broker broker, long lastSeen, ConnectionId connection, BrokerState state, int misses) {
         boolean hasRegistered = !connection.equals(ConnectionId.NONE);
-        Lease.State provisional = hasRegistered ? Lease.State.UNCONFIRMED : Lease.State.RESTORED;
+        Lease.State provisional = hasRegistered ? Lease.State.AWAITING_REGISTRATION : Lease.State.RESTORED;
         return new Lease(
                 state == BrokerState.PROVISIONAL ? provisional : Lease.State.REGISTERED,
                 broker.timeoutMillis(),

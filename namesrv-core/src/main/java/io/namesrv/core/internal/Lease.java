@@ -98,7 +98,7 @@ public record Lease(
          * The broker has sent requests to this server, but is provisional until its next registration. For example, a
          * restored broker has sent only a heartbeat.
          */
-        UNCONFIRMED,
+        AWAITING_REGISTRATION,
         /** This server loaded the broker at startup, from the snapshot or a peer. The broker has sent nothing since. */
         RESTORED,
         /** This server gets no heartbeats from the broker, but a peer does. */
@@ -154,8 +154,8 @@ public record Lease(
     /** Renews the lease. A broker's request counts as a heartbeat even if this server delays or rejects it. */
     public Lease onHeartbeat(long now) {
         State next = switch (state) {
-            case REGISTERED, DETACHED, UNCONFIRMED -> state;
-            case RESTORED, BORROWED -> hasRegistered ? State.DETACHED : State.UNCONFIRMED;
+            case REGISTERED, DETACHED, AWAITING_REGISTRATION -> state;
+            case RESTORED, BORROWED -> hasRegistered ? State.DETACHED : State.AWAITING_REGISTRATION;
         };
         return new Lease(next, timeoutMillis, hasRegistered, now, now + timeoutMillis, null, false, 0, false);
     }
@@ -174,7 +174,7 @@ public record Lease(
         }
         // A live broker also closes its connection if it gets no response, for example during a pause of this server.
         long since = close == Close.AFTER_WAITING ? now.millis() : now.resumedAt();
-        return Optional.of(restart(State.UNCONFIRMED, since + RECONNECT_MILLIS, confirmation));
+        return Optional.of(restart(State.AWAITING_REGISTRATION, since + RECONNECT_MILLIS, confirmation));
     }
 
     /**
@@ -301,9 +301,11 @@ public record Lease(
 
     /** Returns whether the deadline has passed. */
     public boolean isExpired(PauseAwareClock.Reading now) {
-        // An unconfirmed lease gets no extra time after a pause. Usually, onClose has already given it 30 seconds to
-        // reconnect.
-        return state == State.UNCONFIRMED ? now.millis() - deadlineMillis > 0 : hasPassed(deadlineMillis, now);
+        // A lease that awaits a registration gets no extra time after a pause. Usually, onClose has already given it
+        // 30 seconds to reconnect.
+        return state == State.AWAITING_REGISTRATION
+                ? now.millis() - deadlineMillis > 0
+                : hasPassed(deadlineMillis, now);
     }
 
     /**

@@ -68,22 +68,22 @@ class LeaseTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            heartbeat            | REGISTERED 170  | DETACHED 170   | UNCONFIRMED 170  | UNCONFIRMED 170 | DETACHED 170
-            broker closes        | ends            | ends           | ends             | RESTORED 120    | BORROWED 140+
-            closes after waiting | UNCONFIRMED 80  | UNCONFIRMED 80 | UNCONFIRMED 80   | RESTORED 120    | BORROWED 140+
-            closes after a pause | UNCONFIRMED 70  | UNCONFIRMED 70 | UNCONFIRMED 70   | RESTORED 120    | BORROWED 140+
-            server closes        | DETACHED 120    | DETACHED 120   | UNCONFIRMED 120  | RESTORED 120    | BORROWED 140+
-            peer confirms        | REGISTERED 120+ | DETACHED 120+  | UNCONFIRMED 120+ | RESTORED 120+   | BORROWED 165+
-            peer removes         | REGISTERED 120  | DETACHED 120   | UNCONFIRMED 120  | ends            | ends
-            brake                | REGISTERED 150  | DETACHED 150   | UNCONFIRMED 120  | RESTORED 120    | BORROWED 140+
-            timeout in a pause   | DETACHED 120    | DETACHED 120   | UNCONFIRMED 120  | RESTORED 120    | BORROWED 140+
-            deadline             | ends            | ends           | ends             | ends            | ends
-            deadline, confirmed  | BORROWED 165+       | BORROWED 165+      | BORROWED 165+        | BORROWED 165+       | BORROWED 165+
+            heartbeat            | REGISTERED 170           | DETACHED 170             | AWAITING_REGISTRATION 170  | AWAITING_REGISTRATION 170 | DETACHED 170
+            broker closes        | ends                     | ends                     | ends                       | RESTORED 120              | BORROWED 140+
+            closes after waiting | AWAITING_REGISTRATION 80 | AWAITING_REGISTRATION 80 | AWAITING_REGISTRATION 80   | RESTORED 120              | BORROWED 140+
+            closes after a pause | AWAITING_REGISTRATION 70 | AWAITING_REGISTRATION 70 | AWAITING_REGISTRATION 70   | RESTORED 120              | BORROWED 140+
+            server closes        | DETACHED 120             | DETACHED 120             | AWAITING_REGISTRATION 120  | RESTORED 120              | BORROWED 140+
+            peer confirms        | REGISTERED 120+          | DETACHED 120+            | AWAITING_REGISTRATION 120+ | RESTORED 120+             | BORROWED 165+
+            peer removes         | REGISTERED 120           | DETACHED 120             | AWAITING_REGISTRATION 120  | ends                      | ends
+            brake                | REGISTERED 150           | DETACHED 150             | AWAITING_REGISTRATION 120  | RESTORED 120              | BORROWED 140+
+            timeout in a pause   | DETACHED 120             | DETACHED 120             | AWAITING_REGISTRATION 120  | RESTORED 120              | BORROWED 140+
+            deadline             | ends                     | ends                     | ends                       | ends                      | ends
+            deadline, confirmed  | BORROWED 165+            | BORROWED 165+            | BORROWED 165+              | BORROWED 165+             | BORROWED 165+
             """)
     void event_changes_each_kind_of_lease_as_documented(
-            String event, String registered, String detached, String unconfirmed, String restored, String peer) {
+            String event, String registered, String detached, String awaiting, String restored, String peer) {
         assertThat(Stream.of(State.values()).map(state -> describe(apply(event, leaseWith(state)))))
-                .containsExactly(registered, detached, unconfirmed, restored, peer);
+                .containsExactly(registered, detached, awaiting, restored, peer);
     }
 
     @Test
