@@ -155,7 +155,7 @@ final class BorrowOperation {
     /** Replaces the topics of a group. Marks the queues as restored, so that the next registration replaces them. */
     private void writeTopics(String brokerName, RouteSnapshot rows, boolean replaceOverrides) {
         tables.registrationCache.forgetParts(brokerName);
-        tables.confirmationDeadlines.put(brokerName, now + RouteInfoManager.DEFAULT_BROKER_EXPIRED_MILLIS);
+        tables.restoredQueueDeadlines.put(brokerName, now + RouteInfoManager.DEFAULT_BROKER_EXPIRED_MILLIS);
         Set<String> offered = new HashSet<>();
         rows.topics().forEach(topic -> offered.add(topic.topic()));
         boolean hadOverrides = false;

@@ -121,7 +121,7 @@ final class LeaseOperations {
     }
 
     private static List<String> overdueGroups(RouteTables tables, PauseAwareClock.Reading now) {
-        return tables.confirmationDeadlines.entrySet().stream()
+        return tables.restoredQueueDeadlines.entrySet().stream()
                 .filter(group -> Lease.hasPassed(group.getValue(), now))
                 .map(Map.Entry::getKey)
                 .toList();
@@ -143,7 +143,7 @@ final class LeaseOperations {
         RouteTransaction transaction = new RouteTransaction(tables);
         List<BrokerLiveInfo> evicted = apply(
                 transaction, List.copyOf(tables.brokerLiveTable.values()), lease -> lease.onScan(now, evictionMisses));
-        overdueGroups(tables, now).forEach(group -> removeUnconfirmedQueues(tables, transaction, group, now.millis()));
+        overdueGroups(tables, now).forEach(group -> removeRestoredQueues(tables, transaction, group, now.millis()));
         return new ScanResult(
                 commit(tables, transaction, evicted, Cause.EXPIRED, Optional.empty()),
                 tables.brokerLiveTable.values().stream()
@@ -156,16 +156,16 @@ final class LeaseOperations {
      * registered since. Postpones the removal if the member with the smallest ID is provisional, because its next
      * registration may contain these queues.
      */
-    private static void removeUnconfirmedQueues(
+    private static void removeRestoredQueues(
             RouteTables tables, RouteTransaction transaction, String group, long now) {
         if (tables.group(group)
                 .flatMap(data -> tables.live(group, data.minBrokerAddr()))
                 .filter(BrokerLiveInfo::isProvisional)
                 .isPresent()) {
-            tables.confirmationDeadlines.put(group, now + Lease.RECONNECT_MILLIS);
+            tables.restoredQueueDeadlines.put(group, now + Lease.RECONNECT_MILLIS);
             return;
         }
-        tables.confirmationDeadlines.remove(group);
+        tables.restoredQueueDeadlines.remove(group);
         for (TopicEntry entry : tables.topicQueueTable.entriesOf(group)) {
             TopicQueueEntry queue = entry.find(group);
             if (queue != null && queue.restored()) {

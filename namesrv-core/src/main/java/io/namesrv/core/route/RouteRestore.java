@@ -52,7 +52,7 @@ final class RouteRestore {
         snapshot.members().forEach(restore::restoreMember);
         restore.groups.forEach(
                 (name, addrs) -> restore.transaction.regroup(restore.clusters.getOrDefault(name, ""), name, addrs));
-        restore.groups.keySet().forEach(name -> tables.confirmationDeadlines.put(name, now + timeoutMillis));
+        restore.groups.keySet().forEach(name -> tables.restoredQueueDeadlines.put(name, now + timeoutMillis));
         snapshot.topics().forEach(restore::restoreTopic);
         snapshot.mappings().forEach(restore::restoreMapping);
         restore.transaction.commit(Cause.RESTORED, Optional.empty());

@@ -78,7 +78,7 @@ final class RouteTables {
     RouteChangeLog changeLog = new RouteChangeLog(0);
 
     /** group → the time at which its restored queues are removed, unless a broker has registered them. */
-    final Map<String, Long> confirmationDeadlines = new HashMap<>();
+    final Map<String, Long> restoredQueueDeadlines = new HashMap<>();
 
     /** The broker groups whose permission changes all come from the snapshot or a peer. */
     final Set<String> restoredPermOverrides = new HashSet<>();

@@ -265,7 +265,7 @@ final class RouteTransaction {
         String brokerName = group.brokerName();
         tables.brokerAddrTable.remove(brokerName);
         tables.restoredPermOverrides.remove(brokerName);
-        tables.confirmationDeadlines.remove(brokerName);
+        tables.restoredQueueDeadlines.remove(brokerName);
         tables.groupsVersion = version;
         removeFromIndex(tables.clusterAddrTable, group.cluster(), brokerName);
         for (String topic : List.copyOf(tables.mappedTopicsOfBroker.getOrDefault(brokerName, Set.of()))) {
