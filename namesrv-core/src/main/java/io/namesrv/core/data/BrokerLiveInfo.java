@@ -136,9 +136,14 @@ public record BrokerLiveInfo(
         return withLease(lease(broker, lastSeen(), connection, newState, newMisses));
     }
 
-    /** Returns whether the broker comes from the snapshot or a peer, and has not registered at this server. */
+    /** Returns whether the broker has registered at this server. If not, it comes from the snapshot or a peer. */
+    public boolean hasRegisteredHere() {
+        return !connection.equals(ConnectionId.NONE);
+    }
+
+    /** Returns the opposite of {@link #hasRegisteredHere}, so it can also be true for a borrowed broker. */
     public boolean isRestored() {
-        return connection.equals(ConnectionId.NONE);
+        return !hasRegisteredHere();
     }
 
     /**

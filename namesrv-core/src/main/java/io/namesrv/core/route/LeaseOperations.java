@@ -208,7 +208,7 @@ final class LeaseOperations {
             Cause cause,
             Optional<ConnectionId> peer) {
         List<ConnectionId> orphans = removed.stream()
-                .filter(live -> !live.isRestored() && !tables.brokersOfConnection.containsKey(live.connection()))
+                .filter(live -> live.hasRegisteredHere() && !tables.brokersOfConnection.containsKey(live.connection()))
                 .map(BrokerLiveInfo::connection)
                 .distinct()
                 .toList();

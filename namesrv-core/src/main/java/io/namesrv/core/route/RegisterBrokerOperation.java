@@ -194,8 +194,9 @@ final class RegisterBrokerOperation {
      */
     private void resolveAddressConflicts(List<BrokerLiveInfo> others) {
         for (BrokerLiveInfo other : others) {
-            boolean renamed =
-                    other.isRestored() ? others.size() == 1 : host.equals(tables.hostOfBroker.get(BrokerKey.of(other)));
+            boolean renamed = other.hasRegisteredHere()
+                    ? host.equals(tables.hostOfBroker.get(BrokerKey.of(other)))
+                    : others.size() == 1;
             if (renamed) {
                 displacedBrokers.add(other);
             }
@@ -228,7 +229,7 @@ final class RegisterBrokerOperation {
         // A broker that was copied from Apache's server has no data version. Its first registration must not count as a
         // version change, which would end a drain.
         boolean versionUnknown = previousEntry
-                .filter(live -> live.isRestored() && live.dataVersion().equals(DataVersion.NONE))
+                .filter(live -> !live.hasRegisteredHere() && live.dataVersion().equals(DataVersion.NONE))
                 .isPresent();
         transaction.putBroker(
                 newEntry(previousEntry.map(BrokerLiveInfo::registrations).orElse(0)));

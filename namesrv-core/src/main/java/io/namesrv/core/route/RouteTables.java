@@ -140,7 +140,7 @@ final class RouteTables {
                 .flatMap(group -> filterMembers(
                         group,
                         live -> live.state().isVisible()
-                                && !live.isRestored()
+                                && live.hasRegisteredHere()
                                 && live.broker().hasRole()));
     }
 

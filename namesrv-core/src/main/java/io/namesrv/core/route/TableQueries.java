@@ -83,7 +83,7 @@ final class TableQueries {
         long oldest = Long.MAX_VALUE;
         for (BrokerLiveInfo live : tables.brokerLiveTable.values()) {
             states.merge(live.state(), 1, Integer::sum);
-            if (!live.isRestored()) {
+            if (live.hasRegisteredHere()) {
                 oldest = Math.min(oldest, live.lastSeen());
             }
         }

@@ -227,9 +227,9 @@ public final class BrokerEndpoints {
                 broker.timeoutMillis(),
                 broker.misses(),
                 new Version(version.counter(), version.stateVersion(), version.timestamp()),
-                broker.isRestored()
-                        ? Optional.empty()
-                        : Optional.of(broker.connection().value()),
+                broker.hasRegisteredHere()
+                        ? Optional.of(broker.connection().value())
+                        : Optional.empty(),
                 states.topics(broker.brokerName()),
                 broker.registrations(),
                 states.takesMessages(broker.brokerName()),

@@ -117,7 +117,7 @@ public final class ConnectionEndpoints {
     /** Returns the brokers of each connection as name and ID, for example {@code broker-a/0}. */
     private Map<Long, List<String>> brokersByConnection() {
         return tables.brokers().stream()
-                .filter(broker -> !broker.isRestored())
+                .filter(broker -> broker.hasRegisteredHere())
                 .collect(Collectors.groupingBy(
                         broker -> broker.connection().value(),
                         Collectors.mapping(

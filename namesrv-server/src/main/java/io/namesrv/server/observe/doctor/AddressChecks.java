@@ -92,7 +92,7 @@ final class AddressChecks {
                         NetUtil.toAddressString(source.get()),
                         broker.brokerAddr());
                 findings.add(new Finding(name, cause, List.of(), commands));
-            } else if (!remoteSources.isEmpty() && !broker.isRestored()) {
+            } else if (!remoteSources.isEmpty() && broker.hasRegisteredHere()) {
                 findings.add(new Finding(
                         name,
                         Phrase.of(

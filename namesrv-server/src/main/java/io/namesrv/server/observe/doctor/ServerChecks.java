@@ -142,7 +142,7 @@ public final class ServerChecks {
         RouteTableSizes sizes = routes.sizes();
         List<BrokerLiveInfo> brokers = routes.brokers();
         Stream<String> brokerConnections = brokers.stream()
-                .filter(broker -> !broker.isRestored())
+                .filter(broker -> broker.hasRegisteredHere())
                 .map(broker -> "connection " + broker.connection().value());
         Map<String, Long> topicCounts = states.groups().keySet().stream()
                 .collect(Collectors.toMap(group -> group, group -> (long) routes.topicCount(group)));

@@ -250,7 +250,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
      */
     private static boolean isRoutine(BrokerLiveInfo before, BrokerLiveInfo after) {
         return before.state() == after.state()
-                && (before.isRestored() || !before.lease().isBorrowed())
+                && (!before.hasRegisteredHere() || !before.lease().isBorrowed())
                 && before.broker().equals(after.broker())
                 && before.dataVersion().counter() == after.dataVersion().counter()
                 && before.dataVersion().stateVersion() == after.dataVersion().stateVersion();
@@ -294,9 +294,9 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
         }
         return switch (after.state()) {
             case ALIVE ->
-                before.isRestored()
-                        ? EventDetails.of(EventType.BROKER_REGISTERED, "registered")
-                        : EventDetails.of(EventType.BROKER_RECOVERED, "was " + before.state());
+                before.hasRegisteredHere()
+                        ? EventDetails.of(EventType.BROKER_RECOVERED, "was " + before.state())
+                        : EventDetails.of(EventType.BROKER_REGISTERED, "registered");
             case SUSPECT -> EventDetails.of(EventType.BROKER_SUSPECT, "no heartbeat within the timeout");
             case NOT_AVAILABLE ->
                 EventDetails.of(EventType.BROKER_NOT_AVAILABLE, "still no heartbeat, removed from routes");

@@ -179,7 +179,7 @@ public final class SilenceMonitor implements AutoCloseable {
             BrokerIdentity member = BrokerIdentity.of(broker.broker());
             Watch watch = watches.getOrDefault(member, new Watch(broker));
 
-            boolean probed = probing && broker.broker().isMaster() && !broker.isRestored();
+            boolean probed = probing && broker.broker().isMaster() && broker.hasRegisteredHere();
             if (!probed) {
                 watch.stopProbing();
             }
