@@ -66,6 +66,9 @@ public record Lease(
         int misses,
         boolean hidden) {
 
+    /** The longest time between two registrations: a broker limits {@code registerNameServerPeriod} to a minute. */
+    public static final long REGISTRATION_INTERVAL_MAX_MILLIS = 60_000;
+
     /** The time that a broker gets to reconnect and register: 30 seconds, the default registration interval. */
     public static final long RECONNECT_MILLIS = PauseAwareClock.GRACE_MILLIS;
 
@@ -79,7 +82,6 @@ public record Lease(
     /** How long a confirmation by Apache's server normally lasts. This is long enough for that server to restart. */
     private static final long APACHE_CONFIRMATION_MILLIS = 75_000;
 
-    private static final long REGISTRATION_INTERVAL_MAX_MILLIS = 60_000;
     private static final long TWO_POLLS_MILLIS = 10_000;
 
     /** After this time without a heartbeat, a broker with the default timeout has only 10 seconds left. */

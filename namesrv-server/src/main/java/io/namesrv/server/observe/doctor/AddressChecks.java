@@ -3,6 +3,7 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.TopicRouteData;
+import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.ConnectionStats;
 import io.namesrv.remoting.PeerType;
@@ -35,9 +36,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The checks of the broker addresses that clients get. */
 final class AddressChecks {
-    /** Brokers register at least once a minute. */
-    private static final long REGISTRATION_MILLIS = 60_000;
-
     private final ConnectionStatsCache connections;
     private final AddressViews views;
 
@@ -216,7 +214,7 @@ final class AddressChecks {
         }
         if (inspection.states().groups().isEmpty()) {
             inspection.skipWithoutBrokers(findings);
-        } else if (sources.usage().observed().toMillis() < REGISTRATION_MILLIS) {
+        } else if (sources.usage().observed().toMillis() < Lease.REGISTRATION_INTERVAL_MAX_MILLIS) {
             findings.skip("brokers can still register in the first minute after the start");
         } else {
             AddressViewsFile.unusedRules(

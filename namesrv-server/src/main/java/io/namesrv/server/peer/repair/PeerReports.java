@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 final class PeerReports {
-    /** The time within which all brokers register at a peer that has restarted. */
-    private static final long REGISTRATION_MILLIS = 60_000;
-
     /**
      * Sorts Apache's servers last, and otherwise by address. The fixed order lets {@code sync} choose the same peers as
      * its dry run.
@@ -176,7 +173,7 @@ final class PeerReports {
     }
 
     private static boolean hasRunLongEnough(PeerView peer) {
-        return peer.brokers().queriedAt() - peer.servingSince() >= REGISTRATION_MILLIS;
+        return peer.brokers().queriedAt() - peer.servingSince() >= Lease.REGISTRATION_INTERVAL_MAX_MILLIS;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.namesrv.server.request.access;
 
+import io.namesrv.core.internal.Lease;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.json.Labeled;
@@ -29,8 +30,10 @@ public record Lockout(
     /** Longer than one command of a tool. */
     private static final long PERSISTENT_MILLIS = 10_000;
 
+    private static final long DELAY_MARGIN_MILLIS = 10_000;
+
     /** Brokers register at least once a minute, and clients poll every 30 seconds. */
-    private static final long RETRY_MILLIS = 70_000;
+    private static final long RETRY_MILLIS = Lease.REGISTRATION_INTERVAL_MAX_MILLIS + DELAY_MARGIN_MILLIS;
 
     /** After a closed connection, a client tries the next name server. Each of three sees only every third poll. */
     private static final long RECONNECT_MILLIS = 100_000;

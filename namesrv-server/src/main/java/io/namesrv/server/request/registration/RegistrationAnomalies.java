@@ -6,6 +6,7 @@ import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.SkippedTopics;
+import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.RequestHeader;
@@ -24,8 +25,10 @@ import java.util.stream.Stream;
 public final class RegistrationAnomalies {
     private static final int ENTRIES_MAX = 1000;
 
-    /** A running broker registers at least once a minute. */
-    private static final long REGISTRATION_GAP_MILLIS = 70_000;
+    private static final long DELAY_MARGIN_MILLIS = 10_000;
+
+    /** The time within which a running broker registers again. */
+    private static final long REGISTRATION_GAP_MILLIS = Lease.REGISTRATION_INTERVAL_MAX_MILLIS + DELAY_MARGIN_MILLIS;
 
     /** A failover and its reversal are two takeovers. */
     private static final int TAKEOVERS_MIN = 3;

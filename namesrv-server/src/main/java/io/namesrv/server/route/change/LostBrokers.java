@@ -1,6 +1,7 @@
 package io.namesrv.server.route.change;
 
 import io.namesrv.core.data.MasterAddress;
+import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventDetails;
@@ -39,8 +40,11 @@ public final class LostBrokers {
 
     private static final Duration RETENTION = Duration.ofDays(1);
 
-    /** The time within which a live broker registers again. Brokers limit their interval to 60 seconds. */
-    private static final Duration REGISTRATION_WAIT = Duration.ofSeconds(65);
+    private static final long DELAY_MARGIN_MILLIS = 5_000;
+
+    /** The time within which a live broker registers again. */
+    private static final Duration REGISTRATION_WAIT =
+            Duration.ofMillis(Lease.REGISTRATION_INTERVAL_MAX_MILLIS + DELAY_MARGIN_MILLIS);
 
     private static final int LOSSES_MAX = 2000;
 

@@ -2,6 +2,7 @@ package io.namesrv.server.observe.doctor.source;
 
 import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.internal.Lease;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import java.util.stream.LongStream;
 final class HeartbeatIntervals {
 
     private static final long USUAL_INTERVAL_MILLIS = 30_000;
-    private static final long LONGEST_INTERVAL_MILLIS = 60_000;
+    private static final long LONGEST_INTERVAL_MILLIS = Lease.REGISTRATION_INTERVAL_MAX_MILLIS;
     private static final long TOLERANCE_MILLIS = 10_000;
 
     /** The time after which the heartbeat of any broker is late. */
