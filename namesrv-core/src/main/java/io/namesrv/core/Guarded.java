@@ -47,7 +47,10 @@ public final class Guarded<S> {
     /**
      * Runs a query without the lock, possibly during a change. The query may only call methods that are documented as
      * safe for this purpose, and must detect whether it has seen a part of an unfinished change.
+     *
+     * @deprecated Use {@link #tryRead}, which never sees an unfinished change.
      */
+    @Deprecated
     public <R> R readOptimistically(Function<? super S, ? extends R> query) {
         return query.apply(state);
     }

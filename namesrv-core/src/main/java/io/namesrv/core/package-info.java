@@ -1,4 +1,4 @@
-/** The clocks, the lock and the small helpers that the other packages share. */
+/** The clocks and the small helpers that the other packages share. */
 @NullMarked
 package io.namesrv.core;
 

@@ -84,6 +84,7 @@ class PauseAwareClockTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     void only_timeouts_that_started_before_the_pause_are_extended() {
         clock.tick();
         long before = clock.millis();

@@ -127,11 +127,18 @@ public record BrokerLiveInfo(
         return withLease(lease.onHeartbeat(now));
     }
 
-    /** Returns a provisional copy of this entry, with {@code since} as the time of the last heartbeat. */
+    /**
+     * Returns a provisional copy of this entry, with {@code since} as the time of the last heartbeat.
+     *
+     * @deprecated The route tables decide the state of a broker. Use the constructor to create an entry in a test.
+     */
+    @Deprecated
     public BrokerLiveInfo provisionalSince(long since) {
         return withLease(lease(broker, since, connection, BrokerState.PROVISIONAL, 0));
     }
 
+    /** @deprecated The route tables decide the state of a broker. Use the constructor to create an entry in a test. */
+    @Deprecated
     public BrokerLiveInfo withState(BrokerState newState, int newMisses) {
         return withLease(lease(broker, lastSeen(), connection, newState, newMisses));
     }

@@ -19,7 +19,9 @@ public final class SelfPreservation {
      * Returns whether to postpone the scan.
      *
      * @param now the time in milliseconds of the tables' clock
+     * @deprecated Use {@link RouteInfoManager#brakeEvictions}.
      */
+    @Deprecated
     public synchronized boolean shouldPostpone(ExpiredBrokerCount expiredBrokerCount, long now) {
         if (!isMajority(expiredBrokerCount)) {
             since = OptionalLong.empty();

@@ -51,6 +51,7 @@ class RouteInvariantsTest {
 
     private static final BrokerKey KEY = new BrokerKey(BROKER, MASTER_ADDR);
 
+    @SuppressWarnings("deprecation")
     static Stream<Arguments> violations() {
         return Stream.of(
                 violation("cluster without a name", t -> t.clusterAddrTable.put("", new TreeSet<>(Set.of(BROKER)))),
