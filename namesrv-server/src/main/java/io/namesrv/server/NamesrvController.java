@@ -74,6 +74,7 @@ public final class NamesrvController implements AutoCloseable {
     private static final Duration TICK_INTERVAL = Duration.ofMillis(500);
 
     private static final Duration RATES_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration USAGE_CLEANUP_INTERVAL = Duration.ofMinutes(10);
 
     /** Memory counts as sufficient again after this time without a collection of the old generation. */
     private static final Duration COLLECTION_INTERVAL = Duration.ofSeconds(30);
@@ -261,6 +262,9 @@ public final class NamesrvController implements AutoCloseable {
         });
         timers.scheduleWithFixedDelay(RATES_INTERVAL, "throughput sampler", admin.throughputSampler());
         timers.scheduleWithFixedDelay(TICK_INTERVAL, "topic usage", routeModule.usage()::tick);
+        context.schedulers()
+                .checks()
+                .scheduleWithFixedDelay(USAGE_CLEANUP_INTERVAL, "topic usage cleanup", routeModule::cleanUpUsage);
         lifecycle
                 .add("expired broker scanner", remoting.scanner())
                 .start(() -> remoting.server().awaitNextRead(Duration.ofMillis(PauseAwareClock.GAP_MILLIS)));

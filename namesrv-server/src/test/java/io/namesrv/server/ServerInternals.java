@@ -171,4 +171,9 @@ public record ServerInternals(NamesrvController controller) {
     public TopicUsage usage() {
         return controller.routeModule.usage();
     }
+
+    /** Runs the job that removes deleted topics from the usage records. */
+    public void cleanUpUsage() {
+        controller.routeModule.cleanUpUsage();
+    }
 }

@@ -103,4 +103,9 @@ public record RouteModule(
                         new DrainLoader(routes, changePublisher, drains),
                         context.eventLog()));
     }
+
+    /** Removes deleted topics from the usage records. Can read all topics. */
+    public void cleanUpUsage() {
+        usage.removeDeletedTopics(removals);
+    }
 }

@@ -3,6 +3,7 @@ package io.namesrv.server.request.usage;
 import io.namesrv.server.request.usage.ConnectionUsage.Misses;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /** A bounded set of the topics that clients have queried. Not thread-safe. */
@@ -40,6 +41,14 @@ public final class AskedTopics {
     /** Returns false if a limit has prevented the recording of a topic. */
     public boolean isComplete() {
         return complete;
+    }
+
+    boolean isHalfFull() {
+        return table.size() >= TOPICS_MAX / 2;
+    }
+
+    void removeIf(LongPredicate condition) {
+        table.removeIf(condition);
     }
 
     /** Returns the topics for {@link #addAll(byte[])} of a peer. */

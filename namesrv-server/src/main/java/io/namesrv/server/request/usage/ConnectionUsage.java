@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -137,7 +138,7 @@ final class ConnectionUsage {
             return;
         }
         topics.put(query);
-        if (topics.size() == BATCH_FROM_TOPICS) {
+        if (batch == null && topics.size() == BATCH_FROM_TOPICS) {
             batch = new AtomicLongArray(BATCH_SIZE);
         }
     }
@@ -193,6 +194,18 @@ final class ConnectionUsage {
         }
         bytes += delta;
         return true;
+    }
+
+    synchronized boolean isHalfFull() {
+        return topics.size() >= TOPICS_MAX / 2;
+    }
+
+    /** Removes the topics whose entries match. A closed connection is skipped, because it releases all memory soon. */
+    synchronized void removeIf(LongPredicate condition) {
+        applyBatch();
+        if (connection != null) {
+            resize(-topics.removeIf(condition));
+        }
     }
 
     synchronized void recordTopicList() {

@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -13,7 +14,7 @@ import java.util.stream.LongStream;
  * An entry is a {@code long}: the key of the topic in 36 bits, the flag {@link #REGULAR}, and the time in 27 bits.
  * Times are seconds since the start of the server, and wrap around after four years.
  *
- * <p>Only one thread at a time may call {@link #put}. The other methods need no lock.
+ * <p>Only one thread at a time may call {@link #put} or {@link #removeIf}. The other methods need no lock.
  */
 final class QueryTable {
     /** Marks a topic that was queried repeatedly. */
@@ -140,6 +141,26 @@ final class QueryTable {
             size++;
         }
         SLOTS.setOpaque(slots, indexOf(slots, keyOf(entry)), entry | (previous & REGULAR));
+    }
+
+    /** Removes the entries that match, and returns the number of bytes by which the table has shrunk. */
+    int removeIf(LongPredicate condition) {
+        long[] remaining = entries().filter(condition.negate()).toArray();
+        if (remaining.length == size) {
+            return 0;
+        }
+        int length = SLOTS_MIN;
+        while (length < 2 * remaining.length) {
+            length *= 2;
+        }
+        long[] smaller = new long[length];
+        for (long entry : remaining) {
+            smaller[indexOf(smaller, keyOf(entry))] = entry;
+        }
+        int released = (slots.length - length) * Long.BYTES;
+        slots = smaller;
+        size = remaining.length;
+        return released;
     }
 
     /** Returns the bytes that the table needs in addition for one more topic. At most half of the slots are used. */

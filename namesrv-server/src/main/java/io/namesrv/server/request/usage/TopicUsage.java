@@ -12,6 +12,7 @@ import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.RocketMQVersion;
 import io.namesrv.server.request.usage.ConnectionUsage.Identity;
 import io.namesrv.server.request.usage.ConnectionUsage.Misses;
+import io.namesrv.server.route.change.RemovalHistory;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +30,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /**
  * Records which clients query which topics. Each connection has its own state, so a repeated query needs no lock, and a
@@ -184,6 +187,42 @@ public final class TopicUsage implements ConnectionListener {
     private void remove(ConnectionUsage usage) {
         connections.remove(usage);
         usage.release();
+    }
+
+    /**
+     * Removes deleted topics from the records that are half full, so that they never displace current topics. Reads all
+     * topics if there are such records.
+     */
+    public void removeDeletedTopics(RemovalHistory removals) {
+        boolean budgetIsLow = budget.get() < bytesMax / 2;
+        List<ConnectionUsage> crowded = connections.stream()
+                .filter(usage -> budgetIsLow || usage.isHalfFull())
+                .toList();
+        if (crowded.isEmpty() && !isHistoryHalfFull()) {
+            return;
+        }
+        LongPredicate isDeleted = findDeleted(removals);
+        crowded.forEach(usage -> usage.removeIf(isDeleted));
+        synchronized (this) {
+            if (history.isHalfFull()) {
+                history.removeIf(isDeleted);
+            }
+        }
+    }
+
+    private synchronized boolean isHistoryHalfFull() {
+        return history.isHalfFull();
+    }
+
+    /** Returns a test for the entries of deleted topics. The topics of a lost group are expected to return. */
+    private LongPredicate findDeleted(RemovalHistory removals) {
+        int listedAt = now;
+        QueryTable existing = new QueryTable();
+        Consumer<String> add = topic -> existing.put(QueryTable.entry(QueryTable.key(topic), 0));
+        routes.allTopicList().forEach(add);
+        removals.topics().forEachOfGroups(removals.brokers().groups(), (topic, row) -> add.accept(topic));
+        // A topic with a later query can have been created after the list was read.
+        return entry -> existing.get(QueryTable.keyOf(entry)) == 0 && QueryTable.age(entry, listedAt) > 0;
     }
 
     // ---- results

@@ -255,4 +255,26 @@ class TopicUsageTest {
         assertThat(asked.isComplete()).isFalse();
         assertThat(usage().clients("idle").complete()).isFalse();
     }
+
+    @Test
+    void half_full_record_drops_deleted_topics_but_not_those_of_a_lost_group() throws IOException {
+        String[] topics = names("topic-", ConnectionUsage.TOPICS_MAX / 2);
+        daemon.register(
+                TestBroker.numbered(2).topics(Stream.of(topics).map(Topic::new).toArray(Topic[]::new)));
+        DaemonConnection proxy = connect();
+        query(proxy, "orders");
+        for (int start = 0; start < topics.length; start += 512) {
+            query(proxy, Arrays.copyOfRange(topics, start, start + 512));
+        }
+        daemon.request(Request.of(RequestCode.DELETE_TOPIC_IN_NAMESRV).with("topic", "topic-0"));
+        daemon.request(TestBroker.master().unregister());
+        daemon.awaitGroupRemoved("b1");
+        advance(1);
+
+        daemon.internals().cleanUpUsage();
+
+        AskedTopics asked = usage().askedTopics();
+        assertThat(Stream.of(topics).filter(topic -> !asked.contains(topic))).containsExactly("topic-0");
+        assertThat(asked.contains("orders")).isTrue();
+    }
 }
