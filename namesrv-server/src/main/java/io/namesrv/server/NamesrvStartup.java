@@ -82,7 +82,7 @@ public final class NamesrvStartup {
             }
         } catch (UsageException e) {
             System.err.println(e.getMessage());
-            System.err.print(CommandLineArguments.usage());
+            System.err.println(CommandLineArguments.HELP_HINT);
             System.exit(BAD_ARGUMENTS);
         }
     }

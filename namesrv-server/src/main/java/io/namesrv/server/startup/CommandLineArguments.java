@@ -37,6 +37,9 @@ public record CommandLineArguments(Action action, Optional<Path> configFile, Lis
         }
     }
 
+    /** The line that follows the message about an invalid argument. */
+    public static final String HELP_HINT = "see mqnamesrv --help";
+
     private static final String USAGE = """
             usage: mqnamesrv [-c FILE] [-n ADDR] [-p] [-h] [-V]
                    mqnamesrv COMMAND [--help]

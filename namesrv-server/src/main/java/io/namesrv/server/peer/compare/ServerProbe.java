@@ -1,6 +1,7 @@
 package io.namesrv.server.peer.compare;
 
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.remoting.netty.NoResponseException;
 import io.namesrv.server.client.Answer;
 import io.namesrv.server.client.Answers;
 import io.namesrv.server.client.NamesrvClient;
@@ -210,12 +211,25 @@ public final class ServerProbe implements AutoCloseable {
                 .thenApply(Answer::value);
     }
 
-    private static <T> CompletableFuture<Answer<T>> responseOf(CompletableFuture<Answers<T>> pending) {
+    private <T> CompletableFuture<Answer<T>> responseOf(CompletableFuture<Answers<T>> pending) {
         return pending.thenApply(responses -> responses.given().values().stream()
                 .findFirst()
                 .orElseThrow(() -> new CompletionException(responses.failures().values().stream()
                         .findFirst()
+                        .map(this::withTlsHint)
                         .orElseGet(() -> new IOException("not queried")))));
+    }
+
+    /** A server that enforces TLS closes a plain connection without a response. */
+    private IOException withTlsHint(IOException failure) {
+        if (!reached
+                && !usesTls()
+                && failure instanceof NoResponseException closed
+                && closed.reason() == NoResponseException.Reason.ENDED) {
+            return new NoResponseException(
+                    closed.reason(), address, closed.detail() + "; the server may require TLS (--tls)");
+        }
+        return failure;
     }
 
     /** Describes how many route queries failed, and why the first of them failed; empty if none failed. */

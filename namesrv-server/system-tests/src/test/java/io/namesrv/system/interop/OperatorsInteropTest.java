@@ -111,7 +111,7 @@ final class OperatorsInteropTest {
                 assertThat(outputOf("brokers")).contains(address);
                 assertThat(outputOf("topics", "Operated")).contains("Operated");
                 assertThat(outputOf("route", "Operated")).contains(address);
-                assertThat(outputOf("clients")).contains("V5_5_1", BROKER + "/0");
+                assertThat(outputOf("clients")).contains("5.5.1", BROKER + "/0");
                 assertThat(outputOf("events")).contains("broker_registered  " + BROKER + "/0 " + address);
                 assertThat(outputOf("config", "adminPort")).contains(Integer.toString(adminPort));
                 assertThat(outputOf("explain", "Operated")).contains("code 0");

@@ -81,23 +81,23 @@ final class NamesrvStartupDaemonTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-x", "--no-such", "-c", "-n"})
-    void unknown_option_or_missing_value_prints_the_usage_and_exits_with_1(String flag) throws Exception {
+    void unknown_option_or_missing_value_refers_to_the_help_and_exits_with_1(String flag) throws Exception {
         ExitResult result = run(flag);
 
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.out()).isEmpty();
-        assertThat(result.err()).contains("option " + flag).contains("usage: mqnamesrv ");
+        assertThat(result.err()).contains("option " + flag).contains("see mqnamesrv --help");
     }
 
     @Test
-    void unknown_command_prints_the_usage_and_exits_with_1() throws Exception {
+    void unknown_command_refers_to_the_help_and_exits_with_1() throws Exception {
         ExitResult result = run("statu");
 
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.out()).isEmpty();
         assertThat(result.err())
-                .startsWith(
-                        "unknown command statu (did you mean status?)" + System.lineSeparator() + "usage: mqnamesrv ");
+                .startsWith("unknown command statu (did you mean status?)" + System.lineSeparator()
+                        + "see mqnamesrv --help");
     }
 
     @Test

@@ -79,7 +79,7 @@ final class ScriptArgumentsIT {
         assertThat(result.out()).isEmpty();
         assertThat(result.err())
                 .startsWith("unknown " + (argument.startsWith("-") ? "option " : "command ") + argument
-                        + "\nusage: mqnamesrv ");
+                        + "\nsee mqnamesrv --help");
         assertThat(home.resolve("namesrv")).doesNotExist();
     }
 

@@ -65,7 +65,7 @@ public final class NamesrvCli {
         Optional<SubCommand> command = SubCommand.of(word);
         if (command.isEmpty() && !word.startsWith("-")) {
             cliContext.terminal().error(CommandLineArguments.describeUnknown(word));
-            CommandLineArguments.usage().lines().forEach(cliContext.terminal()::error);
+            cliContext.terminal().error(CommandLineArguments.HELP_HINT);
             return ExitCode.FAILURE;
         }
         Optional<String> pasted = Stream.of(args)

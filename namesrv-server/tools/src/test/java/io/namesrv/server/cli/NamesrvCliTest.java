@@ -6,7 +6,6 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.cli.command.CliContext;
 import io.namesrv.server.cli.output.Terminal;
-import io.namesrv.server.startup.CommandLineArguments;
 import io.namesrv.server.startup.SubCommand;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,10 +38,9 @@ final class NamesrvCliTest {
     }
 
     @Test
-    void unknown_command_gets_a_suggestion_and_the_usage() {
+    void unknown_command_gets_a_suggestion() {
         assertThat(run("stats"))
-                .isEqualTo(new Result(
-                        1, "", "unknown command stats (did you mean status?)\n" + CommandLineArguments.usage()));
+                .isEqualTo(new Result(1, "", "unknown command stats (did you mean status?)\nsee mqnamesrv --help\n"));
     }
 
     @ParameterizedTest

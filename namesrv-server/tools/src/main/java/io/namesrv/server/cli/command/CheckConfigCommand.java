@@ -22,15 +22,16 @@ public final class CheckConfigCommand extends ConfiguredCommand {
     public Integer call() {
         List<Finding> findings = PreflightCheck.check(
                 cliContext.properties(), cliContext.environment(), Optional.ofNullable(configFile));
+        boolean valid = PreflightCheck.errors(findings).isEmpty();
         if (json) {
             printJson(findings);
         } else {
             findings.forEach(this::print);
-            if (findings.isEmpty()) {
-                terminal().line(new StyledText("ok", AnsiStyle.GOOD));
+            if (valid) {
+                terminal().line(new StyledText(findings.isEmpty() ? "ok" : "ok: no errors", AnsiStyle.GOOD));
             }
         }
-        return PreflightCheck.errors(findings).isEmpty() ? ExitCode.SUCCESS : ExitCode.INVALID_CONFIG;
+        return valid ? ExitCode.SUCCESS : ExitCode.INVALID_CONFIG;
     }
 
     private void print(Finding finding) {

@@ -92,7 +92,7 @@ public final class ClientsCommand extends ListCommand<Client> {
                 (user, table) -> table.row(
                         user.address(),
                         user.language(),
-                        user.version(),
+                        HumanReadable.release(user.version()),
                         RecordJson.format(user.lastQuery()),
                         user.server()));
         ClientPage page = RecordJson.read(lastPage, ClientPage.class);
@@ -118,7 +118,7 @@ public final class ClientsCommand extends ListCommand<Client> {
                 client.remote(),
                 client.release().nameServer() ? "peer" : client.release().kind(),
                 client.release().language(),
-                client.release().version(),
+                client.release().version().map(HumanReadable::release),
                 client.tls() ? "yes" : "no",
                 client.credentials().certificate(),
                 client.credentials().account(),

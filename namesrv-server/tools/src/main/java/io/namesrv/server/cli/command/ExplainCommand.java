@@ -48,10 +48,6 @@ public final class ExplainCommand extends AdminCommand {
                         step.broker().map(name -> name + ": ").orElse("") + oneLine(step.text()));
             }
             steps.printTo(terminal());
-            String remark =
-                    explanation.remark().map(text -> ": " + oneLine(text)).orElse("");
-            terminal().line("");
-            terminal().line("response: code " + explanation.code() + remark);
         }
         // An earlier release has no verdict.
         boolean followsVerdict = strict && !explanation.verdict().sentences().isEmpty();

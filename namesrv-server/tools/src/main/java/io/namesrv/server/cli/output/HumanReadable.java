@@ -37,4 +37,9 @@ public final class HumanReadable {
         }
         return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", size, SIZES.get(unit));
     }
+
+    /** Formats RocketMQ's name of a version, such as {@code V5_3_3}, as a release: {@code 5.3.3}. */
+    public static String release(String version) {
+        return version.replaceFirst("^V(\\d+)_(\\d+)_", "$1.$2.").replace('_', '-');
+    }
 }

@@ -324,6 +324,7 @@ final class CheckConfigCommandTest {
         assertThat(lines(end, "warning: "))
                 .containsExactly(
                         "kvConfigPath: " + kv + " exceeds kvKeysMax (1), so new key/value settings are rejected");
+        assertThat(end.out()).endsWith("\nok: no errors\n");
     }
 
     @Test

@@ -79,7 +79,7 @@ final class StubbedCommandsTest {
 
         assertThat(end).isEqualTo(new Result(0, """
                         ID  REMOTE          KIND    LANGUAGE  VERSION  TLS  CERTIFICATE  ACCOUNT  SIGNATURE  SINCE                       IDLE  REQUESTS       IN  OUT  PENDING  BROKERS
-                        17  10.0.0.5:40122  broker  JAVA      V5_3_3   no   -            -        -          2026-05-01T10:00:00.000Z  812 ms        91  1.5 KiB  1 B      0 B  broker-a/0
+                        17  10.0.0.5:40122  broker  JAVA      5.3.3    no   -            -        -          2026-05-01T10:00:00.000Z  812 ms        91  1.5 KiB  1 B      0 B  broker-a/0
                         """, "1 of 3\n"));
     }
 
@@ -251,14 +251,14 @@ final class StubbedCommandsTest {
                 "/api/v1/explain",
                 200,
                 "{\"topic\":\"T\",\"steps\":[{\"step\":\"topic\",\"ok\":true,\"text\":\"known\"},"
-                        + "{\"step\":\"groups\",\"ok\":false,\"text\":\"none is alive\"}],\"code\":17,\"remark\":\"No route\"}");
+                        + "{\"step\":\"groups\",\"ok\":false,\"text\":\"none is alive\"},"
+                        + "{\"step\":\"answer\",\"ok\":false,\"text\":\"code 17, No route\"}],\"code\":17,\"remark\":\"No route\"}");
 
         assertThat(run("explain", "T&x")).isEqualTo(new Result(1, """
                         STEP    RESULT  DETAIL
                         topic   ok      known
                         groups  no      none is alive
-
-                        response: code 17: No route
+                        answer  no      code 17, No route
                         """, ""));
         assertThat(admin.requests()).containsExactly("/api/v1/explain?topic=T%26x");
     }

@@ -370,4 +370,12 @@ class LockoutDaemonTest {
         assertThat(run("drain", "b1").out()).startsWith("127.0.0.1:" + listenPort + ": write permission removed");
         assertThat(run("compare").err()).contains("is the only name server");
     }
+
+    @Test
+    void drain_without_tls_names_the_option_if_tls_is_enforced() throws Exception {
+        restartWithTls("enforcing", "none");
+
+        assertThat(run("drain", "b1", "-n", "127.0.0.1:" + daemon.port()).out())
+                .contains("; the server may require TLS (--tls)\n");
+    }
 }
