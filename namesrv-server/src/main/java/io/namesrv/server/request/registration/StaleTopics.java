@@ -1,9 +1,12 @@
 package io.namesrv.server.request.registration;
 
 import io.namesrv.core.data.Registration;
+import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicKind;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -14,23 +17,26 @@ import java.util.stream.Collectors;
  * if it is deleted only at the broker, or if the master loses its store while a slave runs.
  *
  * <p>One registration proves little. A broker registers new topics without the others, and can split its table into
- * several registrations. An omitted topic is therefore only a suspect until a time has passed. Thread-safe.
+ * several registrations. An omitted topic is therefore only a suspect until a time has passed. A master that
+ * evidently splits its table has no suspects. Thread-safe.
  */
 final class StaleTopics {
-    /** The parts of a split table follow each other within this time. */
-    private static final long SPLIT_GAP_MILLIS = 3_000;
+    /** A master that returns registers its whole table. Further parts normally follow within this time. */
+    private static final long RETURN_MILLIS = 3_000;
 
-    /** Longer than the usual period of registrations, so that the next one can clear a suspect. */
+    /**
+     * Longer than the usual period of registrations, so that the next one can clear a suspect. Also longer than the 24
+     * seconds that a broker waits after each part while another name server hangs.
+     */
     private static final long CONFIRMATION_MILLIS = 35_000;
+
+    private static final int SYSTEM_TOPICS_MAX = 32;
 
     /** The time from which each omitted topic counts as stale. */
     private Map<String, Long> staleFrom = new HashMap<>();
 
-    /** The time of the first part of the latest table. */
-    private long tableStart;
-
-    /** Until this time, a registration is a further part of the previous table. */
-    private long nextPartUntil = Long.MIN_VALUE;
+    /** The system topics of the latest registration that had any. */
+    private Set<String> previousSystemTopics = Set.of();
 
     /**
      * Applies a registration that has fewer topics than the routes of its group.
@@ -40,28 +46,51 @@ final class StaleTopics {
      */
     synchronized void record(
             Registration registration, boolean returned, Supplier<Collection<String>> routed, long now) {
-        if (now >= nextPartUntil) {
-            tableStart = now;
+        String group = registration.broker().brokerName();
+        Set<String> topics = registration.table().topics().stream()
+                .map(TopicConfig::topicName)
+                .collect(Collectors.toSet());
+        topics.forEach(staleFrom::remove);
+        if (!returned && topics.size() <= 1) {
+            return;
         }
-        if (returned || (now >= nextPartUntil && isWholeTable(registration))) {
-            Long time = now + (returned ? SPLIT_GAP_MILLIS : CONFIRMATION_MILLIS);
-            Map<String, Long> previous = staleFrom;
-            staleFrom = new HashMap<>();
-            routed.get().forEach(topic -> staleFrom.put(topic, previous.getOrDefault(topic, time)));
+        Set<String> systemTopics = systemTopicsOf(group, topics);
+        if (isPart(systemTopics)) {
+            staleFrom.clear();
+        } else if (returned || !systemTopics.isEmpty()) {
+            List<String> omitted = routed.get().stream()
+                    .filter(topic -> !topics.contains(topic))
+                    .toList();
+            boolean seemsWhole = returned && systemTopicsOf(group, omitted).isEmpty();
+            suspect(omitted, now + (seemsWhole ? RETURN_MILLIS : CONFIRMATION_MILLIS));
+        } else {
+            // The registration has either new topics, or a part of a table whose next part can clear the suspects.
+            staleFrom.replaceAll((topic, time) -> time <= now ? time : now + CONFIRMATION_MILLIS);
         }
-        registration.table().topics().forEach(topic -> staleFrom.remove(topic.topicName()));
-        if (registration.table().size() > 1) {
-            nextPartUntil = now + SPLIT_GAP_MILLIS;
+        if (!systemTopics.isEmpty()) {
+            previousSystemTopics = systemTopics;
         }
     }
 
-    /** Only a whole table, or a part of it, contains the topics that a broker creates for itself. */
-    private static boolean isWholeTable(Registration registration) {
-        return registration.table().size() > 1
-                && registration.table().topics().stream()
-                        .anyMatch(topic -> TopicKind.of(
-                                        topic.topicName(), registration.broker().brokerName()::equals)
-                                == TopicKind.SYSTEM);
+    /** Returns the topics that a broker creates for itself. Only a whole table, or a part of it, contains them. */
+    private static Set<String> systemTopicsOf(String group, Collection<String> topics) {
+        return topics.stream()
+                .filter(topic -> TopicKind.of(topic, group::equals) == TopicKind.SYSTEM)
+                .limit(SYSTEM_TOPICS_MAX)
+                .collect(Collectors.toSet());
+    }
+
+    /** Two whole tables share system topics, but two parts of a table share none. */
+    private boolean isPart(Set<String> systemTopics) {
+        return !systemTopics.isEmpty()
+                && !previousSystemTopics.isEmpty()
+                && Collections.disjoint(systemTopics, previousSystemTopics);
+    }
+
+    private void suspect(List<String> omitted, Long time) {
+        Map<String, Long> previous = staleFrom;
+        staleFrom = new HashMap<>();
+        omitted.forEach(topic -> staleFrom.put(topic, previous.getOrDefault(topic, time)));
     }
 
     /** Returns whether a topic is a suspect or stale. */
@@ -70,10 +99,9 @@ final class StaleTopics {
     }
 
     synchronized Set<String> confirmed(long now) {
-        // While parts arrive, only the topics count that were stale before.
-        long limit = now < nextPartUntil ? tableStart : now;
+
         return staleFrom.entrySet().stream()
-                .filter(entry -> entry.getValue() <= limit)
+                .filter(entry -> entry.getValue() <= now)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }

@@ -1,8 +1,10 @@
 package io.namesrv.system.field;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.Http;
 import io.namesrv.system.peers.ApachePeers;
 import io.namesrv.system.peers.BrokerSetup;
 import io.namesrv.system.peers.Clusters;
@@ -10,9 +12,12 @@ import io.namesrv.system.peers.NamesrvProcess;
 import io.namesrv.system.peers.Processes;
 import io.namesrv.system.peers.RawQuery;
 import io.namesrv.system.peers.Route;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +72,46 @@ final class SplitRegistrationFieldTest {
                                 .equals(Map.of("field-a", perm)));
             }
             second.stopCleanly();
+        }
+    }
+
+    @Test
+    void hung_name_server_makes_no_topic_unavailable_at_the_other(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        int adminPort = FreePorts.forServer();
+        Http http = new Http(adminPort);
+        BrokerSetup broker = Clusters.master("field-a")
+                .with("enableSplitRegistration", "true")
+                .with("splitRegistrationSize", "4")
+                .with("autoCreateTopicEnable", "false")
+                .with("registerNameServerPeriod", "10000");
+        try (Processes processes = new Processes()) {
+            NamesrvProcess server = processes.add(
+                    NamesrvProcess.start(directory, FreePorts.forServer(), Map.of("adminPort", "" + adminPort)));
+            NamesrvProcess other =
+                    processes.add(NamesrvProcess.start(Files.createDirectory(directory.resolve("other"))));
+            ApachePeers peers = ApachePeers.of(Clusters.NEWEST, directory, server.address() + ";" + other.address());
+            processes.add(peers.startBroker(broker));
+            Clusters.awaitRegistered(server, broker);
+            for (int i = 0; i < 4; i++) {
+                assertThat(peers.mqadmin("updateTopic", "-b", broker.address(), "-t", "Split" + i))
+                        .contains("success");
+            }
+
+            FutureTask<Void> hang = new FutureTask<>(() -> {
+                other.suspendFor(Duration.ofSeconds(110));
+                return null;
+            });
+            new Thread(hang).start();
+
+            await().atMost(Duration.ofMinutes(3))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .failFast(() -> assertThat(http.get("/api/v1/problems").body())
+                            .contains("items")
+                            .doesNotContain("topic_unavailable"))
+                    .until(hang::isDone);
+            hang.get();
+            server.stopCleanly();
         }
     }
 }

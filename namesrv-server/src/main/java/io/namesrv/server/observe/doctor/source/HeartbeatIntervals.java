@@ -22,13 +22,25 @@ final class HeartbeatIntervals {
     /** The time after which the heartbeat of any broker is late. */
     static final long LATE_AFTER_MAX_MILLIS = LONGEST_INTERVAL_MILLIS + TOLERANCE_MILLIS;
 
-    /** @param longestGap the longest observed time between two heartbeats that a broker can be configured for */
-    private record History(long observedSince, long lastSeen, long longestGap) {
+    /** A gap counts for one or two periods, so that one missed heartbeat does not pass for the interval for good. */
+    private static final long PERIOD_MILLIS = 300_000;
 
+    /**
+     * The heartbeats of one broker. Only gaps that a broker can be configured for count.
+     *
+     * @param currentGap the longest time between two heartbeats in the period of {@code lastSeen}
+     * @param previousGap the same for the period before
+     */
+    private record History(long observedSince, long lastSeen, long currentGap, long previousGap) {
         History with(long heartbeat) {
-            long gap = heartbeat - lastSeen;
-            return new History(
-                    observedSince, heartbeat, gap < LATE_AFTER_MAX_MILLIS ? Math.max(longestGap, gap) : longestGap);
+            long gap = heartbeat - lastSeen < LATE_AFTER_MAX_MILLIS ? heartbeat - lastSeen : 0;
+            return periodOf(heartbeat) == periodOf(lastSeen)
+                    ? new History(observedSince, heartbeat, Math.max(currentGap, gap), previousGap)
+                    : new History(observedSince, heartbeat, gap, currentGap);
+        }
+
+        private long periodOf(long millis) {
+            return (millis - observedSince) / PERIOD_MILLIS;
         }
     }
 
@@ -46,7 +58,7 @@ final class HeartbeatIntervals {
     }
 
     private History historyOf(BrokerLiveInfo broker) {
-        return histories.getOrDefault(broker.key(), new History(broker.lastSeen(), broker.lastSeen(), 0));
+        return histories.getOrDefault(broker.key(), new History(broker.lastSeen(), broker.lastSeen(), 0, 0));
     }
 
     /** Returns the time after its last heartbeat at which a broker is late: after its interval, and before its timeout. */
@@ -55,7 +67,7 @@ final class HeartbeatIntervals {
         long timeout = broker.timeoutMillis();
         boolean isNew = history.lastSeen() - history.observedSince() < LONGEST_INTERVAL_MILLIS;
         long usual = timeout > USUAL_INTERVAL_MILLIS ? USUAL_INTERVAL_MILLIS : timeout / 3;
-        long interval = LongStream.of(history.longestGap(), isNew ? LONGEST_INTERVAL_MILLIS : 0)
+        long interval = LongStream.of(history.currentGap(), history.previousGap(), isNew ? LONGEST_INTERVAL_MILLIS : 0)
                 .filter(millis -> millis < timeout)
                 .reduce(usual, Math::max);
         return Math.min(interval + TOLERANCE_MILLIS, (interval + timeout) / 2);

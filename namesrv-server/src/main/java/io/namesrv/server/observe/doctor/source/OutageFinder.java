@@ -268,6 +268,8 @@ public final class OutageFinder {
         String address = own.broker().brokerAddr();
         List<BrokerOffer> offers = peer.offers().stream()
                 .filter(offer -> offer.broker().brokerAddr().equals(address))
+                // Another group can get the address of a dead broker.
+                .filter(offer -> offer.broker().brokerName().equals(own.broker().brokerName()))
                 .toList();
         if (offers.isEmpty() && !own.kind().isRemoval()) {
             return PeerOpinion.UNKNOWN;

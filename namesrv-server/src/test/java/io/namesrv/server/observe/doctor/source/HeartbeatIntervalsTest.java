@@ -10,6 +10,7 @@ import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,5 +49,24 @@ class HeartbeatIntervalsTest {
         }
 
         assertThat(lateAfter(timeout, timeout)).isEqualTo(expected);
+    }
+
+    @Test
+    void missed_heartbeat_is_forgotten_after_ten_minutes() {
+        lateAfter(60, 120);
+        for (int i = 0; i < 20; i++) {
+            lateAfter(30, 120);
+        }
+
+        assertThat(lateAfter(120, 120)).isEqualTo(41);
+    }
+
+    @Test
+    void long_interval_is_not_forgotten_because_of_additional_registrations() {
+        for (int i = 0; i < 30; i++) {
+            for (int gap : List.of(60, 5, 25, 30)) {
+                assertThat(lateAfter(gap, 120)).isZero();
+            }
+        }
     }
 }

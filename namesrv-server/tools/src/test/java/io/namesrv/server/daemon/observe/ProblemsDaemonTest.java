@@ -670,4 +670,19 @@ class ProblemsDaemonTest {
         await().untilAsserted(() -> assertThat(verdict("plain")).contains(Advice.START_OR_CREATE.text()));
         assertThat(verdict("t1")).endsWith(Advice.START.text());
     }
+
+    @ParameterizedTest
+    @CsvSource({"TBW102 b1 SELF_TEST_TOPIC BenchmarkTest", "u0 b1 u2 u3 u4 TBW102", "b1 u1 u2 u3"})
+    void slow_parts_of_a_split_table_make_no_topic_unavailable(String firstTopics) throws Exception {
+        String[] parts = firstTopics.split(" ", -1);
+        for (int i = 0; i < 3 * parts.length; i++) {
+            int part = i % parts.length;
+            daemon.register(numbered(1)
+                    .topics(new Topic(parts[part]), new Topic("t" + part))
+                    .counter(i));
+            clock.advance(24_000);
+
+            assertThat(problems()).noneMatch(line -> line.startsWith("topic_"));
+        }
+    }
 }
