@@ -281,9 +281,7 @@ public final class NamesrvController implements AutoCloseable {
         if (!statusLog.isZero()) {
             files.scheduleWithFixedDelay(statusLog, "summary line", admin.statusReport()::logTotals);
         }
-        remoting.access()
-                .accountsFile()
-                .ifPresent(file -> files.scheduleWithFixedDelay(RELOAD_INTERVAL, "accounts", file::reload));
+        files.scheduleWithFixedDelay(RELOAD_INTERVAL, "accounts", remoting.access()::reloadAccounts);
         if (tls.usesFiles()) {
             files.scheduleWithFixedDelay(RELOAD_INTERVAL, "TLS files", this::reloadTls);
         }

@@ -26,7 +26,8 @@ public record Event(long seq, Instant at, EventDetails details) {
             Optional<String> peer,
             String text,
             Optional<String> reason,
-            Optional<QueueData> queues) {
+            Optional<QueueData> queues,
+            Optional<String> zone) {
 
         /** Returns the texts that a search examines: names, addresses and the description. */
         public Stream<String> searchableTexts() {
@@ -46,8 +47,8 @@ public record Event(long seq, Instant at, EventDetails details) {
                             type,
                             cluster.orElse(null),
                             broker.orElse(null),
-                            id.orElse(null),
-                            addr.orElse(null),
+                            id.map(number -> new EventDetails.Member(number, addr.orElse(""), zone.orElse(null)))
+                                    .orElse(null),
                             topic.orElse(null),
                             peer.orElse(null),
                             text,
@@ -70,6 +71,7 @@ public record Event(long seq, Instant at, EventDetails details) {
                 Optional.ofNullable(details.peer()),
                 details.text(),
                 Optional.ofNullable(details.reason()),
-                Optional.ofNullable(details.queues()));
+                Optional.ofNullable(details.queues()),
+                Optional.ofNullable(details.zone()));
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes what happened and which broker or topic is affected. Fields that do not apply are null.
  *
- * @param id the broker ID
+ * @param broker the name of the broker group
  * @param peer the source of the event: an address, {@code scanner}, or the name of another component
  * @param text a description in plain English
  * @param reason why a broker or a topic was removed
@@ -18,8 +18,7 @@ public record EventDetails(
         EventType kind,
         @Nullable String cluster,
         @Nullable String broker,
-        @Nullable Long id,
-        @Nullable String addr,
+        @Nullable Member member,
         @Nullable String topic,
         @Nullable String peer,
         String text,
@@ -29,10 +28,17 @@ public record EventDetails(
     /** The maximum length of each text field in characters. Longer texts are truncated. */
     private static final int TEXT_MAX = 512;
 
+    /** A member of a broker group. {@code zone} is null if the member has none, or if the event does not state it. */
+    public record Member(long id, String addr, @Nullable String zone) {
+        public Member {
+            addr = Objects.requireNonNull(truncate(addr));
+            zone = truncate(zone);
+        }
+    }
+
     public EventDetails {
         cluster = truncate(cluster);
         broker = truncate(broker);
-        addr = truncate(addr);
         topic = truncate(topic);
         peer = truncate(peer);
         reason = truncate(reason);
@@ -45,42 +51,59 @@ public record EventDetails(
 
     /** Creates the details of an event that concerns the whole server. */
     public static EventDetails of(EventType kind, String text) {
-        return new EventDetails(kind, null, null, null, null, null, null, text, null, null);
+        return new EventDetails(kind, null, null, null, null, null, text, null, null);
+    }
+
+    public @Nullable Long id() {
+        return member == null ? null : member.id();
+    }
+
+    public @Nullable String addr() {
+        return member == null ? null : member.addr();
+    }
+
+    public @Nullable String zone() {
+        return member == null ? null : member.zone();
     }
 
     /** Returns a copy with the given broker. */
     public EventDetails broker(BrokerLiveInfo broker) {
-        return broker(broker.clusterName(), broker.brokerName(), broker.brokerId(), broker.brokerAddr());
+        String zone = broker.zoneName().isEmpty() ? null : broker.zoneName();
+        return broker(
+                broker.clusterName(), broker.brokerName(), new Member(broker.brokerId(), broker.brokerAddr(), zone));
     }
 
     /** Returns a copy with the given broker. */
     public EventDetails broker(String clusterName, String name, long brokerId, String brokerAddr) {
-        return new EventDetails(kind, clusterName, name, brokerId, brokerAddr, topic, peer, text, reason, queues);
+        return broker(clusterName, name, new Member(brokerId, brokerAddr, null));
+    }
+
+    private EventDetails broker(String clusterName, String name, Member affected) {
+        return new EventDetails(kind, clusterName, name, affected, topic, peer, text, reason, queues);
     }
 
     /** Returns a copy with the given broker group. */
     public EventDetails group(String name) {
-        return new EventDetails(kind, cluster, name, id, addr, topic, peer, text, reason, queues);
+        return new EventDetails(kind, cluster, name, member, topic, peer, text, reason, queues);
     }
 
     /** Returns a copy with the given topic. */
     public EventDetails topic(String name) {
-        return new EventDetails(kind, cluster, broker, id, addr, name, peer, text, reason, queues);
+        return new EventDetails(kind, cluster, broker, member, name, peer, text, reason, queues);
     }
 
     /** Returns a copy with the given queues of a topic, and with their broker group. */
     public EventDetails queues(String clusterName, QueueData declared) {
-        return new EventDetails(
-                kind, clusterName, declared.brokerName(), id, addr, topic, peer, text, reason, declared);
+        return new EventDetails(kind, clusterName, declared.brokerName(), member, topic, peer, text, reason, declared);
     }
 
     /** Returns a copy with the given reason for a removal. */
     public EventDetails because(String cause) {
-        return new EventDetails(kind, cluster, broker, id, addr, topic, peer, text, cause, queues);
+        return new EventDetails(kind, cluster, broker, member, topic, peer, text, cause, queues);
     }
 
     /** Returns a copy with the given source. */
     public EventDetails by(String source) {
-        return new EventDetails(kind, cluster, broker, id, addr, topic, source, text, reason, queues);
+        return new EventDetails(kind, cluster, broker, member, topic, source, text, reason, queues);
     }
 }

@@ -48,6 +48,7 @@ public enum EventType implements Labeled {
     PEER_SYNCED,
     TLS_RELOADED,
     VIEWS_RELOADED,
+    ACCOUNTS_RELOADED,
     /** A request was rejected because its sender lacks the permission. */
     ACCESS_REFUSED,
     LIMIT_HIT,

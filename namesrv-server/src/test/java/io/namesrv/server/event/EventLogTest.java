@@ -109,7 +109,7 @@ class EventLogTest {
         assertThat(json.keySet())
                 .containsExactly(
                         "seq", "at", "kind", "cluster", "broker", "id", "addr", "topic", "peer", "text", "reason",
-                        "queues");
+                        "queues", "zone");
         assertThat(json.getString("at")).isEqualTo("2023-11-14T22:13:20.123Z");
         assertThat(json.getString("kind")).isEqualTo("broker_registered");
         assertThat(json.getString("cluster")).isEqualTo("c\n1");

@@ -9,11 +9,13 @@ import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.config.CheckName;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.Inspector;
+import io.namesrv.server.observe.doctor.OutageChecks;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.GroupStates;
@@ -55,7 +57,12 @@ public final class BrokerEndpoints {
     /** A page of the registered brokers. {@code gone} has the removal events of the lost brokers, and {@code goneGroups} the states of their groups. */
     public record BrokerPage(@Inline Page<Broker> page, List<Event.Json> gone, Map<String, String> goneGroups) {}
 
-    /** A registered broker. {@code topics}, {@code writable} and {@code groupState} describe its group. {@code release} is the RocketMQ release that its requests state. */
+    /**
+     * A registered broker. {@code topics}, {@code writable} and {@code groupState} describe its group.
+     *
+     * @param release the RocketMQ release that its requests state
+     * @param problem the check that reports its outage
+     */
     public record Broker(
             String cluster,
             String name,
@@ -75,7 +82,8 @@ public final class BrokerEndpoints {
             long registrations,
             boolean writable,
             String groupState,
-            Optional<String> release) {}
+            Optional<String> release,
+            Optional<String> problem) {}
 
     public record Version(long counter, long stateVersion, long timestamp) {}
 
@@ -227,15 +235,16 @@ public final class BrokerEndpoints {
                 broker.timeoutMillis(),
                 broker.misses(),
                 new Version(version.counter(), version.stateVersion(), version.timestamp()),
-                broker.hasRegisteredHere()
-                        ? Optional.of(broker.connection().value())
-                        : Optional.empty(),
+                broker.hasRegisteredHere() ? Optional.of(broker.connection().value()) : Optional.empty(),
                 states.topics(broker.brokerName()),
                 broker.registrations(),
                 states.takesMessages(broker.brokerName()),
                 states.of(broker.brokerName()).label(),
                 sources.connections()
                         .find(broker.connection())
-                        .flatMap(stats -> RocketMQVersion.release(stats.version())));
+                        .flatMap(stats -> RocketMQVersion.release(stats.version())),
+                states.outageOf(broker.brokerName(), broker.brokerAddr())
+                        .map(OutageChecks::checkOf)
+                        .map(CheckName::label));
     }
 }

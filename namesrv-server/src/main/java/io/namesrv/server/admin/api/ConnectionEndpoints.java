@@ -142,6 +142,7 @@ public final class ConnectionEndpoints {
                         client.release().language(),
                         credentials.account(),
                         credentials.signature(),
+                        Optional.of("denied").filter(word -> credentials.denied()),
                         credentials.certificate())
                 .flatMap(Optional::stream);
         return filter.matches(Stream.concat(texts, client.brokers().stream()));

@@ -136,13 +136,14 @@ public final class Inspector implements AutoCloseable {
     private CheckReport runChecks() {
         long start = System.nanoTime();
         Instant now = clock.instant();
-        List<CheckResult> results =
-                List.copyOf(checks.run(config.current(), now).values());
+        StandingChecks.Results run = checks.run(config.current(), now);
+        List<CheckResult> results = List.copyOf(run.checks().values());
         long total = results.stream()
                 .filter(check -> !check.severity().equals(Severity.INFO.label()))
                 .mapToLong(CheckResult::total)
                 .sum();
-        CheckReport report = new CheckReport(now, (System.nanoTime() - start) / 1_000_000, total, results);
+        CheckReport report =
+                new CheckReport(now, (System.nanoTime() - start) / 1_000_000, total, results, run.outage());
         latest = Optional.of(report);
         return report;
     }

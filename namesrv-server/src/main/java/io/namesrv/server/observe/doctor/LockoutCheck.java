@@ -1,5 +1,6 @@
 package io.namesrv.server.observe.doctor;
 
+import io.namesrv.core.data.TopicKind;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.observe.doctor.finding.Advice;
@@ -49,7 +50,12 @@ final class LockoutCheck {
         Phrase cause = Phrase.of(
                 "This name server rejects {} at {}: {}.", senderOf(lockout), lockout.host(), reasonOf(lockout));
         long ageMillis = inspection.sources().clock().millis() - lockout.firstMillis();
-        return new Finding(lockout.name(), cause)
+        // The topics show whose program it is.
+        List<String> topics = lockout.topics().stream()
+                .filter(topic -> TopicKind.of(topic) != TopicKind.SYSTEM)
+                .sorted()
+                .toList();
+        return new Finding(lockout.name(), cause, topics, List.of())
                 .advising(adviceFor(lockout), List.of())
                 .startedBy(inspection.now().minusMillis(ageMillis));
     }

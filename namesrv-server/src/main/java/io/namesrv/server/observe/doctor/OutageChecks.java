@@ -8,6 +8,7 @@ import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.Phrase;
+import io.namesrv.server.observe.doctor.finding.SilencedFindings;
 import io.namesrv.server.observe.doctor.finding.Suggestion;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
@@ -16,6 +17,7 @@ import io.namesrv.server.observe.layout.Outage.Evidence;
 import io.namesrv.server.observe.layout.Outage.Kind;
 import io.namesrv.server.request.access.Lockout;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -26,13 +28,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reports each {@link Outage} under one check, with the evidence of the peers and the action that fits it. */
-final class OutageChecks {
+public final class OutageChecks {
 
     static final Set<CheckName> NAMES = EnumSet.range(CheckName.BROKER_REJECTED, CheckName.BROKER_BORROWED);
 
     private OutageChecks() {}
 
-    private static @Nullable CheckName checkOf(Outage outage) {
+    /** Returns the check that reports an outage; null if the outage is no problem yet. */
+    public static @Nullable CheckName checkOf(Outage outage) {
         boolean heard = outage.evidence() == Evidence.HEARD;
         return switch (outage.kind()) {
             case UNCONFIRMED -> null;
@@ -42,6 +45,18 @@ final class OutageChecks {
             case SILENT, WRITE_STOPPED -> heard ? CheckName.BROKER_CUT_OFF : CheckName.BROKER_SILENT;
             case EVICTED, DISCONNECTED, SHUT_DOWN, REPLACED -> heard ? CheckName.BROKER_CUT_OFF : CheckName.BROKER_LOST;
         };
+    }
+
+    /** Returns the outages that a check reports, without the silenced ones. */
+    static List<Outage> reported(Inspection inspection) {
+        List<Outage> reported = new ArrayList<>();
+        for (CheckName check : NAMES) {
+            var silences = new SilencedFindings(check, inspection.config().get(ConfigKeys.CHECKS_SILENCED));
+            inspection.states().outages().stream()
+                    .filter(outage -> checkOf(outage) == check && !silences.apply(outage.name()))
+                    .forEach(reported::add);
+        }
+        return reported;
     }
 
     static void inspect(CheckName check, Inspection inspection, Findings findings) {

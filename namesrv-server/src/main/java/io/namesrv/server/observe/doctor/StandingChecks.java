@@ -8,6 +8,7 @@ import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.ClusterLayout;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +55,11 @@ public final class StandingChecks {
             List<?> outages,
             Instant at,
             Map<CheckName, CheckResult> results,
-            Map<String, GroupQueues> queues) {}
+            Map<String, GroupQueues> queues,
+            long topicsInDoubt) {}
+
+    /** The results of one run, with the checks in the order of {@link CheckName}. */
+    record Results(Map<CheckName, CheckResult> checks, Optional<OutageSummary> outage) {}
 
     private final ClusterSources sources;
     private final OutageFinder outageFinder;
@@ -100,8 +106,7 @@ public final class StandingChecks {
         otherChecks.add(new StandingCheck(name, body));
     }
 
-    /** Returns the results in the order of {@link CheckName}. */
-    Map<CheckName, CheckResult> run(NamesrvConfig config, Instant now) {
+    Results run(NamesrvConfig config, Instant now) {
         CommandSuggester suggester = sources.servers().suggester();
         List<Object> input = List.of(
                 sources.routes().publishedVersion(),
@@ -128,14 +133,15 @@ public final class StandingChecks {
                     outages,
                     now,
                     runAll(topicChecks, inspection),
-                    layout.states().queues());
+                    layout.states().queues(),
+                    TopicChecks.countInDoubt(inspection));
             topicResults = current;
         }
         ClusterLayout groups = new ClusterLayout(states.withQueues(current.queues()), List.of(), Set.of(), Map.of());
-        Map<CheckName, CheckResult> results =
-                runAll(otherChecks, new Inspection(sources, groups, List.of(), Map.of(), config, suggester, now));
+        Inspection ofGroups = new Inspection(sources, groups, List.of(), Map.of(), config, suggester, now);
+        Map<CheckName, CheckResult> results = runAll(otherChecks, ofGroups);
         results.putAll(current.results());
-        return results;
+        return new Results(results, new OutageSummarizer(ofGroups).summarize(results, current.topicsInDoubt()));
     }
 
     /** The suggestion of a drain must not rest on an outdated layout. */
@@ -158,7 +164,7 @@ public final class StandingChecks {
 
     /** Runs the checks, and repeats some for one topic, because a result has only the first findings of a check. */
     TopicVerdicts verdictsOf(String topic, NamesrvConfig config, Instant now) {
-        Map<CheckName, CheckResult> results = run(config, now);
+        Map<CheckName, CheckResult> results = run(config, now).checks();
         GroupStates states = outageFinder
                 .states()
                 .withQueues(Objects.requireNonNull(topicResults).queues());

@@ -14,6 +14,7 @@ import io.namesrv.server.observe.doctor.finding.Suggestion;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupState;
+import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.OrderConf;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Placement;
@@ -22,10 +23,12 @@ import io.namesrv.server.request.usage.TopicUsage.MissingTopic;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -121,17 +124,48 @@ final class TopicChecks {
         for (NameSampler<Rows> topics : causes.values()) {
             Rows first = topics.first().values().iterator().next();
             findings.add(diagnosis.unavailable(topics.names(), first.queues(), first.lost()));
+            findings.countUnavailableTopics(topics.names().total());
         }
-        inspection
-                .sources()
-                .anomalies()
-                .staleTopics()
-                .forEach((group, topics) -> diagnosis
-                        .stale(
-                                group,
-                                topics.stream()
-                                        .filter(topic -> !findings.silences().apply(topic)))
-                        .ifPresent(findings::add));
+        addStale(inspection, diagnosis, findings);
+    }
+
+    private static void addStale(Inspection inspection, TopicDiagnosis diagnosis, Findings findings) {
+        Set<String> reported = new HashSet<>();
+        inspection.sources().anomalies().staleTopics().forEach((group, omitted) -> {
+            List<String> topics = omitted.stream()
+                    .filter(topic -> !findings.silences().apply(topic))
+                    .toList();
+            diagnosis.stale(group, topics.stream()).ifPresent(finding -> {
+                findings.add(finding);
+                reported.addAll(topics);
+            });
+        });
+        reported.removeIf(topic -> TopicKind.of(topic) != TopicKind.NORMAL
+                || diagnosis.queuesOf(topic).isEmpty());
+        findings.countUnavailableTopics(reported.size());
+    }
+
+    /** Counts the topics whose writable groups all fail to respond, although no peer has confirmed their failure. */
+    static long countInDoubt(Inspection inspection) {
+        GroupStates states = inspection.states();
+        if (states.outages().stream().noneMatch(Outage::isUnresponsive)) {
+            return 0;
+        }
+        TopicDiagnosis diagnosis = new TopicDiagnosis(inspection, false);
+        Set<String> unresponsive = states.groups().keySet().stream()
+                .filter(group -> states.of(group) == GroupState.UNRESPONSIVE)
+                .collect(Collectors.toSet());
+        long count = 0;
+        for (Placement placement : inspection.layout().placements()) {
+            List<String> writers = placement.queues().stream()
+                    .filter(entry -> diagnosis.isWritable(placement.topics().get(0), entry))
+                    .map(TopicQueueEntry::brokerName)
+                    .toList();
+            if (!writers.isEmpty() && unresponsive.containsAll(writers)) {
+                count += placement.topics().size();
+            }
+        }
+        return count;
     }
 
     private static void add(

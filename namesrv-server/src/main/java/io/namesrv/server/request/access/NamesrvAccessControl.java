@@ -3,6 +3,7 @@ package io.namesrv.server.request.access;
 import io.namesrv.remoting.AccessControl;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.RejectionPolicy;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
@@ -91,9 +92,25 @@ public final class NamesrvAccessControl implements AccessControl {
         }
     }
 
-    /** Returns the accounts file, which the caller must reload regularly; empty if no authentication is required. */
+    /** Returns the accounts file; empty if no authentication is required. */
     public Optional<ReloadingAccounts> accountsFile() {
         return Optional.ofNullable(reloadingAccounts);
+    }
+
+    /** Reloads the accounts if their file has changed, and records an event if new accounts take effect. Not thread-safe. */
+    @SuppressWarnings("ReferenceEquality") // each reload creates a new object
+    public void reloadAccounts() {
+        if (reloadingAccounts == null) {
+            return;
+        }
+        Accounts previous = reloadingAccounts.current();
+        reloadingAccounts.reload();
+        Accounts current = reloadingAccounts.current();
+        if (current != previous) {
+            String text = "accounts: " + current.byAccessKey().size() + ", trusted entries: "
+                    + current.trusted().size();
+            eventLog.record(EventDetails.of(EventType.ACCOUNTS_RELOADED, text));
+        }
     }
 
     public Lockouts lockouts() {
@@ -136,9 +153,15 @@ public final class NamesrvAccessControl implements AccessControl {
         Accounts accounts = accounts();
         PeerAuthState authState = peer(connection);
         authState.sampleSignature(accounts, connection, request);
-        if (accounts == null) {
-            return;
+        if (accounts != null) {
+            checkPermission(accounts, authState, connection, request);
         }
+        authState.recordAdmission(request);
+    }
+
+    private void checkPermission(
+            Accounts accounts, PeerAuthState authState, Connection connection, RequestHeader request)
+            throws RemotingCommandException {
         AccessPermission permission = AccessPermission.requiredFor(request);
         if (authState.permissionsWithoutSignature(accounts, connection).contains(permission)) {
             return;
@@ -227,6 +250,11 @@ public final class NamesrvAccessControl implements AccessControl {
     }
 
     private void recordLockout(Reason reason, Connection connection, RequestHeader request, String detail) {
+        // The command compare also works without the settings of the server.
+        if (request.code() == RequestCode.GET_NAMESRV_CONFIG && PeerType.statedIn(request) == PeerType.ADMIN) {
+            return;
+        }
+        peer(connection).recordDenial(request);
         lockouts.record(connection.remoteAddress(), reason, request, UntrustedText.sanitizeForLog(detail));
     }
 

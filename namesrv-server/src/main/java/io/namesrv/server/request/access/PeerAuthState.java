@@ -37,6 +37,9 @@ final class PeerAuthState {
 
     private volatile SignatureSample signatures = SignatureSample.EMPTY;
 
+    /** The permission that the latest denied request needed; null once a request that needs it is admitted. */
+    private volatile @Nullable AccessPermission deniedPermission;
+
     private PeerAuthState(Set<AccessPermission> addressPermissions, List<String> certificateNames) {
         this.addressPermissions = addressPermissions;
         this.certificateNames = certificateNames;
@@ -83,6 +86,16 @@ final class PeerAuthState {
         }
     }
 
+    void recordDenial(RequestHeader request) {
+        deniedPermission = AccessPermission.requiredFor(request);
+    }
+
+    void recordAdmission(RequestHeader request) {
+        if (deniedPermission != null && deniedPermission == AccessPermission.requiredFor(request)) {
+            deniedPermission = null;
+        }
+    }
+
     PresentedCredentials presentedCredentials() {
         SignatureSample sample = signatures;
         return new PresentedCredentials(
@@ -90,7 +103,8 @@ final class PeerAuthState {
                 sample.kindBits() == 0
                         ? Optional.empty()
                         : Optional.of(sample.state().label()),
-                certificateNames.stream().findFirst().map(UntrustedText::sanitizeForLog));
+                certificateNames.stream().findFirst().map(UntrustedText::sanitizeForLog),
+                deniedPermission != null);
     }
 
     /** Returns the common names and the DNS names in a certificate. */

@@ -10,10 +10,12 @@ import java.util.Optional;
  * @param account the access key that the requests state
  * @param signature the label of the worst {@link SignatureState} of the requests; empty before the first request
  * @param certificate the first name in the verified client certificate
+ * @param denied whether the server has denied a request, and has admitted no request of that kind since
  */
-public record PresentedCredentials(Optional<String> account, Optional<String> signature, Optional<String> certificate) {
+public record PresentedCredentials(
+        Optional<String> account, Optional<String> signature, Optional<String> certificate, boolean denied) {
     public static final PresentedCredentials NONE =
-            new PresentedCredentials(Optional.empty(), Optional.empty(), Optional.empty());
+            new PresentedCredentials(Optional.empty(), Optional.empty(), Optional.empty(), false);
 
     /** Whether its signature alone would admit a request, best state first. */
     public enum SignatureState implements Labeled {

@@ -38,7 +38,7 @@ public final class LostBrokers {
             EventType.BROKER_EVICTED,
             EventType.BROKER_DISMISSED);
 
-    private static final Duration RETENTION = Duration.ofDays(1);
+    static final Duration RETENTION = Duration.ofDays(1);
 
     private static final long DELAY_MARGIN_MILLIS = 5_000;
 
@@ -48,8 +48,9 @@ public final class LostBrokers {
 
     private static final int LOSSES_MAX = 2000;
 
-    /** A broker that was removed and has not returned. */
-    public record LostBroker(String cluster, String name, long id, String address, RemovalReason reason, Instant at) {}
+    /** A broker that was removed and has not returned. {@code zone} is empty if it had none. */
+    public record LostBroker(
+            String cluster, String name, long id, String address, String zone, RemovalReason reason, Instant at) {}
 
     private record MemberKey(String group, String address) {}
 
@@ -118,6 +119,7 @@ public final class LostBrokers {
         switch (details.kind()) {
             case BROKER_REGISTERED, BROKER_CHANGED, BROKER_RECOVERED, BROKER_BORROWED -> {
                 if (restored || isRegistered(member)) {
+                    removeExpired(event.at());
                     registered(member, details.id());
                 }
             }
@@ -139,6 +141,12 @@ public final class LostBrokers {
     private boolean isRegistered(MemberKey member) {
         return routes.membersOfGroup(member.group()).stream()
                 .anyMatch(live -> live.brokerAddr().equals(member.address()));
+    }
+
+    /** A new address must replace a current loss, and not one that is no longer reported. */
+    private void removeExpired(Instant now) {
+        Instant oldest = now.minus(RETENTION);
+        losses.values().removeIf(loss -> !loss.broker.at().isAfter(oldest));
     }
 
     private void registered(MemberKey member, long id) {
@@ -163,11 +171,12 @@ public final class LostBrokers {
     private void removed(MemberKey member, long id, Event event) {
         members.remove(member);
         String cluster = Objects.requireNonNullElse(event.details().cluster(), "");
+        String zone = Objects.requireNonNullElse(event.details().zone(), "");
         if (RemovalReason.of(event.details()).isEmpty()) {
             takenOver.add(member.group() + "/" + id);
         }
         RemovalReason.of(event.details()).ifPresent(reason -> {
-            LostBroker broker = new LostBroker(cluster, member.group(), id, member.address(), reason, event.at());
+            LostBroker broker = new LostBroker(cluster, member.group(), id, member.address(), zone, reason, event.at());
             losses.remove(member);
             losses.put(member, new Loss(broker, event));
         });
@@ -216,6 +225,11 @@ public final class LostBrokers {
     /** Returns the brokers that were lost within the last day and are not dismissed, the latest first. */
     public List<LostBroker> list() {
         return current().stream().map(loss -> loss.broker).toList();
+    }
+
+    /** Returns whether one of the lost brokers was removed before this server started. */
+    public synchronized boolean hasRestoredLosses() {
+        return recent().anyMatch(loss -> loss.restored);
     }
 
     /** Returns the removal events of {@link #list}. */

@@ -16,6 +16,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers the queues that topics had before they were removed from broker groups. Thread-safe. */
@@ -99,6 +101,9 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
 
     /** The topics whose static mappings have changed most recently, the oldest first. */
     private final Set<String> staticTopics = new LinkedHashSet<>();
+
+    /** The time of the latest removal that {@link #rows} has dropped because of its limit. */
+    private Instant forgottenUntil = Instant.EPOCH;
 
     private int rowCount;
     private long topicsOfGroups;
@@ -194,8 +199,14 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         rowCount += ofTopic.put(row.queues().brokerName(), row) == null ? 1 : 0;
         rows.put(topic, ofTopic);
         for (var oldest = rows.values().iterator(); rowCount > ROWS_MAX; oldest.remove()) {
-            rowCount -= oldest.next().size();
+            Collection<RemovedQueues> forgotten = oldest.next().values();
+            rowCount -= forgotten.size();
+            forgottenUntil = latestTime(forgotten, forgottenUntil);
         }
+    }
+
+    private static Instant latestTime(Collection<RemovedQueues> removals, Instant minimum) {
+        return removals.stream().map(RemovedQueues::at).reduce(minimum, BinaryOperator.maxBy(Instant::compareTo));
     }
 
     private synchronized void add(GroupRemoval removal) {
@@ -231,9 +242,11 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
     public List<RemovedQueues> find(String topic) {
         Map<String, RemovedQueues> latest;
         List<GroupRemoval> removals;
+        Instant unknownUntil;
         synchronized (this) {
             latest = new TreeMap<>(rows.getOrDefault(topic, Map.of()));
             removals = List.copyOf(groupRemovals);
+            unknownUntil = forgottenUntil;
         }
         for (GroupRemoval removal : removals) {
             for (TopicQueueEntry entry : removal.queuesOf(topic)) {
@@ -243,6 +256,9 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
                         (first, second) -> first.at().isAfter(second.at()) ? first : second);
             }
         }
+        // A topic that has outlived a group by a day did not depend on it. Its own removal may be forgotten.
+        Instant oldest = latestTime(latest.values(), unknownUntil).minus(LostBrokers.RETENTION);
+        latest.values().removeIf(row -> row.reason().isLossOfGroup() && row.at().isBefore(oldest));
         if (!latest.isEmpty()) {
             routes.topic(topic).ifPresent(state -> state.queues().forEach(entry -> latest.remove(entry.brokerName())));
         }

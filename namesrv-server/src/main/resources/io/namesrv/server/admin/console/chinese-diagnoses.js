@@ -351,4 +351,48 @@ export const CHINESE_DIAGNOSES = {
   'Give the broker an address in addressViewsFile that the clients of this view can reach.':
     '在 addressViewsFile 中为该 Broker 指定此视图的客户端能够访问的地址。',
   '{} This result uses the last version of the file that took effect.': '{0}本结果依据的是该文件最近一次生效的版本。',
+
+  // The summary of an outage
+  '{}, and {}': '{0}，{1}',
+  'All {} brokers': '全部 {0} 个 Broker',
+  '{} of {} brokers': '{0}/{1} 个 Broker',
+  '{} are cut off from this name server': '{0} 与本节点之间的链路中断',
+  '{} are lost': '{0} 失联',
+  '{} do not respond': '{0} 无响应',
+  '{} are affected': '{0} 受影响',
+  'all topics are available': '所有主题均可用',
+  'topics may be unavailable': '可能有主题不可用',
+  'at least {}': '至少 {0}',
+  '{} topic may be unavailable': '{0} 个主题可能不可用',
+  '{} topics may be unavailable': '{0} 个主题可能不可用',
+  '{} topic is unavailable': '{0} 个主题不可用',
+  '{} topics are unavailable': '{0} 个主题不可用',
+  'machine {}': '机器 {0}',
+  'zone {}': '可用区 {0}',
+  'cluster {}': '集群 {0}',
+  'This name server rejects the brokers.': '本节点拒绝这些 Broker 注册。',
+  'No common cause was found: no single machine, zone or cluster explains the failures.':
+    '未发现共同原因：这些故障无法归结到某一台机器、某个可用区或集群。',
+  'The brokers run, but do not reach this name server.': 'Broker 仍在运行，但连不上本节点。',
+  'The network of this name server is the first suspect.': '应首先怀疑本节点的网络。',
+  'Brokers are down everywhere, and not only for this name server.': 'Broker 全面故障，并非只有本节点联系不上。',
+  'The outage is in {}: {} of {} brokers there are affected.': '故障集中在{0}：其 {2} 个 Broker 中有 {1} 个受影响。',
+  '{} Affected brokers elsewhere: {}.': '{0}其他位置另有 {1} 个 Broker 受影响。',
+  'these brokers': '这些 Broker',
+  '{} of these brokers': '其中 {0} 个 Broker',
+  'The reason for {}: {}.': '{0} 被拒绝的原因：{1}。',
+  'Other name servers still hear {} ({}).': '其他节点（{1}）仍能收到{0} 的心跳。',
+  'Other name servers miss {} too ({}).': '其他节点（{1}）也联系不上{0}。',
+  'A regular shutdown has stopped {}.': '{0} 是正常关闭的。',
+  'No other name server has confirmed the failure of {}.': '尚无其他节点确认{0} 的故障。',
+  'Start the brokers, or dismiss them if they were removed on purpose.':
+    '启动这些 Broker；如果是有意下线，请执行 mqnamesrv dismiss。',
+  'Check the network between the brokers and this name server, and their namesrvAddr.':
+    '检查这些 Broker 与本节点之间的网络，以及它们的 namesrvAddr。',
+  'Check {} and the network to it before you restart single brokers.': '先检查{0} 及其网络，再考虑逐个重启 Broker。',
+  'Check each of the brokers.': '逐个检查这些 Broker。',
+  'Check what the brokers share, such as their network, their storage or a recent rollout.':
+    '检查这些 Broker 的共同依赖，例如网络、存储或最近的发布。',
+  'Check from another machine whether the brokers run, before you restart them.':
+    '重启之前，先从另一台机器确认这些 Broker 是否在运行。',
 };

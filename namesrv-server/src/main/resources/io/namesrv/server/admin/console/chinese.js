@@ -278,6 +278,7 @@ export const CHINESE = {
   'snapshot loaded': '快照已加载',
   'tls reloaded': 'TLS 证书已重新加载',
   'views reloaded': '地址视图已重新加载',
+  'accounts reloaded': '账号已重新加载',
   'access denied': '访问被拒绝',
   'limit reached': '达到上限',
   'process paused': '进程停顿',

@@ -89,6 +89,7 @@ class ClientsDaemonTest {
                             "account",
                             "signature",
                             "certificate",
+                            "denied",
                             "connectedAt",
                             "idleMs",
                             "requests",

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,7 +96,7 @@ class RemovalHistoryTest {
         long version = history.version();
 
         assertThat(history.brokers().list())
-                .containsExactly(new LostBroker("c", "a", 0, "h:1", RemovalReason.CONNECTION_CLOSED, now));
+                .containsExactly(new LostBroker("c", "a", 0, "h:1", "", RemovalReason.CONNECTION_CLOSED, now));
         assertThat(topicsOfLostGroups()).containsExactly("t");
         assertThat(history.version()).isEqualTo(version);
 
@@ -248,5 +249,21 @@ class RemovalHistoryTest {
         assertThat(history.topics().find("deleted"))
                 .extracting(RemovedQueues::reason)
                 .containsExactly(RemovalReason.DELETED);
+    }
+
+    @Test
+    void retired_group_is_no_cause_after_the_deletion_of_its_topic_is_forgotten() {
+        register("retired", 0, 1, "t");
+        register("a", 0, 2, "t");
+        kill(1);
+        now = now.plus(Duration.ofDays(200));
+
+        publish(routes.deleteTopic("t", ConnectionId.NONE));
+        assertThat(history.topics().find("t")).extracting(RemovedQueues::reason).containsExactly(RemovalReason.DELETED);
+
+        String[] others = IntStream.range(0, 10_000).mapToObj(i -> "other" + i).toArray(String[]::new);
+        register("b", 0, 3, others);
+        Stream.of(others).forEach(topic -> publish(routes.deleteTopic(topic, ConnectionId.NONE)));
+        assertThat(history.topics().find("t")).isEmpty();
     }
 }

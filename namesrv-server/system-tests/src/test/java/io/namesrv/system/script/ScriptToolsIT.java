@@ -45,7 +45,7 @@ final class ScriptToolsIT {
             assertThat(status.err()).isEmpty();
             assertThat(status.exitCode()).isZero();
             assertThat(status.out())
-                    .startsWith("problems     none\nhealth       ok\n")
+                    .startsWith("problems     none\nhealth       ok (this name server itself)\n")
                     .contains("127.0.0.1:" + port);
             assertThat(run("health", "--ready")).isEqualTo(new ExitResult(0, "", ""));
             assertThat(run("route", "no-such-topic").exitCode()).isEqualTo(1);

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param silenced the number of findings that {@code checksSilenced} hides
  * @param findings the first findings, sorted by object
  * @param unusedSilences the entries of {@code checksSilenced} that hide nothing; empty if the check was skipped
+ * @param unavailableTopics the number of topics in all findings of {@code topic_unavailable}; 0 for other checks
  */
 public record CheckResult(
         String name,
@@ -24,4 +25,5 @@ public record CheckResult(
         long total,
         long silenced,
         List<Finding> findings,
-        List<String> unusedSilences) {}
+        List<String> unusedSilences,
+        long unavailableTopics) {}

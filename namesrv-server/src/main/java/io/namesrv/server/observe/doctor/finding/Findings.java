@@ -18,6 +18,7 @@ public final class Findings {
     private final NameSampler<Function<String, Finding>> describers = new NameSampler<>(LIMIT);
     private Optional<String> skipped = Optional.empty();
     private long silenced;
+    private long unavailableTopics;
 
     /** @param silences the entries of {@code checksSilenced} */
     public Findings(CheckName check, List<String> silences) {
@@ -49,6 +50,11 @@ public final class Findings {
         return matched;
     }
 
+    /** Counts topics that clients cannot use. One finding can stand for many topics. */
+    public void countUnavailableTopics(long count) {
+        unavailableTopics += count;
+    }
+
     /** Records why the check cannot inspect everything. */
     public void skip(String reason) {
         skipped = Optional.of(reason);
@@ -72,6 +78,7 @@ public final class Findings {
                 describers.names().total(),
                 silenced,
                 findings,
-                skipped.isPresent() ? List.of() : silences.unused());
+                skipped.isPresent() ? List.of() : silences.unused(),
+                unavailableTopics);
     }
 }

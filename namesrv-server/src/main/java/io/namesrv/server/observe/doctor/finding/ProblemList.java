@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -13,7 +14,13 @@ import java.util.stream.Stream;
  * @param counts the number of findings for the label of each {@link Severity}
  * @param omitted the number of findings that are not in {@code items}, for each check that has such findings
  */
-public record ProblemList(Instant at, Map<String, Long> counts, List<Problem> items, Map<String, Long> omitted) {
+public record ProblemList(
+        Instant at,
+        Map<String, Long> counts,
+        List<Problem> items,
+        Map<String, Long> omitted,
+        long unavailableTopics,
+        Optional<OutageSummary> outage) {
     /** A {@link Finding} with the {@link CheckDescription} of its check. */
     public record Problem(
             String check,
@@ -49,7 +56,10 @@ public record ProblemList(Instant at, Map<String, Long> counts, List<Problem> it
                 omitted.put(check.name(), check.total() - check.findings().size());
             }
         }
-        return new ProblemList(report.at(), counts, items, omitted);
+        long unavailableTopics = report.checks().stream()
+                .mapToLong(CheckResult::unavailableTopics)
+                .sum();
+        return new ProblemList(report.at(), counts, items, omitted, unavailableTopics, report.outage());
     }
 
     /** The findings of an earlier release have no phrase, and their cause does not name the object. */

@@ -22,7 +22,8 @@ public final class ClientsCommand extends ListCommand<Client> {
     @Parameters(
             arity = "0..1",
             paramLabel = "TEXT",
-            description = "part of an address, language, broker name, certificate, account or signature state")
+            description =
+                    "part of an address, language, broker name, certificate, account or signature state, or denied")
     private Optional<String> text = Optional.empty();
 
     /** The columns by which the list can be sorted, with their fields in the HTTP API. */
@@ -53,6 +54,7 @@ public final class ClientsCommand extends ListCommand<Client> {
                 "CERTIFICATE",
                 "ACCOUNT",
                 "SIGNATURE",
+                "ACCESS",
                 "SINCE",
                 ">IDLE",
                 ">REQUESTS",
@@ -123,6 +125,7 @@ public final class ClientsCommand extends ListCommand<Client> {
                 client.credentials().certificate(),
                 client.credentials().account(),
                 client.credentials().signature(),
+                client.credentials().denied() ? new StyledText("denied", AnsiStyle.BAD) : StyledText.NONE,
                 RecordJson.format(client.connectedAt()),
                 HumanReadable.millis(client.idleMs()),
                 client.requests(),

@@ -31,7 +31,7 @@ public final class StatusCommand extends AdminCommand {
         Health health = RecordJson.read(client.parse(client.get("/healthz").body()), Health.class);
         if (!json()) {
             Optional<ProblemList> problems = fetchProblems(client);
-            problems.ifPresent(new ProblemPrinter(terminal(), PROBLEMS_PER_CHECK, client.host())::print);
+            problems.ifPresent(new ProblemPrinter(terminal(), PROBLEMS_PER_CHECK, client.host())::printUrgent);
             createTable(status, fetch(client, "/api/v1/version", About.class), health, problems)
                     .printTo(terminal());
             for (HealthEndpoints.Outcome check : health.checks()) {
@@ -75,7 +75,7 @@ public final class StatusCommand extends AdminCommand {
                 .add(
                         "problems",
                         problems.map(StatusCommand::summary).orElse(new StyledText("not checked", AnsiStyle.WARNING)))
-                .add("health", StyledText.ofState(health.status()))
+                .add("health", health(health))
                 .add("version", version)
                 .add("listens", about.listen())
                 .add("process", about.pid())
@@ -88,6 +88,12 @@ public final class StatusCommand extends AdminCommand {
                 .add("requests", status.requests())
                 .add("memory", memory)
                 .add("snapshot", snapshot(status.snapshot()));
+    }
+
+    private static StyledText health(Health health) {
+        return new StyledText(
+                health.status() + " (this name server itself)",
+                StyledText.ofState(health.status()).style());
     }
 
     /** Returns the total number of brokers, and the number of brokers in each state. */

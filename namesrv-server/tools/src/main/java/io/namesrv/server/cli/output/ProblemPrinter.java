@@ -1,15 +1,19 @@
 package io.namesrv.server.cli.output;
 
+import io.namesrv.core.Plurals;
 import io.namesrv.server.json.TruncatedNames;
+import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.doctor.finding.ProblemList.Problem;
 import io.namesrv.server.observe.doctor.finding.Severity;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
@@ -41,12 +45,40 @@ public final class ProblemPrinter {
         return severity.equals(Severity.INFO.label()) ? AnsiStyle.HEADING : AnsiStyle.WARNING;
     }
 
-    /** Prints a paragraph for each check: causes, effect, action, commands. Prints nothing if there are no problems. */
+    /** Prints the summary of an outage, and a paragraph for each check: causes, effect, action, commands. */
     public void print(ProblemList list) {
+        print(list, problem -> true);
+    }
+
+    /** Like {@link #print(ProblemList)}, but omits the risks while there are errors or an outage. */
+    public void printUrgent(ProblemList list) {
+        boolean urgent = list.outage().isPresent() || list.counts().getOrDefault(Severity.ERROR.label(), 0L) > 0;
+        print(list, problem -> !urgent || !problem.severity().equals(Severity.RISK.label()));
+    }
+
+    private void print(ProblemList list, Predicate<Problem> filter) {
+        list.outage().ifPresent(outage -> printOutage(outage, list.at()));
         list.items().stream()
+                .filter(filter)
                 .collect(Collectors.groupingBy(Problem::check, LinkedHashMap::new, Collectors.toList()))
                 .forEach(
                         (check, problems) -> printCheck(problems, list.omitted().getOrDefault(check, 0L), list.at()));
+    }
+
+    private void printOutage(OutageSummary outage, Instant now) {
+        terminal.line(
+                new StyledText("OUTAGE ", styleOf(outage.severity())),
+                new StyledText(outage.headline().text() + ".", AnsiStyle.HEADING));
+        terminal.line("  Cause:    " + outage.cause().text());
+        terminal.line("  Since:    " + outage.since().truncatedTo(ChronoUnit.SECONDS) + age(outage.since(), now));
+        terminal.line("  Evidence: " + outage.evidence().text());
+        terminal.line("  Action:   " + outage.advice().text());
+        terminal.line("");
+    }
+
+    private static String age(Instant since, Instant now) {
+        long seconds = Duration.between(since, now).toSeconds();
+        return seconds < 1 ? " (new)" : " (for " + HumanReadable.millis(seconds * 1000) + ")";
     }
 
     private void printCheck(List<Problem> problems, long omitted, Instant now) {
@@ -66,18 +98,15 @@ public final class ProblemPrinter {
                     .distinct()
                     .toList();
             commands.stream().limit(limit).forEach(this::printCommand);
-            printMore("    ", commands.size() - limit);
+            printMore("    ", commands.size() - limit, "more command");
         });
-        printMore("  ", omitted + Math.max(0, problems.size() - limit));
+        printMore("  ", omitted + Math.max(0, problems.size() - limit), "more finding");
         terminal.line("");
     }
 
     private void printProblem(Problem problem, Instant now) {
-        long seconds = Duration.between(problem.since(), now).toSeconds();
-        String age = seconds < 1 ? " (new)" : " (for " + HumanReadable.millis(seconds * 1000) + ")";
-        if (problem.since().equals(Instant.EPOCH)) {
-            age = ""; // an earlier release sends no start
-        }
+        // An earlier release sends no start.
+        String age = problem.since().equals(Instant.EPOCH) ? "" : age(problem.since(), now);
         terminal.line(
                 "  ", new StyledText(problem.cause().text(), AnsiStyle.HEADING), new StyledText(age, AnsiStyle.FAINT));
         if (!problem.affected().isEmpty()) {
@@ -87,9 +116,9 @@ public final class ProblemPrinter {
         }
     }
 
-    private void printMore(String indent, long count) {
+    private void printMore(String indent, long count, String noun) {
         if (count > 0) {
-            terminal.line(indent + "and " + count + " more");
+            terminal.line(indent + "and " + Plurals.count(count, noun));
         }
     }
 

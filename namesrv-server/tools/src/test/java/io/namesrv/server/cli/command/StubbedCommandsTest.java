@@ -78,8 +78,8 @@ final class StubbedCommandsTest {
         Result end = run("clients");
 
         assertThat(end).isEqualTo(new Result(0, """
-                        ID  REMOTE          KIND    LANGUAGE  VERSION  TLS  CERTIFICATE  ACCOUNT  SIGNATURE  SINCE                       IDLE  REQUESTS       IN  OUT  PENDING  BROKERS
-                        17  10.0.0.5:40122  broker  JAVA      5.3.3    no   -            -        -          2026-05-01T10:00:00.000Z  812 ms        91  1.5 KiB  1 B      0 B  broker-a/0
+                        ID  REMOTE          KIND    LANGUAGE  VERSION  TLS  CERTIFICATE  ACCOUNT  SIGNATURE  ACCESS  SINCE                       IDLE  REQUESTS       IN  OUT  PENDING  BROKERS
+                        17  10.0.0.5:40122  broker  JAVA      5.3.3    no   -            -        -          -       2026-05-01T10:00:00.000Z  812 ms        91  1.5 KiB  1 B      0 B  broker-a/0
                         """, "1 of 3\n"));
     }
 

@@ -110,7 +110,7 @@ final class AddressViewToolsDaemonTest {
                         "b1: 10.0.0.1:10911 has no mapping and is omitted; the rule for B1 in line 3 matches no broker of this group, because it differs in case\n");
         Result early = run("doctor");
         assertThat(early.exitCode()).isZero();
-        assertThat(early.out()).contains("view_rule_unused           skipped: brokers can still register");
+        assertThat(early.out()).containsPattern("view_rule_unused +skipped: brokers can still register");
 
         clock.advance(61_000);
 

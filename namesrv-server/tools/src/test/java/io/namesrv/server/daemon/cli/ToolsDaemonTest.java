@@ -56,7 +56,7 @@ final class ToolsDaemonTest {
         daemon.register(slave());
 
         assertThat(out("status"))
-                .startsWith("problems     none\nhealth       ok\n")
+                .startsWith("problems     none\nhealth       ok (this name server itself)\n")
                 .contains("listens      127.0.0.1:" + daemon.port() + "\n")
                 .contains("brokers      2 (ALIVE 2)\n")
                 .contains("topics       2\n")

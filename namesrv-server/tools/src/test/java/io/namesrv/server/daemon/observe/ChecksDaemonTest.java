@@ -100,12 +100,12 @@ class ChecksDaemonTest {
                 silence topics that need a strict order. If the topic has attributes such as message.type, add them with -a.
                     mqadmin updateTopic -n 127.0.0.1:%d -t t2 -r 4 -w 4 -p 6 -c c1
 
-                CHECK                      RESULT
+                CHECK                 RESULT
                 """.formatted(daemon.port()))
                 .contains(
-                        "\ntopic_on_one_broker        1 finding\n",
-                        "\nuneven_queues              ok\n",
-                        "\npeer_brokers_differ        skipped: comparePeers contains no other name server\n");
+                        "\ntopic_on_one_broker   1 finding\n",
+                        " checks passed:\n  topic_unavailable ",
+                        "\npeer_brokers_differ   skipped: comparePeers contains no other name server\n");
         assertThat(new Http(port).get("/metrics").body())
                 .contains("rocketmq_namesrv_check_findings{check=\"topic_on_one_broker\"} 1.0");
 
@@ -241,7 +241,7 @@ class ChecksDaemonTest {
 
     @Test
     void incomplete_tables_do_not_count_as_healthy() throws Exception {
-        assertThat(run("doctor").out()).contains("topic_on_one_broker        skipped: no broker is registered\n");
+        assertThat(run("doctor").out()).containsPattern("topic_on_one_broker +skipped: no broker is registered\n");
 
         daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("needWaitForService=true\nwaitSecondsForService=600"));
         assertThat(run("doctor").err()).isEqualTo("the name server is starting or stopping (retry later)\n");
@@ -318,7 +318,7 @@ class ChecksDaemonTest {
 
         daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("checksSilenced=" + silences));
 
-        assertThat(run("doctor").out()).contains("\ntopic_on_one_broker        " + result + "\n");
+        assertThat(run("doctor").out()).contains("\ntopic_on_one_broker   " + result + "\n");
     }
 
     @Test

@@ -52,6 +52,9 @@ class LockoutDaemonTest {
             .with("checksSilenced", "server_degraded:scanner, certificate_expiring")
             .with(clock);
 
+    @RegisterExtension
+    final TestDaemon other = new TestDaemon();
+
     @TempDir
     Path directory;
 
@@ -377,5 +380,41 @@ class LockoutDaemonTest {
 
         assertThat(run("drain", "b1", "-n", "127.0.0.1:" + daemon.port()).out())
                 .contains("; the server may require TLS (--tls)\n");
+    }
+
+    @Test
+    void repeated_comparison_without_the_admin_permission_is_no_lockout() throws Exception {
+        restartWithAccounts(ACCOUNTS + "trusted: [{address: 127.0.0.1, namesrvPerm: READ}]");
+
+        for (int i = 0; i < 2; i++) {
+            clock.advance(15_000);
+            assertThat(run("compare", "127.0.0.1:" + daemon.port(), "127.0.0.1:" + other.port())
+                            .out())
+                    .contains("access denied");
+        }
+
+        assertThat(causes()).isEmpty();
+    }
+
+    @Test
+    void denied_client_is_shown_with_its_topics_until_reloaded_accounts_admit_it() throws Exception {
+        restartWithAccounts(ACCOUNTS);
+        DaemonConnection client = daemon.connect();
+        client.request(QUERY.with("topic", "TBW102"));
+        clock.advance(30_000);
+        client.request(QUERY);
+
+        assertThat(run("status").out()).contains("\n    affected: t1\n");
+        await().untilAsserted(() -> assertThat(run("clients", "denied").out())
+                .hasLineCount(2)
+                .containsPattern(":" + client.localPort() + " .* unsigned +denied "));
+
+        Files.writeString(directory.resolve("acl.yml"), ACCOUNTS + "trusted: [{address: 127.0.0.1}]");
+
+        await().untilAsserted(() -> assertThat(
+                        run("events", "--kind", "accounts_reloaded").out())
+                .containsOnlyOnce("accounts: 3, trusted entries: 1"));
+        assertThat(client.requestCode(QUERY)).isZero();
+        assertThat(run("clients").out()).contains("unsigned").doesNotContain("denied");
     }
 }

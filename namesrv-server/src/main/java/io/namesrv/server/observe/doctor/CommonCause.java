@@ -1,0 +1,113 @@
+package io.namesrv.server.observe.doctor;
+
+import io.namesrv.remoting.netty.HostPort;
+import io.namesrv.server.observe.doctor.finding.Phrase;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The machines, zones or clusters that explain an outage.
+ *
+ * @param names the sorted names of these places
+ * @param affected the number of their brokers that have an outage
+ * @param brokers the number of all their brokers
+ */
+record CommonCause(Scope scope, List<String> names, int affected, int brokers) {
+    /** More places than this are a list of failures, and no common cause. */
+    private static final int PLACES_MAX = 3;
+
+    /** The probability below which independent failures are no plausible explanation. */
+    private static final double CHANCE_MAX = 0.001;
+
+    /** The kinds of places. If two explain an outage equally well, the first is named. */
+    enum Scope {
+        MACHINE,
+        ZONE,
+        CLUSTER
+    }
+
+    /** Where a broker runs. {@code zone} is empty if the broker states none. */
+    record Location(String group, String address, String zone, String cluster) {
+        String placeIn(Scope scope) {
+            return switch (scope) {
+                case MACHINE ->
+                    HostPort.parse(address)
+                            .map(parsed -> HostPort.canonicalHost(parsed.getHostString()))
+                            .orElse("");
+                case ZONE -> zone;
+                case CLUSTER -> cluster;
+            };
+        }
+    }
+
+    /** Returns the places that explain most of the outage; empty if none do. {@code all} includes {@code affected}. */
+    static Optional<CommonCause> find(Collection<Location> affected, Collection<Location> all) {
+        return Stream.of(Scope.values())
+                .map(scope -> failedPlaces(scope, affected, all))
+                .filter(cause -> cause.explains(affected.size(), all.size()))
+                .min(Comparator.comparingInt((CommonCause cause) -> -cause.affected())
+                        .thenComparingInt(CommonCause::brokers)
+                        .thenComparingInt(cause -> cause.names().size())
+                        .thenComparing(CommonCause::scope));
+    }
+
+    /** Brokers that fail together are noticed one by one, so three quarters stand for all. */
+    static boolean isNearlyAll(int affected, int brokers) {
+        return 4L * affected >= 3L * brokers;
+    }
+
+    private static CommonCause failedPlaces(Scope scope, Collection<Location> affected, Collection<Location> all) {
+        Map<String, Integer> sizes = countByPlace(scope, all);
+        // The members of a group are often stopped together, so only groups count as independent.
+        long groups = affected.stream().map(Location::group).distinct().count();
+        List<String> names = new ArrayList<>();
+        int affectedInside = 0;
+        int brokersInside = 0;
+        for (Map.Entry<String, Integer> place : countByPlace(scope, affected).entrySet()) {
+            int failed = place.getValue();
+            int size = sizes.getOrDefault(place.getKey(), failed);
+            boolean isConcentrated =
+                    failed == affected.size() && Math.pow((double) size / all.size(), groups - 1.0) < CHANCE_MAX;
+            if (failed > 1 && (isNearlyAll(failed, size) || isConcentrated)) {
+                names.add(place.getKey());
+                affectedInside += failed;
+                brokersInside += size;
+            }
+        }
+        return new CommonCause(scope, names, affectedInside, brokersInside);
+    }
+
+    private static Map<String, Integer> countByPlace(Scope scope, Collection<Location> brokers) {
+        Map<String, Integer> counts = new TreeMap<>();
+        brokers.forEach(broker -> counts.merge(broker.placeIn(scope), 1, Integer::sum));
+        counts.remove("");
+        return counts;
+    }
+
+    /** Returns whether the places have most of the affected brokers, while most of the brokers elsewhere work. */
+    private boolean explains(int allAffected, int allBrokers) {
+        int affectedElsewhere = allAffected - affected;
+        return names.size() <= PLACES_MAX
+                && affected > affectedElsewhere
+                && 2 * affectedElsewhere < allBrokers - brokers;
+    }
+
+    /** Returns a text such as "zone a and zone b". */
+    Phrase places() {
+        return Phrase.join(names.stream().map(this::describe).toList());
+    }
+
+    private Phrase describe(String name) {
+        return switch (scope) {
+            case MACHINE -> Phrase.of("machine {}", name);
+            case ZONE -> Phrase.of("zone {}", name);
+            case CLUSTER -> Phrase.of("cluster {}", name);
+        };
+    }
+}
