@@ -1,6 +1,7 @@
 package io.namesrv.server.wiring;
 
 import io.namesrv.core.data.TopicSysFlag;
+import io.namesrv.remoting.AsyncRequestProcessor;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.ProcessorTable;
@@ -27,6 +28,7 @@ import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.operation.AdminOperations;
 import io.namesrv.server.request.operation.KVConfigProcessor;
 import io.namesrv.server.request.operation.NamesrvConfigProcessor;
+import io.namesrv.server.request.operation.PauseGuard;
 import io.namesrv.server.request.operation.RejectedChangeAuditor;
 import io.namesrv.server.request.operation.TopicProcessor;
 import io.namesrv.server.request.operation.WritePermProcessor;
@@ -55,6 +57,7 @@ final class NamesrvProcessors {
     private final NameValidator rules;
     private final RegistrationBodyParser bodies;
     private final RejectedChangeAuditor changes;
+    private final PauseGuard pauseGuard;
     private final AdminOperations operations;
     private final RegistrationAnomalies anomalies;
     private final Consumer<RegistrationRejection> rejectionCounter;
@@ -78,6 +81,7 @@ final class NamesrvProcessors {
         this.bodies = new RegistrationBodyParser(
                 rules, config.get(LimitKeys.JSON_MAX_DEPTH), config.get(LimitKeys.JSON_MAX_NUMBER_LENGTH));
         this.changes = new RejectedChangeAuditor(access, context.eventLog());
+        this.pauseGuard = new PauseGuard(context.clocks().brokers());
         this.anomalies = new RegistrationAnomalies(state.routes(), context.clock());
         this.rejectionCounter = RequestMetrics.registerRejections(context.metrics());
         this.responder = new RegistrationResponder(
@@ -86,7 +90,7 @@ final class NamesrvProcessors {
         addRouteQueries(startupGate, groupStates);
         addTopicRequests();
         addKeyValueRequests();
-        this.operations = new AdminOperations(addWritePermRequests(), addSettingsRequests(), changes);
+        this.operations = new AdminOperations(addWritePermRequests(), addSettingsRequests(), changes, pauseGuard);
     }
 
     ProcessorTable table() {
@@ -201,7 +205,7 @@ final class NamesrvProcessors {
                         RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER,
                         routeModule.usage().listing(topic::getAllTopicList),
                         bulk)
-                .async(RequestCode.DELETE_TOPIC_IN_NAMESRV, changes.audited(topic::deleteTopic), bulk)
+                .async(RequestCode.DELETE_TOPIC_IN_NAMESRV, operatorChange(topic::deleteTopic), bulk)
                 .register(
                         RequestCode.GET_TOPICS_BY_CLUSTER, routeModule.usage().listing(topic::getTopicsByCluster), bulk)
                 .register(RequestCode.GET_UNIT_TOPIC_LIST, topic.topicsWithFlag(TopicSysFlag::isUnit), bulk)
@@ -222,8 +226,8 @@ final class NamesrvProcessors {
                 state.dataFileLock().whyReadOnly());
         table.register(RequestCode.GET_KV_CONFIG, kv::getKVConfig, executors.routes())
                 .register(RequestCode.GET_KVLIST_BY_NAMESPACE, kv::getKVListByNamespace, executors.routes())
-                .async(RequestCode.PUT_KV_CONFIG, changes.audited(kv::putKVConfig), executors.bulk())
-                .async(RequestCode.DELETE_KV_CONFIG, changes.audited(kv::deleteKVConfig), executors.bulk());
+                .async(RequestCode.PUT_KV_CONFIG, operatorChange(kv::putKVConfig), executors.bulk())
+                .async(RequestCode.DELETE_KV_CONFIG, operatorChange(kv::deleteKVConfig), executors.bulk());
     }
 
     private WritePermProcessor addWritePermRequests() {
@@ -236,8 +240,8 @@ final class NamesrvProcessors {
                 routeModule.changePublisher(),
                 access,
                 context.eventLog());
-        table.async(RequestCode.WIPE_WRITE_PERM_OF_BROKER, changes.audited(writePerm::wipeWritePermOfBroker), bulk)
-                .async(RequestCode.ADD_WRITE_PERM_OF_BROKER, changes.audited(writePerm::addWritePermOfBroker), bulk);
+        table.async(RequestCode.WIPE_WRITE_PERM_OF_BROKER, operatorChange(writePerm::wipeWritePermOfBroker), bulk)
+                .async(RequestCode.ADD_WRITE_PERM_OF_BROKER, operatorChange(writePerm::addWritePermOfBroker), bulk);
         return writePerm;
     }
 
@@ -250,11 +254,15 @@ final class NamesrvProcessors {
                 context.readinessState()::port,
                 state.fileWriter(),
                 state.dataFileLock().whyReadOnly());
-        table.async(RequestCode.UPDATE_NAMESRV_CONFIG, changes.audited(settings::updateNamesrvConfig), bulk)
+        table.async(RequestCode.UPDATE_NAMESRV_CONFIG, operatorChange(settings::updateNamesrvConfig), bulk)
                 .register(
                         RequestCode.GET_NAMESRV_CONFIG,
                         new UsageProcessor(routeModule.usage()).orElse(settings::getNamesrvConfig),
                         bulk);
         return settings;
+    }
+
+    private AsyncRequestProcessor operatorChange(AsyncRequestProcessor processor) {
+        return changes.audited(pauseGuard.guarded(processor));
     }
 }

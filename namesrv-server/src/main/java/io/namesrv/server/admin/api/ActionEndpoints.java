@@ -152,6 +152,10 @@ public final class ActionEndpoints {
     }
 
     private static AdminResponse toError(RemotingCommand response) {
+        if (response.code() == ResponseCode.SYSTEM_BUSY) {
+            return AdminResponse.error(
+                    AdminException.unavailable("busy", response.remark().orElse(""), "nothing was changed"));
+        }
         boolean forbidden = response.code() == ResponseCode.NO_PERMISSION;
         return AdminResponse.error(new AdminException(
                 forbidden ? HttpResponseStatus.FORBIDDEN : HttpResponseStatus.BAD_REQUEST,

@@ -21,17 +21,23 @@ public final class AdminOperations {
     private final WritePermProcessor writePerm;
     private final NamesrvConfigProcessor configProcessor;
     private final RejectedChangeAuditor auditor;
+    private final PauseGuard pauseGuard;
 
     public AdminOperations(
-            WritePermProcessor writePerm, NamesrvConfigProcessor configProcessor, RejectedChangeAuditor auditor) {
+            WritePermProcessor writePerm,
+            NamesrvConfigProcessor configProcessor,
+            RejectedChangeAuditor auditor,
+            PauseGuard pauseGuard) {
         this.writePerm = writePerm;
         this.configProcessor = configProcessor;
         this.auditor = auditor;
+        this.pauseGuard = pauseGuard;
     }
 
     private CompletionStage<RemotingCommand> execute(String description, String peer, Request request) {
         CompletionStage<RemotingCommand> response;
         try {
+            pauseGuard.check();
             response = request.execute();
         } catch (RemotingCommandException e) {
             response = CompletableFuture.completedFuture(RemotingCommand.error(e.code(), e.remark()));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.TestBroker;
@@ -80,6 +81,26 @@ class AdminActionsDaemonTest {
 
         assertThat(addResponse.body()).isEqualTo("{\"broker\":\"b1\",\"topics\":2}");
         assertThat(perm()).isEqualTo(6);
+    }
+
+    @Test
+    void change_is_rejected_for_five_seconds_after_a_pause() throws Exception {
+        String path = "/api/v1/actions/brokers/b1/wipe-write-perm";
+        FakeMonotonicClock clock = new FakeMonotonicClock();
+        daemon.with(clock).restart();
+        daemon.register(master());
+        daemon.internals().tick();
+        clock.pause(8_000);
+        daemon.internals().tick();
+        clock.advance(4_999);
+
+        HttpResponse<String> response = sendJson("POST", path, "");
+
+        assertThat(response.statusCode()).isEqualTo(503);
+        assertThat(response.body()).contains("the name server was paused, so the request may be outdated");
+        assertThat(perm()).isEqualTo(6);
+        clock.advance(1);
+        assertThat(sendJson("POST", path, "").statusCode()).isEqualTo(200);
     }
 
     @Test
