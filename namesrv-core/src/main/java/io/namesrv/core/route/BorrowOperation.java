@@ -158,9 +158,7 @@ final class BorrowOperation {
         tables.restoredQueueDeadlines.put(brokerName, now + RouteInfoManager.DEFAULT_BROKER_EXPIRED_MILLIS);
         Set<String> offered = new HashSet<>();
         rows.topics().forEach(topic -> offered.add(topic.topic()));
-        boolean hadOverrides = false;
         for (TopicEntry entry : tables.topicQueueTable.entriesOf(brokerName)) {
-            hadOverrides |= hasOverride(entry.find(brokerName));
             if (!offered.contains(entry.topic())) {
                 transaction.removeTopic(entry.topic(), brokerName);
             }
@@ -172,9 +170,6 @@ final class BorrowOperation {
             for (TopicQueueEntry queue : topic.queues()) {
                 if (queue.brokerName().equals(brokerName) && !topic.topic().isEmpty()) {
                     writeQueue(topic.topic(), queue, replaceOverrides, hadRoute);
-                    if (!hadOverrides && hasOverride(queue)) {
-                        tables.restoredPermOverrides.add(brokerName);
-                    }
                 }
             }
         }
@@ -182,10 +177,6 @@ final class BorrowOperation {
                 .filter(mapping -> mapping.bname().equals(brokerName) && offered.contains(mapping.topic()))
                 .filter(mapping -> admit(tables.quota.checkMapping(mapping)))
                 .forEach(transaction::putMapping);
-    }
-
-    private static boolean hasOverride(@Nullable TopicQueueEntry queue) {
-        return queue != null && queue.permOverride() != TopicQueueEntry.PermOverride.NONE;
     }
 
     private void writeQueue(String topic, TopicQueueEntry offered, boolean replaceOverrides, IntPredicate hadRoute) {

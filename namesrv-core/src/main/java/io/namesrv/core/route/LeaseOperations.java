@@ -156,8 +156,7 @@ final class LeaseOperations {
      * registered since. Postpones the removal if the member with the smallest ID is provisional, because its next
      * registration may contain these queues.
      */
-    private static void removeRestoredQueues(
-            RouteTables tables, RouteTransaction transaction, String group, long now) {
+    private static void removeRestoredQueues(RouteTables tables, RouteTransaction transaction, String group, long now) {
         if (tables.group(group)
                 .flatMap(data -> tables.live(group, data.minBrokerAddr()))
                 .filter(BrokerLiveInfo::isProvisional)

@@ -283,9 +283,7 @@ final class RegisterBrokerOperation {
         if (deleteMissing && registration.table().mappings().isEmpty()) {
             topics.missingTopics().forEach(entry -> transaction.removeTopic(entry.topic(), broker.brokerName()));
         }
-        if (tables.restoredPermOverrides.remove(broker.brokerName())) {
-            // This drain comes from the snapshot or a peer, and a restart of the broker may have ended it since. The
-            // data version does not reveal a restart, so discard the drain.
+        if (mayHaveRestarted() && !tables.witnessedDrains.contains(broker.brokerName())) {
             TopicOperations.resetPerm(tables, transaction, broker.brokerName());
         }
         Existing existing = sameVersion ? Existing.UPDATE : Existing.REPLACE;
@@ -294,6 +292,16 @@ final class RegisterBrokerOperation {
         if (topics.skipped().isPresent()) {
             tables.registrationCache.markIncomplete(broker);
         }
+    }
+
+    /**
+     * Returns whether the broker returns on a new connection, after Apache's server would have forgotten it and its
+     * drain. The data version cannot answer this question, because it survives a restart.
+     */
+    private boolean mayHaveRestarted() {
+        return holder != null
+                && holder.lease().state() != Lease.State.REGISTERED
+                && !holder.connection().equals(connection);
     }
 
     /** Returns the other members with a smaller id. A member without a role comes after all members that have one. */

@@ -430,6 +430,16 @@ public final class RouteInfoManager {
                 ConnectionId.NONE));
     }
 
+    /**
+     * Replaces the set of groups that are drained at a peer at which their master is still registered.
+     *
+     * <p>If this server has lost contact with a master, it cannot tell whether that master has restarted. The master's
+     * registration on a new connection therefore ends the drain, unless the group is in this set.
+     */
+    public void setWitnessedDrains(Set<String> brokerNames) {
+        tables.witnessedDrains = Set.copyOf(brokerNames);
+    }
+
     /** Ends a drain (code 327). Topics that were not drained get the read and write bits. */
     public WritePermResult addWritePermOfBroker(String brokerName, ConnectionId connection) {
         return changePerm(brokerName, TopicQueueEntry::withWritePermAdded, Cause.PERM_ADDED, connection);

@@ -14,7 +14,6 @@ import io.namesrv.core.data.TopicRouteData;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,8 +79,8 @@ final class RouteTables {
     /** group → the time at which its restored queues are removed, unless a broker has registered them. */
     final Map<String, Long> restoredQueueDeadlines = new HashMap<>();
 
-    /** The broker groups whose permission changes all come from the snapshot or a peer. */
-    final Set<String> restoredPermOverrides = new HashSet<>();
+    /** See {@link RouteInfoManager#setWitnessedDrains}. Immutable, and replaced without the lock. */
+    volatile Set<String> witnessedDrains = Set.of();
 
     final RemovedBrokers removed;
 

@@ -18,7 +18,6 @@ import io.namesrv.core.data.RouteChange.QueuesAddition;
 import io.namesrv.core.data.RouteChange.WritePermEdit;
 import io.namesrv.core.data.RouteChange.WriteStopEdit;
 import io.namesrv.core.data.TopicQueueEntry;
-import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -264,7 +263,6 @@ final class RouteTransaction {
     private void removeGroup(BrokerData group) {
         String brokerName = group.brokerName();
         tables.brokerAddrTable.remove(brokerName);
-        tables.restoredPermOverrides.remove(brokerName);
         tables.restoredQueueDeadlines.remove(brokerName);
         tables.groupsVersion = version;
         removeFromIndex(tables.clusterAddrTable, group.cluster(), brokerName);
@@ -366,9 +364,6 @@ final class RouteTransaction {
      */
     void restoreQueue(String topic, TopicQueueEntry queue) {
         tables.topicQueueTable.put(tables.topicQueueTable.getOrAdd(topic), null, queue, version);
-        if (queue.permOverride() != PermOverride.NONE) {
-            tables.restoredPermOverrides.add(queue.brokerName());
-        }
     }
 
     /** Removes the queues and the mapping of a topic on a broker. Removes the topic too if no queues remain. */

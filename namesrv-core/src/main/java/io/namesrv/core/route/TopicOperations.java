@@ -34,7 +34,6 @@ final class TopicOperations {
             ConnectionId connection) {
         RouteTransaction transaction = new RouteTransaction(tables);
         int topics = changePerm(tables, transaction, brokerName, selected, change);
-        tables.restoredPermOverrides.remove(brokerName);
         return new WritePermResult(topics, transaction.commit(cause, Optional.of(connection)));
     }
 

@@ -172,16 +172,14 @@ class BorrowTest {
     }
 
     @Test
-    void removal_at_the_peer_removes_a_borrowed_broker_and_everything_about_its_drain() {
+    void removal_at_the_peer_removes_a_borrowed_broker_with_its_drained_topics() {
         peer.register(master());
         peer.routes.wipeWritePermOfBroker(BROKER, OPERATOR);
         borrow();
-        assertThat(own.routes.tables.restoredPermOverrides).containsExactly(BROKER);
 
         own.routes.removedAtPeer(offer().member());
 
         assertThat(own.topics()).isEmpty();
-        assertThat(own.routes.tables.restoredPermOverrides).isEmpty();
     }
 
     @Test
@@ -298,10 +296,11 @@ class BorrowTest {
     }
 
     @Test
-    void drain_of_a_broker_from_apache_survives_its_first_registration() {
+    void witnessed_drain_of_a_broker_from_apache_survives_its_first_registration() {
         peer.register(master());
         borrowFromApache();
         own.routes.wipeWritePermOfBroker(BROKER, OPERATOR);
+        own.routes.setWitnessedDrains(Set.of(BROKER));
 
         own.register(master());
 

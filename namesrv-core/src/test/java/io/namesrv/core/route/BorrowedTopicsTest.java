@@ -22,6 +22,7 @@ import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests the topics and drains of a group that is borrowed from a peer, until its master registers. */
@@ -148,12 +149,13 @@ class BorrowedTopicsTest {
     }
 
     @Test
-    void own_drain_survives_the_registration_although_the_peer_has_it_too() {
+    void witnessed_drain_survives_the_registration() {
         peer.register(master());
         borrow();
         own.routes.wipeWritePermOfBroker(BROKER, OPERATOR);
         peer.routes.wipeWritePermOfBroker(BROKER, OPERATOR);
         borrow();
+        own.routes.setWitnessedDrains(Set.of(BROKER));
 
         own.register(master());
 
@@ -161,10 +163,11 @@ class BorrowedTopicsTest {
     }
 
     @Test
-    void own_drain_ends_with_the_registration_of_a_new_data_version() {
+    void witnessed_drain_ends_with_the_registration_of_a_new_data_version() {
         peer.register(master());
         borrow();
         own.routes.wipeWritePermOfBroker(BROKER, OPERATOR);
+        own.routes.setWitnessedDrains(Set.of(BROKER));
 
         own.register(master().version(NEXT_VERSION));
 

@@ -55,7 +55,7 @@ class RegistrationAfterRestoreTest {
     }
 
     @Test
-    void drain_after_the_restore_survives_the_first_registration() {
+    void drain_after_the_restore_ends_with_the_first_registration() {
         tables.register(master());
         tables.routes.wipeWritePermOfBroker(BROKER, OPERATOR);
         tables.restart();
@@ -63,7 +63,7 @@ class RegistrationAfterRestoreTest {
 
         tables.register(master());
 
-        assertThat(tables.perm("orders")).contains(4);
+        assertThat(tables.perm("orders")).contains(6);
     }
 
     @Test

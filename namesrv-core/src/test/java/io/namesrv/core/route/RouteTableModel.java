@@ -157,7 +157,6 @@ final class RouteTableModel {
     private final Map<String, Map<String, Declared>> topics = new TreeMap<>();
     private final Map<String, Map<String, TopicQueueMappingInfo>> mappings = new TreeMap<>();
     private Set<String> withheld = Set.of();
-    private final Set<String> marksFromSnapshot = new HashSet<>();
 
     /** The clock reading at the last pause. */
     private long pausedAt;
@@ -178,6 +177,10 @@ final class RouteTableModel {
                         && p.id() == r.broker().brokerId()
                         && !p.provisional)
                 .findFirst();
+        boolean mayHaveRestarted = members.stream()
+                .filter(p -> p.name().equals(r.broker().brokerName())
+                        && p.id() == r.broker().brokerId())
+                .anyMatch(p -> (p.provisional || p.detached) && !p.connection.equals(connection));
         boolean sameProcess =
                 holder.isPresent() && holder.get().addr().equals(r.broker().brokerAddr());
         long newStateVersion = r.table().dataVersion().stateVersion();
@@ -240,7 +243,7 @@ final class RouteTableModel {
             } else if (!preceding.isEmpty() || registered.id() < 0) {
                 writeTopics(r, false, true, false, false);
             } else {
-                if (marksFromSnapshot.remove(name)) {
+                if (mayHaveRestarted) {
                     topics.values()
                             .forEach(rows -> rows.computeIfPresent(
                                     name, (key, row) -> new Declared(row.queue(), ' ', row.restored())));
@@ -313,7 +316,6 @@ final class RouteTableModel {
     void restart(long now) {
         confirmBy.clear();
         members.forEach(p -> confirmBy.put(p.name(), now + 120_000));
-        members.forEach(p -> marksFromSnapshot.add(p.name()));
         for (Member p : members) {
             p.markAlive();
             p.provisional = true;
@@ -465,7 +467,6 @@ final class RouteTableModel {
     }
 
     private int mark(String name, boolean wipe) {
-        marksFromSnapshot.remove(name);
         int count = 0;
         for (Map<String, Declared> rows : topics.values()) {
             Declared current = rows.get(name);

@@ -16,6 +16,9 @@ final class BrokerTrace {
     /** Whether the broker has registered. */
     boolean registered;
 
+    /** Whether the last registration had the ID of a master. */
+    boolean isMaster;
+
     /** The connection of the last registration. */
     long connection = NEVER;
 

@@ -18,6 +18,7 @@ final class ClusterCheck {
     private final SimulatedCluster cluster;
     private final ClusterSettings settings;
     private final Map<List<Object>, ServerCheck> checks = new HashMap<>();
+    private final Map<Kind, EndedDrains> endedDrains = new HashMap<>();
     private final Map<Key, KeyHistory> keys = Stream.concat(
                     Stream.of(Key.ORDER), Stream.of(Kind.values()).map(Key::drainOf))
             .collect(Collectors.toMap(key -> key, key -> new KeyHistory()));
@@ -33,7 +34,18 @@ final class ClusterCheck {
     ServerCheck of(SimulatedServer server, Kind group) {
         return checks.computeIfAbsent(
                 List.of(server, group),
-                key -> new ServerCheck(server, cluster.group(group), historyOf(Key.drainOf(group))));
+                key -> new ServerCheck(
+                        server, cluster.group(group), historyOf(Key.drainOf(group)), endedDrainsOf(group)));
+    }
+
+    EndedDrains endedDrainsOf(Kind group) {
+        return endedDrains.computeIfAbsent(group, kind -> new EndedDrains(cluster.group(kind)));
+    }
+
+    void masterReturned(SimulatedServer server, Kind group) {
+        if (endedDrains.containsKey(group)) { // the first registrations arrive while the group is created
+            endedDrainsOf(group).masterReturned(server);
+        }
     }
 
     KeyHistory historyOf(Key key) {
@@ -42,6 +54,7 @@ final class ClusterCheck {
 
     void stopped(SimulatedServer server) {
         reached.remove(server);
+        endedDrains.values().forEach(drains -> drains.stopped(server));
         Stream.of(Kind.values()).forEach(group -> of(server, group).stopped());
     }
 
@@ -60,6 +73,9 @@ final class ClusterCheck {
 
     /** Records a poll. A server merges the keys and drains of each peer when it first reaches that peer. */
     void polled(SimulatedServer server) {
+        for (Kind group : Kind.values()) {
+            endedDrainsOf(group).polled(server, cluster.reachableFrom(server), reached.getOrDefault(server, Set.of()));
+        }
         for (SimulatedServer peer : cluster.reachableFrom(server)) {
             boolean isFirst =
                     reached.computeIfAbsent(server, key -> new HashSet<>()).add(peer);

@@ -20,6 +20,7 @@ import io.namesrv.server.simulation.Step.PutKey;
 import io.namesrv.server.simulation.Step.RepairNetwork;
 import io.namesrv.server.simulation.Step.SetClock;
 import io.namesrv.server.simulation.Step.StartBesideSlowPeers;
+import io.namesrv.server.simulation.Step.StartBroker;
 import io.namesrv.server.simulation.Step.StartServer;
 import io.namesrv.server.simulation.Step.StopBroker;
 import io.namesrv.server.simulation.Step.StopServer;
@@ -167,5 +168,41 @@ final class ClusterScenarioTest {
         run(
                 ClusterSettings.of(Peers.NONE),
                 RandomSteps.repeatedPauses(0, new StopBroker(MASTER, Stop.KILL)).toArray(Step[]::new));
+    }
+
+    @Test
+    void drain_of_a_hung_master_ends_with_its_restart_although_all_servers_have_copied_it() throws Exception {
+        run(
+                ClusterSettings.of(Peers.NAMESRV, REPAIR),
+                RandomSteps.restartOfHungMaster(MASTER).toArray(Step[]::new));
+    }
+
+    @Test
+    void drain_of_a_server_that_missed_the_restart_of_the_master_does_not_spread() throws Exception {
+        run(
+                ClusterSettings.of(Peers.NAMESRV, REPAIR),
+                RandomSteps.missedRestart(MASTER).toArray(Step[]::new));
+    }
+
+    @Test
+    void drain_ends_if_the_master_restarts_during_a_pause() throws Exception {
+        run(
+                ClusterSettings.of(Peers.NAMESRV, REPAIR),
+                new Drain(VERSION_4, ALL_SERVERS),
+                new Suspend(0, 8),
+                new StopBroker(MASTER, Stop.KILL),
+                new Wait(12),
+                new StartBroker(MASTER));
+    }
+
+    @Test
+    void changes_that_waited_at_a_paused_server_do_not_replace_later_ones() throws Exception {
+        run(
+                ClusterSettings.of(Peers.NAMESRV),
+                new Suspend(0, 20),
+                new Drain(VERSION_4, ALL_SERVERS),
+                new PutKey(1, ALL_SERVERS),
+                new UndoDrain(VERSION_4, List.of(1, 2)),
+                new PutKey(2, List.of(1, 2)));
     }
 }

@@ -25,23 +25,37 @@ final class Operator {
                     update.group(),
                     new Topic(update.topic()).queues(update.queues()).perm(update.perm()));
         } else if (step instanceof Step.DeleteTopic delete) {
-            deleteTopic(delete.topic(), running(delete.servers()));
+            deleteTopic(delete.topic(), accepting(delete.servers()));
         } else if (step instanceof Step.Drain drain) {
-            drain(drain.group(), running(drain.servers()));
+            abandon(drainRequest(drain.group()), drain.servers());
+            drain(drain.group(), accepting(drain.servers()));
         } else if (step instanceof Step.UndoDrain undo) {
-            undoDrain(undo.group(), running(undo.servers()));
+            abandon(undoRequest(undo.group()), undo.servers());
+            undoDrain(undo.group(), accepting(undo.servers()));
         } else if (step instanceof Step.PutKey put) {
-            setKey(Optional.of(Kind.VERSION_4 + ":" + put.value()), running(put.servers()));
+            setKey(Optional.of(Kind.VERSION_4 + ":" + put.value()), put.servers());
         } else if (step instanceof Step.DeleteKey delete) {
-            setKey(Optional.empty(), running(delete.servers()));
+            setKey(Optional.empty(), delete.servers());
         }
     }
 
-    private List<SimulatedServer> running(List<Integer> numbers) {
+    private List<SimulatedServer> accepting(List<Integer> numbers) {
         return numbers.stream()
                 .map(cluster.servers()::get)
-                .filter(SimulatedServer::isRunning)
+                .filter(SimulatedServer::acceptsChanges)
                 .toList();
+    }
+
+    private void abandon(Request request, List<Integer> numbers) {
+        numbers.forEach(number -> cluster.servers().get(number).abandonIfPaused(request));
+    }
+
+    private static Request drainRequest(Kind group) {
+        return Request.of(RequestCode.WIPE_WRITE_PERM_OF_BROKER).with("brokerName", group.name());
+    }
+
+    private static Request undoRequest(Kind group) {
+        return Request.of(RequestCode.ADD_WRITE_PERM_OF_BROKER).with("brokerName", group.name());
     }
 
     private void updateTopic(Kind kind, Topic topic) throws IOException {
@@ -78,7 +92,7 @@ final class Operator {
 
     private void drain(Kind group, List<SimulatedServer> servers) throws IOException {
         for (SimulatedServer server : servers) {
-            server.execute(Request.of(RequestCode.WIPE_WRITE_PERM_OF_BROKER).with("brokerName", group.name()));
+            server.execute(drainRequest(group));
             server.model().drain(group);
             check.of(server, group).drained();
         }
@@ -89,7 +103,7 @@ final class Operator {
     private void undoDrain(Kind group, List<SimulatedServer> servers) throws IOException {
         drain(group, servers);
         for (SimulatedServer server : servers) {
-            server.execute(Request.of(RequestCode.ADD_WRITE_PERM_OF_BROKER).with("brokerName", group.name()));
+            server.execute(undoRequest(group));
             server.model().undoDrain(group);
         }
         recordDrain(group, Optional.empty(), servers);
@@ -97,18 +111,23 @@ final class Operator {
 
     private void recordDrain(Kind group, Optional<String> value, List<SimulatedServer> servers) {
 
+        check.endedDrainsOf(group).changed(servers);
         record(
                 Key.drainOf(group),
                 value,
                 servers.stream().filter(server -> !server.isApache()).toList());
     }
 
-    private void setKey(Optional<String> value, List<SimulatedServer> servers) throws IOException {
+    private void setKey(Optional<String> value, List<Integer> numbers) throws IOException {
         Request request = value.map(
                         text -> Request.of(RequestCode.PUT_KV_CONFIG).with("value", text))
-                .orElse(Request.of(RequestCode.DELETE_KV_CONFIG));
+                .orElse(Request.of(RequestCode.DELETE_KV_CONFIG))
+                .with("namespace", Key.ORDER.namespace())
+                .with("key", Key.ORDER.name());
+        abandon(request, numbers);
+        List<SimulatedServer> servers = accepting(numbers);
         for (SimulatedServer server : servers) {
-            server.execute(request.with("namespace", Key.ORDER.namespace()).with("key", Key.ORDER.name()));
+            server.execute(request);
         }
         record(Key.ORDER, value, servers);
     }

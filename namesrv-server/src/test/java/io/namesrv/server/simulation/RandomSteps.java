@@ -52,6 +52,8 @@ final class RandomSteps {
     private List<Step> next() {
         Kind group = random.nextInt(4) > 0 ? mainGroup : pick(List.of(Kind.values()));
         Broker broker = new Broker(group, random.nextBoolean() ? 0 : random.nextInt(group.size));
+        // In the other groups, a change of roles often ends a drain before the restarted master registers.
+        Broker master = new Broker(random.nextInt(3) > 0 ? Kind.VERSION_4 : group, 0);
         int server = random.nextBoolean() ? 0 : pick(Step.ALL_SERVERS);
         Step stopBroker = random.nextInt(4) == 0
                 ? new FreezeBroker(broker)
@@ -74,7 +76,7 @@ final class RandomSteps {
         if (random.nextInt(250) == 0) { // rare, because a stall takes real time
             return List.of(new Suspend(server, 4), stopBroker, new Wait(5));
         }
-        return switch (random.nextInt(44)) {
+        return switch (random.nextInt(49)) {
             case 0, 1, 2, 3 -> List.of(update(group, topic));
             case 4 -> List.of(update(group, topic), new DeleteTopic(topic, servers()));
             case 5, 6 -> List.of(stopBroker, time());
@@ -108,8 +110,48 @@ final class RandomSteps {
             case 37 -> repeatedPauses(server, stopBroker);
             case 38 ->
                 List.of(new Cut(new Broker(group, 0), server, false), pick(List.of(drainAtPeers, undo)), new Wait(60));
+            case 39 -> restartOfHungMaster(master);
+            case 40 -> missedRestart(master);
+            case 41 ->
+                List.of(
+                        new Drain(master.group(), servers()),
+                        pause,
+                        new StopBroker(master, Stop.KILL),
+                        new StartBroker(master),
+                        new Wait(60));
+            case 42 -> List.of(pause, pick(List.of(drain, undo, put)), time());
+            case 43 -> List.of(stopServer, startServer, drain, stopBroker, time(), startBroker);
             default -> List.of(time());
         };
+    }
+
+    /** A hung master is drained, and is restarted after all servers. */
+    static List<Step> restartOfHungMaster(Broker master) {
+        List<Step> steps =
+                new ArrayList<>(List.of(new FreezeBroker(master), new Drain(master.group(), Step.ALL_SERVERS)));
+        steps.addAll(rollingRestart(5));
+        steps.addAll(List.of(new StopBroker(master, Stop.KILL), new StartBroker(master), new Elect(master)));
+        return steps;
+    }
+
+    /** The last server misses the restart of a drained master. Then all servers restart. */
+    static List<Step> missedRestart(Broker master) {
+        List<Step> steps = new ArrayList<>(List.of(
+                new Drain(master.group(), Step.ALL_SERVERS),
+                new Cut(master, 2, true),
+                new StopBroker(master, Stop.KILL),
+                new StartBroker(master),
+                new RepairNetwork()));
+        steps.addAll(rollingRestart(SimulatedBroker.PERIOD_SECONDS));
+        return steps;
+    }
+
+    private static List<Step> rollingRestart(int waitSeconds) {
+        List<Step> steps = new ArrayList<>();
+        for (int server : Step.ALL_SERVERS) {
+            steps.addAll(List.of(new StopServer(server), new StartServer(server, true), new Wait(waitSeconds)));
+        }
+        return steps;
     }
 
     static List<Step> repeatedPauses(int server, Step stopBroker) {

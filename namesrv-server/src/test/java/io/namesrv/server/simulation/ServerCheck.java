@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>With {@code repairFromPeers}, a live master that registers only at a peer is listed too, with its drain there.
  *   <li>A dead broker that the model does not list is gone, unless a {@link Grace} applies.
  *   <li>What an operator has confirmed stays until a later change. It also reaches a server that starts later.
+ *   <li>A restart of the master {@linkplain EndedDrains ends a drain} that is not sticky.
+ *   <li>A request that an operator has abandoned at a paused server changes nothing.
  * </ol>
  */
 final class ServerCheck {
@@ -46,6 +48,7 @@ final class ServerCheck {
     private final Set<String> partlyDeletedTopics = new HashSet<>();
 
     private final KeyHistory drains;
+    private final EndedDrains endedDrains;
 
     /** Whether an operator has drained the group here, and no registration can have ended that drain. */
     private boolean hasOwnDrain;
@@ -65,8 +68,9 @@ final class ServerCheck {
     private Optional<SimulatedBroker> lastMaster;
     private int secondsWithMaster = WRITE_STOP_SECONDS;
 
-    ServerCheck(SimulatedServer server, SimulatedGroup group, KeyHistory drains) {
+    ServerCheck(SimulatedServer server, SimulatedGroup group, KeyHistory drains, EndedDrains endedDrains) {
         this.drains = drains;
+        this.endedDrains = endedDrains;
         this.server = server;
         this.group = group;
         this.kind = group.kind();
@@ -254,6 +258,9 @@ final class ServerCheck {
                 "the route differs from the master's",
                 declared,
                 route);
+        if (!mayBeStopped && !server.settings().has(Feature.STICKY_DRAINS) && endedDrains.hasEndedAt(server)) {
+            require(route.equals(expected), "the drain has outlasted the restart of the master for", declared, route);
+        }
     }
 
     private void verifyGone(SimulatedBroker broker, Responses actual) {

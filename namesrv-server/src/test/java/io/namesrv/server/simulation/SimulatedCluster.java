@@ -88,7 +88,7 @@ final class SimulatedCluster implements AutoCloseable {
 
     private void start() throws Exception {
         for (int number : Step.ALL_SERVERS) {
-            servers.add(new SimulatedServer(number, settings, millis::get));
+            servers.add(new SimulatedServer(number, settings, millis::get, check));
         }
         for (SimulatedServer server : servers) {
             if (settings.peers() == Peers.WITH_APACHE && servers.indexOf(server) == servers.size() - 1) {
@@ -208,7 +208,9 @@ final class SimulatedCluster implements AutoCloseable {
     private void passSecond() throws IOException {
         millis.set(after(1));
         running().forEach(server -> server.daemon().ifPresent(Daemon::tick));
-        servers.forEach(SimulatedServer::resumeIfDue);
+        for (SimulatedServer server : servers) {
+            server.resumeIfDue();
+        }
         for (SimulatedBroker broker : brokers) {
             for (BrokerLink link : broker.links()) {
                 link.deliver();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.server.simulation.ClusterSettings.Feature;
+import io.namesrv.server.simulation.SimulatedGroup.Kind;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Request;
 import java.io.IOException;
@@ -21,6 +22,9 @@ import java.util.function.Supplier;
 final class SimulatedServer implements AutoCloseable {
     /** A longer suspension is a pause. */
     static final long STALL_MAX_MILLIS = 5_000;
+
+    /** For this time after a pause, a server rejects the changes of operators. */
+    private static final long BUSY_MILLIS = 5_000;
 
     private enum State {
         RUNNING,
@@ -42,6 +46,9 @@ final class SimulatedServer implements AutoCloseable {
     private final Map<String, BrokerTrace> traces = new HashMap<>();
     private final Map<SimulatedBroker, Borrowing> borrowings = new HashMap<>();
     private final List<Pause> pauses = new ArrayList<>();
+    private final List<Request> abandonedRequests = new ArrayList<>();
+    private final ClusterCheck check;
+
     private Optional<Daemon> daemon = Optional.empty();
     private Optional<ApachePeer> apache = Optional.empty();
     private Optional<DaemonConnection> client = Optional.empty();
@@ -52,10 +59,11 @@ final class SimulatedServer implements AutoCloseable {
     private long startedAt;
     private long scannedAt;
 
-    SimulatedServer(int number, ClusterSettings settings, MonotonicClock time) throws IOException {
+    SimulatedServer(int number, ClusterSettings settings, MonotonicClock time, ClusterCheck check) throws IOException {
         this.number = number;
         this.settings = settings;
         this.time = time;
+        this.check = check;
     }
 
     void startAsNamesrv(String peers) throws Exception {
@@ -126,7 +134,7 @@ final class SimulatedServer implements AutoCloseable {
         blockPeers();
     }
 
-    void resumeIfDue() {
+    void resumeIfDue() throws IOException {
         if (state == State.SUSPENDED && time.millis() >= resumesAt) {
             if (time.millis() - suspendedAt > STALL_MAX_MILLIS) {
                 pauses.add(new Pause(suspendedAt, time.millis()));
@@ -134,6 +142,10 @@ final class SimulatedServer implements AutoCloseable {
                 daemon.ifPresent(Daemon::stall);
             }
             run();
+            for (Request request : abandonedRequests) {
+                client().request(request);
+            }
+            abandonedRequests.clear();
         }
     }
 
@@ -151,6 +163,10 @@ final class SimulatedServer implements AutoCloseable {
         switch (message.type()) {
             case REGISTRATION -> {
                 boolean accepted = model.register(message.group(), message.sender(), connection, now);
+                trace.isMaster = message.sender().id() == SimulatedBroker.MASTER_ID;
+                if (accepted && trace.isMaster && isInterrupted(trace, message.group(), connection)) {
+                    check.masterReturned(this, message.group());
+                }
                 // The real server accepts a single topic if it has kept the broker that the model has lost.
                 trace.connection = accepted ? connection : BrokerTrace.NEVER;
                 trace.registered = true;
@@ -168,6 +184,11 @@ final class SimulatedServer implements AutoCloseable {
         }
     }
 
+    private boolean isInterrupted(BrokerTrace trace, Kind group, long connection) {
+        boolean hasExpired = scannedAt > postpone(trace.heardAt, group.timeoutMillis);
+        return !trace.registered || trace.hasEnded() || (hasExpired && trace.connection != connection);
+    }
+
     /** Passes the end of a broker's connection to the model. */
     void connectionClosed(long connection, boolean hasWaited) {
         model.connectionClosed(connection);
@@ -181,6 +202,17 @@ final class SimulatedServer implements AutoCloseable {
         trace.connection = BrokerTrace.NEVER;
         trace.endedAt = time.millis();
         trace.mayHaveGivenUp = mayHaveGivenUp;
+    }
+
+    boolean acceptsChanges() {
+        return isRunning() && pauses.stream().allMatch(pause -> time.millis() - pause.end() >= BUSY_MILLIS);
+    }
+
+    /** If the server is paused, sends the request of an operator who stops waiting before the server resumes. */
+    void abandonIfPaused(Request request) {
+        if (!isApache() && state == State.SUSPENDED && resumesAt - suspendedAt > STALL_MAX_MILLIS) {
+            abandonedRequests.add(request);
+        }
     }
 
     /** Sends the request of an operator, which must succeed. */

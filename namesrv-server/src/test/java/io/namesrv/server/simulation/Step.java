@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * An event in a cluster. A step that does not apply to the current state does nothing, so any steps can be omitted. The
- * changes of operators reach those of their {@code servers} that run.
+ * changes of operators reach those of their {@code servers} that run, and wait at those that are paused.
  */
 sealed interface Step {
     List<Integer> ALL_SERVERS = List.of(0, 1, 2);

@@ -33,6 +33,11 @@ public record DrainChange(Kind kind, ChangeTime time) {
         }
     }
 
+    /** Returns whether this change has begun a drain, or may have. */
+    public boolean mayBeDrain() {
+        return kind == Kind.DRAINED || kind == Kind.UNKNOWN;
+    }
+
     public boolean isAfter(DrainChange other) {
         return time.isAfter(other.time);
     }

@@ -6,7 +6,6 @@ import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerOffer;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteSnapshot;
-import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.peer.directory.DrainChange;
 import io.namesrv.server.peer.directory.PeerView;
@@ -17,6 +16,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,35 +32,12 @@ import java.util.stream.Stream;
  * each broker, and the broker's lease decides for how long the copy stays. Not thread-safe.
  */
 public final class BrokerLoader {
-    /**
-     * A borrowed group's topics are normally read again when the peer reports a change. They are read at this interval
-     * if the peer cannot report changes, like Apache's server, or if a limit made the last transfer incomplete.
-     */
-    private static final long REREAD_MILLIS = 60_000;
-
-    /** The state of a broker group at a peer. When this state changes, the group's topics must be read again. */
-    private record Version(Set<Member> members, long queueChanges) {
-        static Version of(PeerView peer, String group, List<BrokerOffer> offers) {
-            Set<Member> members = offers.stream().map(BrokerOffer::member).collect(Collectors.toSet());
-            return new Version(members, peer.brokers().of(group).queueChanges());
-        }
-    }
-
-    /**
-     * The last transfer of a group.
-     *
-     * @param absent the topics that were deleted here and were also missing at the peer during this transfer. A deleted
-     *     topic is normally not copied back. If one of these topics reappears at the peer, it has been created again,
-     *     so it may be copied.
-     */
-    private record Transfer(Version version, boolean complete, long at, Set<String> absent) {}
-
     private final RouteInfoManager routes;
     private final RouteChangePublisher publisher;
     private final DrainHistory drains;
     private final RemovedTopics removals;
     /** (group, peer address) → the last transfer. */
-    private final Map<List<String>, Transfer> transfers = new HashMap<>();
+    private final Map<List<String>, GroupTransfer> transfers = new HashMap<>();
 
     public BrokerLoader(
             RouteInfoManager routes, RouteChangePublisher publisher, DrainHistory drains, RemovedTopics removals) {
@@ -130,8 +107,12 @@ public final class BrokerLoader {
     private void load(
             PeerReports reports, BiFunction<PeerReports, PeerView, List<BrokerOffer>> offers, RepairRound round) {
         for (PeerView peer : reports.peers()) {
-            Map<String, List<BrokerOffer>> groups = byGroup(offers.apply(reports, peer).stream()
-                    .filter(offer -> isWanted(offer, round))
+            List<BrokerOffer> offered = offers.apply(reports, peer);
+            if (round.mode.isRequested()) {
+                reportRejected(offered, round);
+            }
+            Map<String, List<BrokerOffer>> groups = byGroup(offered.stream()
+                    .filter(offer -> isWanted(offer, round.mode))
                     .toList());
             groups.entrySet().removeIf(group -> isCurrent(peer, group.getKey(), group.getValue(), round));
             try {
@@ -186,16 +167,21 @@ public final class BrokerLoader {
         return entryOf(offer.broker()).filter(live -> live.lease().isBorrowed()).isPresent();
     }
 
-    private boolean isWanted(BrokerOffer offer, RepairRound round) {
-        Broker broker = offer.broker();
+    private boolean isWanted(BrokerOffer offer, Mode mode) {
         // At startup, load the broker without checking its last heartbeat. Earlier transfers may have taken so long
         // that this heartbeat looks expired.
-        boolean lacks = round.mode == Mode.START || routes.lacks(offer, round.mode.isRequested());
-        if (!lacks && round.mode.isRequested() && entryOf(broker).isEmpty()) {
-            round.skipped.add("broker " + broker.brokerName() + "/" + broker.brokerId() + " at " + broker.brokerAddr()
-                    + ": recently removed here, or in conflict with a registered broker");
+        boolean lacks = mode == Mode.START || routes.lacks(offer, mode.isRequested());
+        return lacks && (mode != Mode.RENEW || isBorrowed(offer));
+    }
+
+    private void reportRejected(List<BrokerOffer> offers, RepairRound round) {
+        for (BrokerOffer offer : offers) {
+            Broker broker = offer.broker();
+            if (!isWanted(offer, round.mode) && entryOf(broker).isEmpty()) {
+                round.skipped.add("broker " + broker.brokerName() + "/" + broker.brokerId() + " at "
+                        + broker.brokerAddr() + ": recently removed here, or in conflict with a registered broker");
+            }
         }
-        return lacks && (round.mode != Mode.RENEW || isBorrowed(offer));
     }
 
     private boolean isCurrent(PeerView peer, String group, List<BrokerOffer> offers, RepairRound round) {
@@ -206,31 +192,22 @@ public final class BrokerLoader {
                                 done.name().equals(group) && done.address().equals(broker.brokerAddr())))) {
             return true;
         }
-        Transfer last = transfers.get(List.of(group, peer.address()));
-        if (last == null || !last.version().equals(Version.of(peer, group, offers))) {
-            return false;
-        }
-        boolean isRecent = peer.brokers().queriedAt() - last.at() < REREAD_MILLIS;
-        return last.complete()
-                ? (isRecent || peer.brokers().activity().containsKey(group))
-                        && offers.stream().allMatch(this::isBorrowed)
-                : isRecent;
+        GroupTransfer last = transfers.get(List.of(group, peer.address()));
+        return last != null
+                && last.isCurrent(peer, group, offers, offers.stream().allMatch(this::isBorrowed));
     }
 
     private void apply(PeerView peer, String group, List<BrokerOffer> offers, GroupRows rows, RepairRound round) {
         Set<String> absent = new HashSet<>(removals.deleted(group).keySet());
-        Predicate<String> wasDeleted = deletedHere(peer, group, offers);
-        boolean ignoresDrain = drains.isUndoneHere(group, peer);
-        RouteSnapshot admitted = rows.of(
-                group,
-                topic -> {
-                    boolean isSkipped = absent.remove(topic) && wasDeleted.test(topic);
-                    if (isSkipped) {
-                        round.skipped.add("topic " + topic + " of " + group + ": deleted here");
-                    }
-                    return !isSkipped;
-                },
-                queue -> ignoresDrain ? queue.asDeclared() : queue);
+        Set<String> skipped = rows.names(group).stream()
+                .filter(absent::contains)
+                .filter(deletedHere(peer, group, offers))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        skipped.forEach(topic -> round.skipped.add("topic " + topic + " of " + group + ": deleted here"));
+        rows.names(group).forEach(absent::remove);
+        boolean ignoresDrain = drains.isUndoneHere(group, peer) || drains.isResetElsewhere(group, peer);
+        RouteSnapshot admitted =
+                rows.of(group, topic -> !skipped.contains(topic), queue -> ignoresDrain ? queue.asDeclared() : queue);
         List<BrokerOffer> added =
                 offers.stream().filter(offer -> !isBorrowed(offer)).toList();
         if (round.mode != Mode.DRY_RUN) {
@@ -248,8 +225,8 @@ public final class BrokerLoader {
             }
             transfers.put(
                     List.of(group, peer.address()),
-                    new Transfer(
-                            Version.of(peer, group, offers),
+                    new GroupTransfer(
+                            GroupTransfer.Version.of(peer, group, offers),
                             result.skipped() == 0,
                             peer.brokers().queriedAt(),
                             absent));
@@ -277,7 +254,7 @@ public final class BrokerLoader {
     private Predicate<String> deletedHere(PeerView peer, String group, List<BrokerOffer> offers) {
         Map<String, Instant> deleted = removals.deleted(group);
         Set<String> absent = Optional.ofNullable(transfers.get(List.of(group, peer.address())))
-                .map(Transfer::absent)
+                .map(GroupTransfer::absent)
                 .orElse(Set.of());
         long changedAt = offers.stream()
                 .mapToLong(offer -> offer.member().dataVersion().timestamp())

@@ -23,7 +23,18 @@ import java.util.Set;
 public final class DrainHistory implements RouteChangePublisher.Listener {
     private static final int GROUPS_MAX = 2_000;
 
-    private record Entry(DrainChange change, boolean isCopy) {}
+    /**
+     * The last change of a drain.
+     *
+     * @param isCopy whether the change relies on the report of a peer
+     */
+    record Entry(DrainChange change, boolean isCopy) {
+        static final Entry NONE = new Entry(DrainChange.NONE, false);
+
+        boolean isOriginal(DrainChange.Kind kind) {
+            return !isCopy && change.kind() == kind;
+        }
+    }
 
     private final RouteInfoManager routes;
     private final KeyTimesFile keyTimes;
@@ -93,9 +104,12 @@ public final class DrainHistory implements RouteChangePublisher.Listener {
         }
     }
 
-    synchronized DrainChange lastOf(String group) {
-        Entry entry = entries.get(group);
-        return entry == null ? DrainChange.NONE : entry.change();
+    synchronized Entry entryOf(String group) {
+        return entries.getOrDefault(group, Entry.NONE);
+    }
+
+    DrainChange lastOf(String group) {
+        return entryOf(group).change();
     }
 
     /** Returns the groups whose current drain comes from a peer. */
@@ -112,14 +126,18 @@ public final class DrainHistory implements RouteChangePublisher.Listener {
     /** Returns whether an operator has ended the drain here, and the peer has no later change. */
     boolean isUndoneHere(String group, PeerView peer) {
         DrainChange atPeer = peer.brokers().drainOf(group);
-        boolean mayBeDrained = atPeer.kind() == DrainChange.Kind.DRAINED || atPeer.kind() == DrainChange.Kind.UNKNOWN;
         // A restart clears this history, but the time of the last undo is persisted. It is stored as the change time of
         // the group's sticky-drain key, even if the drain was not sticky.
         ChangeTime persisted = keyTimes.current().timeOf(QualifiedKey.ofDrain(group));
         return isLatest(DrainChange.Kind.UNDONE, group, peer)
-                || (mayBeDrained
+                || (atPeer.mayBeDrain()
                         && persisted.isAfter(atPeer.time())
                         && persisted.isAfter(lastOf(group).time()));
+    }
+
+    /** Returns whether some peer has reported a reset, and this peer has no later change. */
+    boolean isResetElsewhere(String group, PeerView peer) {
+        return entryOf(group).isCopy() && isLatest(DrainChange.Kind.RESET, group, peer);
     }
 
     /** Returns whether the last change here is of this kind, and the peer has no later one. */

@@ -1,14 +1,16 @@
 package io.namesrv.server.peer.repair;
 
+import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.peer.directory.DrainChange;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -17,12 +19,9 @@ import java.util.stream.Collectors;
 /**
  * Copies non-sticky drains from the peers. {@link KeyLoader} copies the sticky ones. Not thread-safe.
  *
- * <p>This server can miss a drain or its undo while it is down, or while it borrows the group's master. The group is
- * then <i>pending</i> until its master registers here. After each poll, this class finds the peer at which the drain of
- * a pending group began or ended most recently, and copies that change.
- *
- * <p>A restart of the broker ends a drain, but does not change the data version. Without a connection to the broker,
- * this server cannot notice the restart. A copied drain therefore also ends when it ends at a peer.
+ * <p>This server can miss the beginning or the end of a drain while the group's master is not registered here. The
+ * group is then <i>pending</i> until the master registers. After each poll, {@link DrainReports} decides about the
+ * pending groups and the copied drains, and this class applies the result.
  */
 public final class DrainLoader {
 
@@ -32,6 +31,9 @@ public final class DrainLoader {
 
     /** The broker groups for which this server may have missed the start or the end of a drain. */
     private final Set<String> pending = new HashSet<>();
+
+    /** The groups whose master was in the tables, but not registered, at the last merge. */
+    private Set<String> awaited = Set.of();
 
     public DrainLoader(RouteInfoManager routes, RouteChangePublisher publisher, DrainHistory history) {
         this.routes = routes;
@@ -46,61 +48,68 @@ public final class DrainLoader {
                 .forEach(pending::add);
     }
 
-    /**
-     * Starts or ends local drains to match the peers. Applies to the pending groups, and to groups whose drain was
-     * copied from a peer. Each group gets the most recent drain change that any peer reports, unless an operator has
-     * made a later change on this server.
-     */
+    /** Starts or ends local drains to match the peers, and determines which drains outlast the next registration. */
     void merge(List<PeerView> peers, RepairRound round) {
-        Set<String> copies = history.copiedDrains();
+        // A master that has registered since the last merge has ended any drain that began in between.
+        peers.forEach(peer -> addPending(peer, awaited));
+        awaited = routes.brokers().stream()
+                .filter(live -> live.broker().isMaster() && !isRegistered(live))
+                .map(BrokerLiveInfo::brokerName)
+                .collect(Collectors.toSet());
+        peers.forEach(peer -> addPending(peer, awaited));
+
         Set<String> groups = new TreeSet<>(pending);
-        groups.addAll(copies);
+        groups.addAll(history.copiedDrains());
         for (String group : groups) {
-            DrainChange own = history.lastOf(group);
-            boolean isOwnDrain = own.kind() == DrainChange.Kind.DRAINED && !copies.contains(group);
-            PeerView latest = peers.stream()
-                    .filter(peer -> isRelevant(peer, group, isOwnDrain))
-                    .max(Comparator.comparingLong(
-                            peer -> peer.brokers().drainOf(group).time().latestMillis()))
-                    .orElse(null);
-            if (latest == null) {
-                continue;
-            }
-            round.attempt(latest, () -> {
-                // Check for the master before copying the drain. If the master registers during the copy, its
-                // registration ends the copied drain. The group must then stay pending, so that the drain is copied
-                // again.
-                boolean hasRegistered = hasRegisteredMaster(group);
-                // RESET means that a registration or removal of the broker has ended the drain here. The cause may be
-                // just a lost connection to this server, so the peer's state wins even if its change is older.
-                if (own.kind() == DrainChange.Kind.RESET
-                        || latest.brokers().drainOf(group).isAfter(own)) {
-                    apply(latest, group, own, round);
-                }
-                if (hasRegistered) {
-                    pending.remove(group);
-                }
-            });
+            DrainReports reports = reportsOn(group, peers);
+            reports.latest().ifPresent(peer -> round.attempt(peer, () -> follow(peer, reports, round)));
         }
+        updateWitnessed(groups, peers);
     }
 
-    private static boolean isRelevant(PeerView peer, String group, boolean isOwnDrain) {
-        return switch (peer.brokers().drainOf(group).kind()) {
-            case NONE -> false;
-            case UNDONE -> true;
-            case DRAINED -> peer.brokers().listsMasterOf(group); // a peer that lacks the master may be outdated
-            case RESET, UNKNOWN -> !isOwnDrain; // a reset at a peer must not end a drain that was made here
-        };
+    private DrainReports reportsOn(String group, List<PeerView> peers) {
+        boolean isRegistered = hasRegisteredMaster(group);
+        return new DrainReports(group, history.entryOf(group), isRegistered, peers);
     }
 
     private boolean hasRegisteredMaster(String group) {
         return routes.membersOfGroup(group).stream()
-                .anyMatch(live -> live.broker().isMaster() && !live.isProvisional());
+                .anyMatch(live -> live.broker().isMaster() && isRegistered(live));
     }
 
-    private void apply(PeerView peer, String group, DrainChange own, RepairRound round) throws IOException {
-        DrainChange change = peer.brokers().drainOf(group);
-        if (change.kind() == DrainChange.Kind.UNDONE || change.kind() == DrainChange.Kind.RESET) {
+    private static boolean isRegistered(BrokerLiveInfo live) {
+        return live.lease().state() == Lease.State.REGISTERED;
+    }
+
+    private void follow(PeerView peer, DrainReports reports, RepairRound round) throws IOException {
+        Optional<DrainChange> change = reports.changeToCopy();
+        if (change.isPresent()) {
+            copy(peer, reports, change.get(), round);
+        }
+        // If the master has registered only during the copy, it may have ended the copied drain. The group then stays
+        // pending, so that the drain is copied again.
+        if (reports.isRegisteredHere()) {
+            pending.remove(reports.group());
+        }
+    }
+
+    private void updateWitnessed(Set<String> groups, List<PeerView> peers) {
+        Set<String> witnessed = new HashSet<>();
+        for (String group : groups) {
+            DrainReports reports = reportsOn(group, peers);
+            if (reports.isWitnessed()) {
+                witnessed.add(group);
+                // The master can restart before the next poll. As a copy, the drain then ends with that of the witness.
+                history.recordCopy(group, reports.own().change(), reports.own().change());
+            }
+        }
+        routes.setWitnessedDrains(witnessed);
+    }
+
+    private void copy(PeerView peer, DrainReports reports, DrainChange change, RepairRound round) throws IOException {
+        String group = reports.group();
+        DrainChange own = reports.own().change();
+        if (!change.mayBeDrain()) {
             end(peer, group, own, change);
             return;
         }
@@ -111,18 +120,20 @@ public final class DrainLoader {
             return;
         }
         PeerDrain drain = PeerDrain.of(peer, group, round.reader.rows(peer, Set.of(group)), routes);
+        // A master that has registered during the transfer needs a witness, so the next merge decides again.
+        boolean isOutdated = hasRegisteredMaster(group) != reports.isRegisteredHere();
         if (drain.extent() == DrainExtent.NONE) {
             pending.remove(group);
             end(peer, group, own, new DrainChange(DrainChange.Kind.RESET, change.time()));
-        } else if (history.recordCopy(group, own, new DrainChange(DrainChange.Kind.DRAINED, change.time()))) {
+        } else if (!isOutdated
+                && history.recordCopy(group, own, new DrainChange(DrainChange.Kind.DRAINED, change.time()))) {
             publisher.changed(
                     routes.wipeWritePermOfTopics(group, drain.topics()).change(), RepairRound.authorOf(peer));
         }
     }
 
     private void end(PeerView peer, String group, DrainChange own, DrainChange change) {
-        boolean applies = change.kind() == DrainChange.Kind.UNDONE || own.kind() == DrainChange.Kind.DRAINED;
-        if (applies && history.recordCopy(group, own, change) && routes.drainedTopicCount(group) > 0) {
+        if (history.recordCopy(group, own, change) && routes.drainedTopicCount(group) > 0) {
             publisher.changed(
                     routes.restoreWritePermOfBroker(group, ConnectionId.NONE).change(), RepairRound.authorOf(peer));
         }

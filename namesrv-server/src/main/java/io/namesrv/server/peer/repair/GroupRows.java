@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +136,12 @@ final class GroupRows {
                         List.of(queues.apply(rows.queues().get(index)))))
                 .toList();
         return new RouteSnapshot(0, List.of(), result, rows.mappings());
+    }
+
+    /** Returns the names of a group's topics, in the order of the peer. */
+    List<String> names(String group) {
+        return Collections.unmodifiableList(
+                Objects.requireNonNull(groups.get(group)).topics());
     }
 
     /** Returns the names of a group's topics whose queues pass a test. */

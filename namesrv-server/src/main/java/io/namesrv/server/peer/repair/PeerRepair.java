@@ -166,7 +166,7 @@ public final class PeerRepair implements AutoCloseable {
         if (!round.brokers.isEmpty()) { // renew the new leases, which may have expired during a long transfer
             brokers.updateLeases(new PeerReports(peers.responding()), round.mode);
         }
-        followDrainsOfBorrowedGroups(reports.peers(), round);
+        followStickyDrainsOfBorrowedGroups(reports.peers(), round);
         drains.merge(reports.peers(), round);
         round.failures.forEach(failure ->
                 warnings.warn(log, "repair from peers is incomplete reason={}", UntrustedText.sanitizeForLog(failure)));
@@ -187,11 +187,10 @@ public final class PeerRepair implements AutoCloseable {
         }
     }
 
-    private void followDrainsOfBorrowedGroups(List<PeerView> responding, RepairRound round) {
+    private void followStickyDrainsOfBorrowedGroups(List<PeerView> responding, RepairRound round) {
         Set<String> groups = brokers.groupsWithBorrowedMaster();
         for (PeerView peer : responding) {
             if (!groups.isEmpty() && peer.brokers().providesTables()) {
-                drains.addPending(peer, groups);
                 round.attempt(peer, () -> keys.mergeStickyDrains(peer, groups, round));
             }
         }

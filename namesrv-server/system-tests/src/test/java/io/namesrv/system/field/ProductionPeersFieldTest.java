@@ -56,6 +56,30 @@ final class ProductionPeersFieldTest {
         }
     }
 
+    @Test
+    void drain_survives_the_restart_of_all_servers_but_not_that_of_a_hung_broker() throws Exception {
+        try (processes) {
+            startCluster();
+            Map.Entry<Broker, ChildProcess> hung = brokers.entrySet().iterator().next();
+            hung.getValue().pause();
+            operator.mqadmin("wipeWritePerm", "-b", "broker-0");
+            operator.mqadmin("wipeWritePerm", "-b", "broker-1");
+            servers.restart("broker-1/0");
+            assertThat(permissionsAt(servers.host(2))).isEqualTo(Map.of("broker-0", 4, "broker-1", 4));
+
+            hung.getValue().kill();
+            processes.add(hung.getKey().programs().startBroker(hung.getKey().setup()));
+            servers.awaitAlive(MASTERS);
+
+            for (int index = 0; index < 3; index++) {
+                assertThat(permissionsAt(servers.host(index))).isEqualTo(Map.of("broker-0", 6, "broker-1", 4));
+            }
+            assertThat(operator.mqadmin("checkMsgSendRT", "-t", Clusters.TOPIC, "-a", "40"))
+                    .contains("broker-0")
+                    .doesNotContain("broker-1", "false");
+        }
+    }
+
     private void startCluster() throws Exception {
         servers = new ProductionServers(root, processes);
         servers.restart();

@@ -403,19 +403,20 @@ final class PeerRepairDaemonTest {
 
     @ParameterizedTest
     @EnumSource(OlderPeer.class)
-    void broker_is_borrowed_from_an_older_peer_and_keeps_its_drain_when_it_registers(OlderPeer kind) throws Exception {
+    void broker_is_borrowed_from_an_older_peer_and_loses_its_drain_when_it_registers(OlderPeer kind) throws Exception {
         try (FakeNamesrv older = kind.relaying(peer)) {
             startBeside(older.address(), true);
             pass(4, BROKER);
             daemon.request(DRAIN);
             pass(64, BROKER);
+            assertThat(perm()).isEqualTo(4);
             daemon.register(BROKER);
             assertThat(daemon.routes().borrowedBrokers()).isEmpty();
 
             pass(130, BROKER);
             assertThat(daemon.routes().borrowedBrokers()).hasSize(1);
             assertThat(daemon.internals().events(EventType.BROKER_EVICTED)).isEmpty();
-            assertThat(perm()).isEqualTo(4);
+            assertThat(perm()).isEqualTo(6);
         }
     }
 
