@@ -34,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies key/value settings, including sticky drains, from the peers. {@link #peerWins} decides between two values of a
+ * Copies key/value settings, including sticky drains, from the peers. {@link KeyMerge} decides between two values of a
  * key. If an operator changes a key while it is being copied, the operator's value stays.
  */
 public final class KeyLoader {
@@ -67,19 +67,18 @@ public final class KeyLoader {
     }
 
     /**
-     * Copies a peer's value or deletion of each key for which both {@code filter} and {@link #peerWins} return true.
+     * Copies a peer's value or deletion of each key that passes the filter, if the peer wins.
      *
      * <p>The copies take effect even if they cannot be saved, so that a full disk does not keep outdated values in
      * effect. If this server restarts before its next successful write, it merges them again.
      */
     void merge(PeerView peer, Predicate<QualifiedKey> filter, RepairRound round) throws IOException {
         KeyValues atPeer = read(peer, round.reader);
-        KeyTimes own = times.current();
-        List<QualifiedKey> keys = atPeer.keys().stream()
-                .filter(key ->
-                        filter.test(key) && peerWins(peer, key, atPeer.times().timeOf(key), own.timeOf(key)))
-                .toList();
-        copy(peer, keys, atPeer, own, round);
+        KeyValues own = own();
+        KeyMerge merge = new KeyMerge(own, peer, atPeer, round.mode == Mode.START);
+        List<QualifiedKey> keys =
+                atPeer.keys().stream().filter(filter).filter(merge::peerWins).toList();
+        copy(peer, keys, atPeer, own.times(), round);
     }
 
     /** Merges the sticky drains of some groups. Needs only one small query if both servers agree. */
@@ -88,27 +87,6 @@ public final class KeyLoader {
         if (groups.stream().anyMatch(group -> atPeer.contains(group) != hasStickyDrain(group))) {
             merge(peer, key -> key.isDrain() && groups.contains(key.name()), round);
         }
-    }
-
-    /**
-     * Returns whether the value or deletion at a peer replaces the local value. Normally, the later change wins. If the
-     * time of the peer's change is unknown, the peer can win only for a key that was never changed on this server.
-     */
-    private boolean peerWins(PeerView peer, QualifiedKey key, ChangeTime atPeer, ChangeTime here) {
-        if (atPeer.isExact()) {
-            return atPeer.isAfter(here);
-        }
-        // The peer's value comes from an edited file or from Apache's server, so its age is unknown. It must not undo a
-        // change that may have been made here.
-        if (!here.equals(ChangeTime.NEVER)) {
-            return false;
-        }
-        if (peer.brokers().providesTables()) {
-            return valueOf(key).isEmpty();
-        }
-        // The peer is Apache's server. No operator has changed the key here, so the peer's value may replace the local
-        // one. However, a peer without brokers may be outdated, so it wins only if this server has no keys at all.
-        return !peer.brokers().offers().isEmpty() || kvConfig.all().isEmpty();
     }
 
     /**

@@ -1,7 +1,7 @@
 /**
  * Loads missing data from the peers, and responds to their queries. {@code PeerRepair} decides when to load.
- * {@code BrokerLoader}, {@code KeyLoader} and {@code DrainLoader} decide what to copy. docs/failures.md defines the
- * terms.
+ * {@code PeerReports}, {@code KeyMerge} and {@code DrainReports} decide without I/O which broker, key or drain wins.
+ * {@code BrokerLoader}, {@code KeyLoader} and {@code DrainLoader} copy it. docs/failures.md defines the terms.
  *
  * <p>{@link io.namesrv.core.internal.Lease} explains what adds, keeps and removes a borrowed broker.
  * {@link io.namesrv.server.protocol.PeerQuery} lists the queries between name servers.

@@ -28,7 +28,7 @@ public record ChangeTime(long earliestMillis, long latestMillis) {
 
     /**
      * Returns whether this change is certainly later than {@code other}. If the two ranges overlap, neither change is
-     * later. {@code KeyLoader.peerWins} has the whole rule that decides between two values of a key.
+     * later. {@code KeyMerge.peerWins} has the whole rule that decides between two values of a key.
      */
     public boolean isAfter(ChangeTime other) {
         return earliestMillis > other.latestMillis;
