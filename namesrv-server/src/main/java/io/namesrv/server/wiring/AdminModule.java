@@ -147,7 +147,9 @@ public final class AdminModule {
                 || !config.get(ConfigKeys.NSADDR_DNS).isEmpty()) {
             reloaded.add(new ReloadedSource("nsaddr", nameServers::problem));
         }
-        remoting.access().accountsFile().ifPresent(file -> reloaded.add(new ReloadedSource("accounts", file::problem)));
+        remoting.access()
+                .accountsFile()
+                .ifPresent(file -> reloaded.add(new ReloadedSource("accounts", file::problem, file::warning)));
         if (tls.usesFiles()) {
             reloaded.add(new ReloadedSource("tls", tls::problem));
         }

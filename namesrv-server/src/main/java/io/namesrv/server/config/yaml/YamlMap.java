@@ -123,6 +123,11 @@ public final class YamlMap {
         return values.get(key) instanceof SequenceNode;
     }
 
+    /** Returns whether the key is present, even without a value. */
+    public boolean contains(String key) {
+        return values.containsKey(key);
+    }
+
     /** Returns whether the value is a map. */
     public boolean isMap(String key) {
         return values.get(key) instanceof MappingNode;

@@ -40,8 +40,13 @@ public final class HealthChecks {
      * Data that the server reloads while it runs, such as the accounts.
      *
      * @param problem returns why the latest version is not in effect; must not block
+     * @param warning returns a warning about the version in effect, which does not fail the check; must not block
      */
-    public record ReloadedSource(String name, Supplier<Optional<String>> problem) {}
+    public record ReloadedSource(String name, Supplier<Optional<String>> problem, Supplier<Optional<String>> warning) {
+        public ReloadedSource(String name, Supplier<Optional<String>> problem) {
+            this(name, problem, Optional::empty);
+        }
+    }
 
     private final ServerPhase phase;
     private final ExpiredBrokerScanner scanner;
@@ -156,6 +161,7 @@ public final class HealthChecks {
 
     private static HealthCheck reload(ReloadedSource source) {
         Optional<String> problem = source.problem().get();
-        return new HealthCheck(source.name(), Severity.DEGRADED, problem.isEmpty(), problem.orElse("in effect"));
+        String detail = problem.or(source.warning()).orElse("in effect");
+        return new HealthCheck(source.name(), Severity.DEGRADED, problem.isEmpty(), detail);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import javax.crypto.SecretKey;
 
 /**
@@ -17,6 +18,9 @@ import javax.crypto.SecretKey;
  * @param trusted the callers that need no signature
  */
 record Accounts(Map<String, Account> byAccessKey, List<Trusted> trusted) {
+    /** The first and the last address of IPv4 and of IPv6. */
+    private static final List<List<String>> ADDRESS_SPACES =
+            List.of(List.of("0.0.0.0", "255.255.255.255"), List.of("::", "ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff"));
 
     /**
      * An account that signs requests.
@@ -58,6 +62,11 @@ record Accounts(Map<String, Account> byAccessKey, List<Trusted> trusted) {
                     && (certificate.isEmpty() || certificateNames.stream().anyMatch(this::matchesName));
         }
 
+        boolean matchesEverybody() {
+            return ADDRESS_SPACES.stream()
+                    .anyMatch(ends -> ends.stream().allMatch(end -> matches(new InetSocketAddress(end, 0), List.of())));
+        }
+
         private boolean matchesName(String name) {
             if (!certificate.startsWith("*")) {
                 return name.equalsIgnoreCase(certificate);
@@ -70,6 +79,22 @@ record Accounts(Map<String, Account> byAccessKey, List<Trusted> trusted) {
     /** Returns whether at least one trusted caller is identified by its certificate. */
     boolean requireCertificates() {
         return trusted.stream().anyMatch(peer -> !peer.certificate().isEmpty());
+    }
+
+    /** Returns a warning if every address may make changes without a signature, as during the rollout of accounts. */
+    Optional<String> openAccessWarning() {
+        String permissions = trusted.stream()
+                .filter(Trusted::matchesEverybody)
+                .flatMap(entry -> entry.permissions().stream())
+                .filter(permission -> permission != AccessPermission.READ)
+                .distinct()
+                .sorted()
+                .map(AccessPermission::name)
+                .collect(Collectors.joining(" and "));
+        return permissions.isEmpty()
+                ? Optional.empty()
+                : Optional.of("everybody is trusted with " + permissions
+                        + "; remove the entry for all addresses when all programs sign their requests");
     }
 
     Optional<Account> find(String accessKey) {

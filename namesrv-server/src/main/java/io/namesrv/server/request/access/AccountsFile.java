@@ -18,6 +18,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -88,10 +89,11 @@ public final class AccountsFile {
     /**
      * Checks whether a file is valid.
      *
+     * @return a warning if the file trusts everybody
      * @throws IOException if the file cannot be read or is invalid
      */
-    public static void check(Path file) throws IOException {
-        Accounts ignored = parse(file, source(file).read());
+    public static Optional<String> check(Path file) throws IOException {
+        return parse(file, source(file).read()).openAccessWarning();
     }
 
     /** Returns whether all users of this machine can read the file. */
@@ -163,6 +165,10 @@ public final class AccountsFile {
         String certificate = UserText.strip(entry.text("certificate"));
         if (address.isBlank() && certificate.isBlank()) {
             throw entry.invalidValue("address", "missing (expected: address, certificate or both)");
+        }
+        String absent = address.isBlank() ? "address" : "certificate";
+        if ((address.isBlank() || certificate.isBlank()) && entry.contains(absent)) {
+            throw entry.invalidValue(absent, "empty, so it would match every caller; add a value or remove the key");
         }
         return new Trusted(
                 entry.parsed("address", address.isBlank() ? "*" : address, AddressPattern::parse),

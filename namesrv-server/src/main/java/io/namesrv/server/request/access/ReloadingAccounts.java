@@ -42,6 +42,11 @@ public final class ReloadingAccounts {
                         "(?s)(: line \\d+): .*", "$1 is invalid (mqnamesrv check-config shows the cause)"));
     }
 
+    /** Returns a warning if the accounts in effect trust everybody. */
+    public Optional<String> warning() {
+        return current().openAccessWarning();
+    }
+
     /** Checks the file and reloads it if necessary. Not thread-safe. */
     public void reload() {
         reloadingFile.reload();
@@ -59,6 +64,7 @@ public final class ReloadingAccounts {
                     + " tls.server.need.client.auth, tls.server.authClient=true, tls.server.trustCertPath and"
                     + " tls.test.mode.enable=false");
         }
+        accounts.openAccessWarning().ifPresent(warning -> log.warn("{} file={}", warning, file));
         if (AccountsFile.isWorldReadable(file)) {
             log.warn("{} {}", file, AccountsFile.WORLD_READABLE_WARNING);
         }

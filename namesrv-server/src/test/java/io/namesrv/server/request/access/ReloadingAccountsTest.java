@@ -9,8 +9,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReloadingAccountsTest {
     private static final InetSocketAddress PEER = new InetSocketAddress("192.0.2.1", 40122);
@@ -80,5 +85,42 @@ class ReloadingAccountsTest {
             assertThat(lines).hasSize(2).containsOnly(lines.get(0));
             assertThat(lines.get(0)).startsWith("ERROR cannot reload accounts, the previous ones stay in effect: ");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"address: '*'\n  certificate: # operators", "certificate: operators\n  address: # 192.0.2.2"})
+    void condition_that_is_commented_out_keeps_the_previous_accounts(String entry) throws IOException {
+        Path file = Files.writeString(directory.resolve("accounts.yml"), "trusted: [{address: 192.0.2.2}]");
+        ReloadingAccounts accounts = new ReloadingAccounts(file, true);
+
+        Files.writeString(file, "trusted:\n- " + entry);
+        accounts.reload();
+        accounts.reload();
+
+        assertThat(accounts.current().permissionsWithoutSignature(PEER, List.of("operators")))
+                .isEmpty();
+        assertThat(accounts.problem().orElseThrow()).contains("line 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            trusted: [{address: "*", namesrvPerm: ANY}]            | REGISTER and ADMIN
+            trusted: [{address: 0.0.0.0/0, namesrvPerm: REGISTER}] | REGISTER
+            trusted: [{address: "::/0", namesrvPerm: ADMIN}]       | ADMIN
+            globalWhiteRemoteAddresses: ["*.*.*.*"]                | REGISTER and ADMIN
+            trusted: [{address: "*", namesrvPerm: READ}]           |
+            trusted: [{address: 10.*.*.*, namesrvPerm: ANY}]       |
+            trusted: [{certificate: operators, namesrvPerm: ANY}]  |
+            """)
+    void file_that_lets_everybody_make_changes_causes_a_warning(String text, @Nullable String permissions)
+            throws IOException {
+        Path file = Files.writeString(directory.resolve("accounts.yml"), text);
+
+        assertThat(new ReloadingAccounts(file, true).warning())
+                .isEqualTo(AccountsFile.check(file))
+                .isEqualTo(Optional.ofNullable(permissions)
+                        .map(names -> "everybody is trusted with " + names
+                                + "; remove the entry for all addresses when all programs sign their requests"));
     }
 }

@@ -14,6 +14,7 @@ import io.namesrv.server.support.TestDaemon;
 import io.netty.pkitesting.CertificateBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -48,6 +49,19 @@ class ReloadHealthDaemonTest {
                 file,
                 "accounts:\n  - {accessKey: operators, secretKey:hunter2hunter2}\n",
                 "aclFile: " + file + ": line 2 is invalid");
+    }
+
+    @Test
+    void accounts_that_trust_everybody_are_reported_without_a_failure() throws Exception {
+        Path file = Files.writeString(daemon.home().resolve("acl.yml"), "trusted: [{address: '*', namesrvPerm: ANY}]");
+        daemon.with("aclEnable", true).with("aclFile", file).restart();
+        CliInvocation cli = new CliInvocation(daemon.home());
+
+        for (String command : List.of("health", "check-config")) {
+            var result = cli.run(command);
+            assertThat(result.out()).contains("everybody is trusted with REGISTER and ADMIN");
+            assertThat(result.exitCode()).isZero();
+        }
     }
 
     @Test
