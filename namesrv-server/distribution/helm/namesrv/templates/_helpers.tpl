@@ -74,7 +74,11 @@ repairFromPeers=true
 {{- if hasKey $fixed $key }}
 {{- fail (printf "settings.%s: the chart manages this setting" $key) }}
 {{- end }}
+{{- if or (hasSuffix "AllowCidrs" $key) (eq $key "proxyProtocolFrom") }}
+{{ $key }}={{ include "namesrv.networks" (list $key $value) }}
+{{- else }}
 {{ $key }}={{ include "namesrv.text" $value }}
+{{- end }}
 {{- end }}
 {{- end }}
 

@@ -61,6 +61,18 @@ JSON has the escapes of a properties file, and writes large numbers without an e
 {{- end }}
 {{- end }}
 
+{{/*
+An address list as text. Arguments: the key and the value. An empty list admits everybody, so a comment must not hide
+all networks. On a single line, which ">" and a YAML list produce, it must not hide any.
+*/}}
+{{- define "namesrv.networks" -}}
+{{- $text := include "namesrv.text" (last .) }}
+{{- if regexMatch `(#|＃|//).*(\d(\.[\d*]+){3}|::|(:[[:xdigit:]]+){7})` ($text | default (toString (last .))) }}
+{{- fail (printf "settings.%s: a comment hides a network; remove the comment from the value" (first .)) }}
+{{- end }}
+{{- $text }}
+{{- end }}
+
 {{/* The image. Its name can already contain a tag or digest. If the name ends with @sha256, image.tag is the digest. */}}
 {{- define "namesrv.image" -}}
 {{- if or (hasSuffix "@sha256" .Values.image.repository) (not (regexMatch `:[^/]*$` .Values.image.repository)) }}

@@ -19,6 +19,11 @@ final class ConfigChecks {
         if (config.text(ConfigKeys.ROCKETMQ_HOME).isBlank()) {
             problems.error(ConfigLoader.HOME_MISSING);
         }
+        if (config.get(ConfigKeys.ACL_FILE).isPresent() && !config.isSet(ConfigKeys.ACL_ENABLE)) {
+            problems.error(
+                    "aclFile: has no effect without aclEnable=true; set aclEnable=false if everybody may have access",
+                    config.source(ConfigKeys.ACL_FILE));
+        }
         int high = config.get(ConfigKeys.WRITE_BUFFER_HIGH_WATER_MARK);
         int low = config.get(ConfigKeys.WRITE_BUFFER_LOW_WATER_MARK);
         if (high > 0 && low > high) {

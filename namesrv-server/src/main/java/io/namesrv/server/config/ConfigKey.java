@@ -166,8 +166,13 @@ public final class ConfigKey<T> {
     boolean isUnset(String text) {
         boolean canBeEmpty =
                 defaultProperty.isEmpty() && (defaultText.isEmpty() || (type.isPath() && !type.equals(ValueType.PATH)));
+        return !canBeEmpty && isEmpty(text);
+    }
+
+    /** Returns whether the text has only blanks, quotes and comments. */
+    boolean isEmpty(String text) {
         try {
-            return !canBeEmpty && ValueText.clean(text, type.isPath() || secret).isEmpty();
+            return ValueText.clean(text, type.isPath() || secret).isEmpty();
         } catch (ConfigException ignored) {
             return false; // normalize reports the comment
         }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +49,9 @@ public final class ConfigLoader {
     private final RawSettings variables;
     private final RawSettings files;
     private final RawSettings defaults;
+
+    /** The entries of the files whose restrictions of access the server does not read. */
+    private final Map<Path, List<PropertiesEditor.Entry>> ignoredFiles = new TreeMap<>();
 
     /** Creates a loader for these system properties, which must contain {@code user.home}, and this environment. */
     public ConfigLoader(Map<String, String> systemProperties, Map<String, String> environment) {
@@ -129,6 +133,8 @@ public final class ConfigLoader {
         }
         NamesrvConfig config = new NamesrvConfig(settings, unknown);
         ConfigChecks.check(config, problems);
+        Restrictions.checkReplaced(content.entries(), source, variables, config, problems);
+        ignoredFiles.forEach((path, entries) -> Restrictions.checkIgnored(path, entries, config, problems));
         Stream.concat(file.stream(), Stream.of(savedFile, config.get(ConfigKeys.KV_CONFIG_PATH)))
                 .map(Path::toAbsolutePath)
                 .distinct()
@@ -190,12 +196,19 @@ public final class ConfigLoader {
     private void warnIfIgnored(String name) throws ConfigException {
         Path home = parse(ConfigKeys.ROCKETMQ_HOME).value();
         Optional<Path> ignored = installed(name).filter(file -> !isSame(file, home.resolve(name)));
-        if (ignored.isPresent()
-                && !(name.equals(DEFAULT_FILE)
-                        && PropertiesFile.read(ignored.get()).entries().isEmpty())) {
-            problems.warning(ignored.get() + " is ignored, because rocketmqHome is " + home
-                    + " (unset ROCKETMQ_HOME, or move the content to " + home.resolve(name) + ")");
+        if (ignored.isEmpty()) {
+            return;
         }
+        if (name.equals(DEFAULT_FILE)) {
+            List<PropertiesEditor.Entry> entries =
+                    PropertiesFile.read(ignored.get()).entries();
+            if (entries.isEmpty()) {
+                return;
+            }
+            ignoredFiles.put(ignored.get(), entries);
+        }
+        problems.warning(ignored.get() + " is ignored, because rocketmqHome is " + home
+                + " (unset ROCKETMQ_HOME, or move the content to " + home.resolve(name) + ")");
     }
 
     private Optional<Path> installed(String name) {
@@ -267,6 +280,7 @@ public final class ConfigLoader {
         List<PropertiesEditor.Entry> entries =
                 PropertiesFile.readSaved(file, repairs, problems).entries();
         ConfigChecks.checkSaved(file, entries, problems);
+        ignoredFiles.put(file, entries);
         files.putAll(entries, ConfigSource.saved(file), key -> key.isUpdatable() && !blackList.contains(key.name()));
     }
 

@@ -22,6 +22,7 @@ final class EntryChecker {
     }
 
     void check(List<Entry> entries) {
+        Restrictions.checkLayout(entries, ConfigKeys::find, file, problems);
         List<Entry> text = new ArrayList<>();
         boolean inXmlComment = false;
         for (Entry entry : entries) {
@@ -50,12 +51,11 @@ final class EntryChecker {
         checkComments(key, entry);
     }
 
-    /** Warns of a comment that may hide a value. An address list that becomes empty in this way admits everybody. */
+    /** Warns of a comment that may hide a value. */
     private void checkComments(ConfigKey<?> key, Entry entry) {
         List<String> lines = entry.naturalLines();
         boolean hidesLines = lines.subList(0, lines.size() - 1).stream().anyMatch(ValueText::containsComment);
-        boolean hidesList = key.type().equals(ValueType.NETS) && ValueText.startsWithComment(entry.value());
-        if (hidesLines || hidesList) {
+        if (hidesLines && !Restrictions.isReadByLine(key)) {
             problems.warning(key.name() + ": everything after the start of the comment is ignored; put the comment on a"
                     + " line before the setting, from "
                     + file.atLine(entry.lineNumber()).location());
@@ -78,10 +78,8 @@ final class EntryChecker {
 
     private void checkBackslashes(ConfigKey<?> key, Entry entry) {
         String from = ", from " + file.atLine(entry.lineNumber()).location();
-        List<String> lines = entry.naturalLines();
-        for (String continuation : lines.subList(1, lines.size())) {
-            String name = continuation.strip().split("[\\s=:]", 2)[0];
-            if (ConfigKeys.find(name).isPresent()) {
+        for (String name : entry.continuedKeys()) {
+            if (ConfigKeys.find(name).or(() -> TlsKeys.find(name)).isPresent()) {
                 problems.error(key.name() + ": the backslash at the end of the line makes " + name
                         + " a part of this value; remove it, or " + PropertiesEditor.WRITE_BACKSLASH_TWICE + from);
                 return;

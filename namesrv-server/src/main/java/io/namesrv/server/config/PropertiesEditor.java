@@ -37,6 +37,23 @@ final class PropertiesEditor {
                     .anyMatch(escaped -> escaped.length() == 1 && Character.isLetterOrDigit(escaped.charAt(0)));
         }
 
+        /** Returns the value with a line break wherever a backslash continues it. */
+        String valueWithLineBreaks() {
+            try {
+                return parse(String.join("\\n", naturalLines())).getOrDefault(key, value);
+            } catch (BadContentException ignored) {
+                return value; // the lines divide an escape sequence
+            }
+        }
+
+        /** Returns the keys that the continuation lines would have without the backslash before them. */
+        List<String> continuedKeys() {
+            return naturalLines().stream()
+                    .skip(1)
+                    .map(next -> next.strip().split("[\\s=:]", 2)[0])
+                    .toList();
+        }
+
         /** Returns the natural lines of this entry. Each of them except the last ends with a backslash. */
         List<String> naturalLines() {
             return PropertiesEditor.naturalLines(line);

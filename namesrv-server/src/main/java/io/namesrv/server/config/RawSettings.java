@@ -3,6 +3,7 @@ package io.namesrv.server.config;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,9 @@ final class RawSettings {
     /** An unparsed value with its source. */
     record RawValue(String text, ConfigSource source) {}
 
-    private final Map<String, RawValue> values = new HashMap<>();
+    /** name → the values in the order in which they were put. The last one counts. */
+    private final Map<String, List<RawValue>> values = new HashMap<>();
+
     private final PathVariables pathVariables;
     private final ConfigProblems problems;
 
@@ -25,8 +28,13 @@ final class RawSettings {
 
     /** Replaces the text of a setting, unless the new text is missing or {@linkplain ConfigKey#isUnset unset}. */
     void put(ConfigKey<?> key, @Nullable String text, ConfigSource source) {
-        if (text != null && !key.isUnset(text)) {
-            values.put(key.name(), new RawValue(text, source));
+        if (text == null) {
+            return;
+        }
+        RawValue value = new RawValue(text, source);
+        Restrictions.checkComments(key, value, problems);
+        if (!key.isUnset(text)) {
+            values.computeIfAbsent(key.name(), name -> new ArrayList<>()).add(value);
         }
     }
 
@@ -36,7 +44,7 @@ final class RawSettings {
         entries.forEach(entry -> last.put(entry.key(), entry));
         last.forEach((name, entry) -> ConfigKeys.find(name)
                 .filter(accepted)
-                .ifPresent(key -> put(key, entry.value(), file.atLine(entry.lineNumber()))));
+                .ifPresent(key -> put(key, Restrictions.valueOf(key, entry), file.atLine(entry.lineNumber()))));
     }
 
     boolean contains(ConfigKey<?> key) {
@@ -45,7 +53,13 @@ final class RawSettings {
 
     /** Returns the text of a setting, or its default. */
     RawValue raw(ConfigKey<?> key) {
-        return values.getOrDefault(key.name(), new RawValue(key.defaultText(), ConfigSource.DEFAULT));
+        List<RawValue> all = all(key);
+        return all.isEmpty() ? new RawValue(key.defaultText(), ConfigSource.DEFAULT) : all.get(all.size() - 1);
+    }
+
+    /** Returns the texts of a setting, including those that later ones have replaced. */
+    List<RawValue> all(ConfigKey<?> key) {
+        return List.copyOf(values.getOrDefault(key.name(), List.of()));
     }
 
     <T> T get(ConfigKey<T> key) throws ConfigException {

@@ -85,17 +85,30 @@ public final class TlsOptionsLoader {
         }
         new AtomicFile(file).draftWarning().ifPresent(problems::warning);
         EntryChecker checker = new EntryChecker(ConfigSource.file(file), problems);
+        Restrictions.checkLayout(entries, TlsKeys::find, ConfigSource.file(file), problems);
         for (PropertiesEditor.Entry entry : entries) {
-            TlsKeys.find(entry.key()).ifPresent(key -> checker.check(key, entry));
+            Optional<ConfigKey<?>> key = TlsKeys.find(entry.key());
+            key.ifPresent(known -> checker.check(known, entry));
+            String value = key.map(known -> Restrictions.valueOf(known, entry)).orElse(entry.value());
             ConfigSource source = ConfigSource.file(file).atLine(entry.lineNumber());
-            if (TlsKeys.PROPERTIES_ONLY.stream().anyMatch(key -> key.name().equals(entry.key()))) {
-                problems.warning(
-                        entry.key() + " has no effect in a file; set the system property, JAVA_OPT_EXT=-D" + entry.key()
-                                + "=" + UntrustedText.sanitizeForLog(entry.value()),
-                        source);
-            } else if (!add(entry.key(), entry.value(), source)) {
+            if (key.filter(TlsKeys.PROPERTIES_ONLY::contains).isPresent()) {
+                reportMisplaced(entry.key(), value, source);
+            } else if (!add(entry.key(), value, source)) {
                 problems.warning("unknown setting " + UntrustedText.sanitizeForLog(entry.key()), source);
             }
+        }
+    }
+
+    /** Reports a system property in the file. This is an error if the server would wrongly accept plain connections. */
+    private void reportMisplaced(String name, String value, ConfigSource source) throws ConfigException {
+        String message = name + " has no effect in a file; set the system property, JAVA_OPT_EXT=-D" + name + "="
+                + UntrustedText.sanitizeForLog(value);
+        boolean enforces = name.equals(TlsKeys.MODE.name())
+                && ValueText.clean(value, false).equalsIgnoreCase(TlsMode.ENFORCING.name());
+        if (enforces && values.get(TlsKeys.MODE) != TlsMode.ENFORCING) {
+            problems.error(message, source);
+        } else {
+            problems.warning(message, source);
         }
     }
 
@@ -107,6 +120,7 @@ public final class TlsOptionsLoader {
             return true;
         }
         boolean misspelt = name.startsWith("tls.")
+                || name.startsWith("-Dtls.")
                 || (MISSPELT_PREFIX.matcher(name).lookingAt()
                         && SpellingSuggestion.among(TlsKeys.NAMES, name).isPresent());
         if (!misspelt) {
@@ -140,12 +154,17 @@ public final class TlsOptionsLoader {
                 values.get(TlsKeys.CIPHERS));
     }
 
-    /** Warns about restrictions that other settings make ineffective. */
+    /** Reports restrictions that other settings make ineffective. */
     private void reportIneffective(TlsOptions options) {
         if (options.mode() == TlsMode.DISABLED) {
             return;
         }
-        if (options.testMode()) {
+        if (options.testMode() && options.mode() == TlsMode.ENFORCING && options.clientAuth() == ClientAuth.REQUIRE) {
+            problems.error(
+                    "tls.server.need.client.auth: require has no effect in the test mode, which admits all clients; set"
+                            + " tls.test.mode.enable=false",
+                    values.raw(TlsKeys.CLIENT_AUTH).source());
+        } else if (options.testMode()) {
             List<String> ignored = TlsKeys.IGNORED_IN_TEST_MODE.stream()
                     .filter(values::contains)
                     .map(ConfigKey::name)

@@ -2,8 +2,10 @@ package io.namesrv.server.config;
 
 import static io.namesrv.remoting.UserText.strip;
 
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Cleans the text of a value before its type parses it. The same rules apply to all sources of settings. */
 final class ValueText {
@@ -40,9 +42,9 @@ final class ValueText {
         return strip(unquote(strip(comment.replaceAll(""))));
     }
 
-    /** Returns whether a text that is not free-form begins with a comment. */
-    static boolean startsWithComment(String text) {
-        return COMMENT.matcher(strip(text)).lookingAt();
+    /** Returns the comments of a text that is not free-form. */
+    static String comments(String text) {
+        return COMMENT.matcher(strip(text)).results().map(MatchResult::group).collect(Collectors.joining(" "));
     }
 
     /** Returns whether a text that is not free-form contains a comment. */

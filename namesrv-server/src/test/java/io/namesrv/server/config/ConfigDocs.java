@@ -225,7 +225,7 @@ final class ConfigDocs {
             5. the default
 
             An invalid value prevents the start. An unknown key causes a warning, but prevents the start if it looks
-            like a misspelt access restriction.
+            like a misspelt access restriction. So does a [restriction that would be lost](upgrade.md#from-110).
 
             Files are Java properties in UTF-8, UTF-16, GB18030 or ISO 8859-1. Put comments on their own lines, and
             double each backslash. Separate list items with commas or semicolons. Paths can contain `~/`,

@@ -96,14 +96,14 @@ final class ConfigMistakesTest {
 
     @Test
     void empty_variable_does_not_hide_the_value_of_the_file_unless_the_setting_can_be_empty() throws Exception {
-        Path file = file(home, "given.properties", "listenPort=7", "adminAllowCidrs=10.0.0.0/8");
-        Map<String, String> environment = Map.of("NAMESRV_CONF_LISTEN_PORT", "", "NAMESRV_CONF_ADMIN_ALLOW_CIDRS", "");
+        Path file = file(home, "given.properties", "listenPort=7", "comparePeers=ns2:9876");
+        Map<String, String> environment = Map.of("NAMESRV_CONF_LISTEN_PORT", "", "NAMESRV_CONF_COMPARE_PEERS", "");
 
         NamesrvConfig values =
                 new ConfigLoader(properties(home), environment).load(file).config();
 
         assertThat(values.get(ConfigKeys.LISTEN_PORT)).isEqualTo(7);
-        assertThat(values.text(ConfigKeys.ADMIN_ALLOW_CIDRS)).isEmpty();
+        assertThat(values.text(ConfigKeys.COMPARE_PEERS)).isEmpty();
     }
 
     @Test
@@ -210,18 +210,11 @@ final class ConfigMistakesTest {
                 .isEqualTo("C:\\data\\\u6570");
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "# office 10.0.0.0/8",
-                "\\\n  # office \\\n  10.0.0.0/8",
-                "10.0.0.0/8, # office \\\n  192.168.0.0/16"
-            })
-    void comment_that_hides_entries_causes_a_warning(String value) throws Exception {
-        assertThat(loaded(home, "clientAllowCidrs=" + value).warnings())
-                .containsExactly(
-                        "clientAllowCidrs: everything after the start of the comment is ignored; put the comment"
-                                + " on a line before the setting" + from(1));
+    @Test
+    void comment_that_hides_entries_causes_a_warning() throws Exception {
+        assertThat(loaded(home, "adminHosts=one, # office \\", "  two").warnings())
+                .containsExactly("adminHosts: everything after the start of the comment is ignored; put the comment"
+                        + " on a line before the setting" + from(1));
     }
 
     @Test
@@ -300,7 +293,7 @@ final class ConfigMistakesTest {
     void restriction_without_effect_causes_a_warning() throws Exception {
         Path saved = file(home, "namesrv/namesrv.properties", "listenPort=7", "adminAllowCidrs=10.0.0.0/8");
 
-        assertThat(loader(home).load().warnings())
+        assertThat(loader(home, "namesrv.adminAllowCidrs", "10.1.0.0/16").load().warnings())
                 .containsExactly("adminAllowCidrs: has no effect in " + saved
                         + ":2, which contains only run-time changes; move it to the file for -c");
         assertThat(loaded(home, "configBlackList=orderMesageEnable").warnings())

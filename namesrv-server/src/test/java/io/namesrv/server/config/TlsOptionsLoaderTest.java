@@ -193,4 +193,18 @@ class TlsOptionsLoaderTest {
                 .isEqualTo(
                         new TlsOptions.Identity(Optional.empty(), "", Optional.empty(), false, Optional.of(resolved)));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            permissive | tls.server.mode=enforcing                         | tls.server.mode has no effect in a file
+            permissive | -Dtls.server.mode=enforcing                       | unknown setting -Dtls.server.mode
+            enforcing  | tls.server.need.client.auth=require               | require has no effect in the test mode
+            enforcing  | tls.server.need.client.auth=¶require              | is empty, but text follows
+            enforcing  | tls.server.keyPath=a\\¶tls.server.authClient=true | makes tls.server.authClient a part of this value
+            """)
+    void restriction_that_would_be_lost_is_rejected(String mode, String lines, String cause) throws IOException {
+        Files.writeString(file, lines.replace('¶', '\n'));
+
+        assertThat(message(() -> load("tls.server.mode=" + mode))).contains(cause, ", from file " + file + ":");
+    }
 }

@@ -7,6 +7,8 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONPath;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
+import io.namesrv.server.config.ConfigLoader;
+import io.namesrv.server.config.TypedAddressList;
 import io.namesrv.server.support.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -171,6 +174,31 @@ final class HelmChartTest {
                 """);
 
         assertThat(setting(objects, "clientAllowCidrs")).containsExactly("10.0.0.0/8,192.168.0.0/16");
+    }
+
+    @Test
+    void each_layout_of_an_address_list_gives_the_intended_list_or_an_error(@TempDir Path home) throws Exception {
+        Random random = new Random(Long.getLong("layout.seed", 1));
+        var loader =
+                new ConfigLoader(Map.of("user.home", home.toString(), "rocketmq.home.dir", home.toString()), Map.of());
+        int read = 0;
+        for (int layout = 0; layout < 60; layout++) {
+            TypedAddressList list = TypedAddressList.random(random);
+            String values = list.asHelmValues("adminAllowCidrs", random);
+            Chart.Result result = chart.template("-f", chart.valuesFile(values));
+            if (result.exitCode() == 0) {
+                List<String> entry = result.out()
+                        .lines()
+                        .filter(line -> line.contains("adminAllowCidrs="))
+                        .toList();
+                read += list.assertReadOrRejected(loader, Files.write(home.resolve("rendered"), entry), values) ? 1 : 0;
+            } else {
+                assertThat(result.err())
+                        .as("%s", values)
+                        .contains("settings.adminAllowCidrs: a comment hides a network");
+            }
+        }
+        assertThat(read).as("lists that are read").isGreaterThan(15);
     }
 
     @Test

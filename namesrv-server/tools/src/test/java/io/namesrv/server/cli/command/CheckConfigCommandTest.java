@@ -249,7 +249,7 @@ final class CheckConfigCommandTest {
 
     @Test
     void invalid_tls_settings_are_errors_and_ineffective_ones_warnings() throws Exception {
-        Path tls = Files.writeString(home.resolve("tls"), "tls.server.mode=enforcing\n");
+        Path tls = Files.writeString(home.resolve("tls"), "tls.server.mode=disabled\n");
         CliInvocation invocation = invocation().property("tls.config.file", tls.toString());
 
         assertThat(lines(invocation.run("check-config"), "warning: "))
