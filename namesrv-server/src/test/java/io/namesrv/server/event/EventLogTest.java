@@ -153,4 +153,15 @@ class EventLogTest {
         assertThat(after(eventLog.beforeLatest(2), 10)).containsExactly("b", "c");
         assertThat(after(eventLog.first() - 1, 10)).containsExactly("c");
     }
+
+    @Test
+    void zone_of_a_broker_is_read_back_from_json() {
+        var member = new EventDetails.Member(1, "10.0.0.1:10911", "east-b");
+        Event event = new Event(
+                1,
+                Instant.EPOCH,
+                new EventDetails(EventType.BROKER_EVICTED, "c1", "b1", member, null, null, "", null, null));
+
+        assertThat(event.toJson().toEvent()).contains(event);
+    }
 }

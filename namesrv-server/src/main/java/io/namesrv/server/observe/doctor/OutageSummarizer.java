@@ -13,6 +13,7 @@ import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Outage.Evidence;
 import io.namesrv.server.observe.layout.Outage.Kind;
 import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import io.namesrv.server.route.change.RemovalHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -152,8 +153,9 @@ final class OutageSummarizer {
     }
 
     private Phrase describeTopics(long unavailable, long inDoubt) {
-        // After a restart, the server knows only a few topics of each group that it had lost before.
-        boolean isIncomplete = inspection.sources().removals().brokers().hasRestoredLosses();
+        RemovalHistory removals = inspection.sources().removals();
+        boolean isIncomplete =
+                !removals.topics().knowsAllTopicsOf(removals.brokers().groups());
         long total = unavailable + inDoubt;
         if (total == 0) {
             return isIncomplete ? Phrase.of("topics may be unavailable") : Phrase.of("all topics are available");
@@ -184,7 +186,7 @@ final class OutageSummarizer {
 
     private Phrase describePlaces(CommonCause common) {
         Phrase text = Phrase.of(
-                "The outage is in {}: {} of {} brokers there are affected.",
+                "The failures point to {}: {} of {} brokers there are affected.",
                 common.places(),
                 number(common.affected()),
                 number(common.brokers()));

@@ -227,11 +227,6 @@ public final class LostBrokers {
         return current().stream().map(loss -> loss.broker).toList();
     }
 
-    /** Returns whether one of the lost brokers was removed before this server started. */
-    public synchronized boolean hasRestoredLosses() {
-        return recent().anyMatch(loss -> loss.restored);
-    }
-
     /** Returns the removal events of {@link #list}. */
     public List<Event> events() {
         return current().stream().map(loss -> loss.event).toList();

@@ -287,6 +287,13 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
                 : row;
     }
 
+    /** Returns whether all topics of these removed groups are known. A restart and the limit make the server forget some. */
+    public synchronized boolean knowsAllTopicsOf(Set<String> groups) {
+        Set<String> known = new HashSet<>();
+        groupRemovals.forEach(removal -> known.addAll(removal.clusterOfGroup.keySet()));
+        return known.containsAll(groups);
+    }
+
     /** Reports the rows of the latest removal of each group. Holds no lock while it calls {@code action}. */
     public void forEachOfGroups(Set<String> groups, BiConsumer<String, RemovedQueues> action) {
         if (groups.isEmpty()) {

@@ -376,7 +376,8 @@ export const CHINESE_DIAGNOSES = {
   'The brokers run, but do not reach this name server.': 'Broker 仍在运行，但连不上本节点。',
   'The network of this name server is the first suspect.': '应首先怀疑本节点的网络。',
   'Brokers are down everywhere, and not only for this name server.': 'Broker 全面故障，并非只有本节点联系不上。',
-  'The outage is in {}: {} of {} brokers there are affected.': '故障集中在{0}：其 {2} 个 Broker 中有 {1} 个受影响。',
+  'The failures point to {}: {} of {} brokers there are affected.':
+    '故障集中在{0}：其 {2} 个 Broker 中有 {1} 个受影响。',
   '{} Affected brokers elsewhere: {}.': '{0}其他位置另有 {1} 个 Broker 受影响。',
   'these brokers': '这些 Broker',
   '{} of these brokers': '其中 {0} 个 Broker',

@@ -223,6 +223,8 @@ class RemovalHistoryTest {
 
         assertThat(history.topics().find("b1")).isEmpty();
         assertThat(topicsOfLostGroups()).containsExactlyInAnyOrder("a1", "a2", "c1", "c2");
+        assertThat(history.topics().knowsAllTopicsOf(Set.of("a", "c"))).isTrue();
+        assertThat(history.topics().knowsAllTopicsOf(Set.of("a", "b"))).isFalse();
     }
 
     @Test

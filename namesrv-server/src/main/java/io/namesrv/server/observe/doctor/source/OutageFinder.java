@@ -85,6 +85,24 @@ public final class OutageFinder {
         UNKNOWN
     }
 
+    /** The latest poll of a peer, indexed because a large outage looks up thousands of brokers. */
+    private record Peer(PeerView view, Map<String, List<BrokerOffer>> offersByGroup) {
+        static Peer of(PeerView view) {
+            return new Peer(
+                    view,
+                    view.brokers().offers().stream()
+                            .collect(Collectors.groupingBy(
+                                    offer -> offer.broker().brokerName())));
+        }
+
+        /** Compares the group too, because another group can get the address of a dead broker. */
+        List<BrokerOffer> offersOf(BrokerIdentity broker) {
+            return offersByGroup.getOrDefault(broker.brokerName(), List.of()).stream()
+                    .filter(offer -> offer.broker().brokerAddr().equals(broker.brokerAddr()))
+                    .toList();
+        }
+    }
+
     private final ClusterSources sources;
     private final HeartbeatIntervals intervals = new HeartbeatIntervals();
     private final Supplier<NamesrvConfig> config;
@@ -113,7 +131,7 @@ public final class OutageFinder {
             }
         }
         Map<String, String> sticky = sources.namespace(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED);
-        List<PeerView> peers = sources.servers().peers();
+        List<Peer> peers = sources.servers().peers().stream().map(Peer::of).toList();
         List<Lockout> unidentified = unidentifiedLockouts();
         Set<List<String>> seen = new HashSet<>();
         List<Outage> outages = observe(brokers).stream()
@@ -230,16 +248,16 @@ public final class OutageFinder {
      * <p>The broker is alive if one peer hears it. It is down if most servers, including this one, miss it and no peer
      * is still undecided.
      */
-    private Outage consultPeers(List<PeerView> peers, Observation own, @Nullable Lockout lockout) {
+    private Outage consultPeers(List<Peer> peers, Observation own, @Nullable Lockout lockout) {
         if (own.kind() == Kind.UNCONFIRMED || own.kind() == Kind.REJECTED) {
             // This server does not miss the broker, so the peers have nothing to confirm.
             return own.toOutage(Evidence.UNDECIDED, List.of(), lockout);
         }
         Map<PeerOpinion, List<String>> peersByOpinion = peers.stream()
-                .filter(PeerView::responds)
+                .filter(peer -> peer.view().responds())
                 .collect(Collectors.groupingBy(
-                        peer -> opinionOf(peer.brokers(), own),
-                        Collectors.mapping(PeerView::address, Collectors.toList())));
+                        peer -> opinionOf(peer.view().brokers(), peer.offersOf(own.broker()), own),
+                        Collectors.mapping(peer -> peer.view().address(), Collectors.toList())));
         List<String> hearing = peersByOpinion.getOrDefault(PeerOpinion.HEARS, List.of());
         List<String> missing = peersByOpinion.getOrDefault(PeerOpinion.MISSES, List.of());
 
@@ -264,13 +282,9 @@ public final class OutageFinder {
         return observed.toOutage(Evidence.UNDECIDED, List.of(), lockout);
     }
 
-    private PeerOpinion opinionOf(PeerBrokers peer, Observation own) {
+    private PeerOpinion opinionOf(PeerBrokers peer, List<BrokerOffer> offers, Observation own) {
         String address = own.broker().brokerAddr();
-        List<BrokerOffer> offers = peer.offers().stream()
-                .filter(offer -> offer.broker().brokerAddr().equals(address))
-                // Another group can get the address of a dead broker.
-                .filter(offer -> offer.broker().brokerName().equals(own.broker().brokerName()))
-                .toList();
+
         if (offers.isEmpty() && !own.kind().isRemoval()) {
             return PeerOpinion.UNKNOWN;
         }

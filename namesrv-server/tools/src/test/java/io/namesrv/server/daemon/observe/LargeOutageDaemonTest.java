@@ -102,13 +102,13 @@ class LargeOutageDaemonTest {
                                         hangs,
                                         "5 of 200",
                                         "250",
-                                        "The outage is in machine 10.8.2.3: 5 of 5 brokers there are affected."),
+                                        "The failures point to machine 10.8.2.3: 5 of 5 brokers there are affected."),
                                 Arguments.of(
                                         ZONE,
                                         hangs,
                                         "50 of 200",
                                         "1,250",
-                                        "The outage is in zone east-b: 50 of 50 brokers there are affected."),
+                                        "The failures point to zone east-b: 50 of 50 brokers there are affected."),
                                 Arguments.of(
                                         ALL,
                                         hangs,
