@@ -13,7 +13,7 @@ import {health} from './health.js';
 import {impact} from './impact.js';
 import {language, otherLanguage, switchLanguage, t} from './language.js';
 import {overview} from './overview.js';
-import {isUrgent, pageOf, problemLine, problems, summaryBadges, summaryText, totals} from './problems.js';
+import {isUrgent, pageOf, problemLines, problems, summaryBadges, summaryText, totals} from './problems.js';
 import {topic} from './topic.js';
 import {topics} from './topics.js';
 
@@ -68,7 +68,7 @@ class Page {
   #queryChanged = () => {};
 
   /** Draws the problems below the heading. By default, these are the reason for the badge of the page's tab. */
-  drawProblems = () => urgentProblems(this.name).map(problemLine);
+  drawProblems = () => problemLines(urgentProblems(this.name));
 
   constructor(name, names, query) {
     this.name = name;
@@ -115,6 +115,7 @@ class Page {
     let request = null;
     let timer = 0;
     let loadedAt = 0;
+    let loading = false;
     const load = async () => {
       clearTimeout(timer);
       timer = 0;
@@ -123,18 +124,25 @@ class Page {
       const own = new AbortController();
       request = own;
       this.#closed.signal.addEventListener('abort', () => own.abort(), {signal: own.signal});
+      loading = true;
       const result = await read(path(), own.signal).catch(e => e);
       if (own.signal.aborted) return;
+      loading = false;
       const failed = result instanceof Error && !(result.status < 500);
       main.classList.toggle('outdated', failed);
-      if (failed) timer = setTimeout(load, RETRY_MILLIS);
+      if (failed) timer ||= setTimeout(load, RETRY_MILLIS);
       if (!(result instanceof Error)) draw(result);
       else if (result.status && result.status !== 401 && !(failed && main.querySelector('h1'))) {
         this.render(result.message, controls(), h.p(result.hint));
       }
     };
+    // Events must not abort a slow request, or a large cluster would never be drawn while it changes.
+    const loadWhenIdle = () => {
+      if (loading) timer = setTimeout(loadWhenIdle, CACHE_MILLIS);
+      else load();
+    };
     const loadSoon = () => {
-      timer ||= setTimeout(load, Math.max(CACHE_MILLIS, loadedAt + RELOAD_MILLIS - performance.now()));
+      timer ||= setTimeout(loadWhenIdle, Math.max(CACHE_MILLIS, loadedAt + RELOAD_MILLIS - performance.now()));
     };
     this.#closed.signal.addEventListener('abort', () => clearTimeout(timer));
     this.on('event', event => isRelevant(event) && loadSoon());
@@ -171,9 +179,20 @@ class Page {
 
   /** A list that sets a query parameter. */
   select(label, name, options) {
-    const option = ([value, text]) => h.option({value, selected: value === this.param(name)}, text);
-    const onchange = event => this.setQuery({[name]: event.target.value});
+    const option = ([value, text]) => h.option({'data-key': value, value, selected: value === this.param(name)}, text);
+    const onchange = event => this.setQuery({[name]: event.target.value, from: ''});
     return h.label(`${label} `, h.select({onchange}, Object.entries(options).map(option)));
+  }
+
+  /** Buttons that set the query parameter `from`, unless all items fit on one page. */
+  pager(from, size, total) {
+    if (total <= size) return null;
+    return h.p(
+      {class: 'pages'},
+      button(t`Previous`, () => this.setQuery({from: Math.max(0, from - size)}), {disabled: from === 0}),
+      t` ${number(from + 1)} to ${number(Math.min(total, from + size))} of ${number(total)} `,
+      button(t`Next`, () => this.setQuery({from: from + size}), {disabled: from + size >= total}),
+    );
   }
 
   /** The search field, followed by other filters. */
@@ -197,12 +216,13 @@ function updateTitle() {
 
 const urgentProblems = page => (problems() ?? []).filter(check => isUrgent(check) && pageOf(check) === page);
 
-/** Shows the number of the most severe problems of a page. */
+/** Shows the severity of the most severe problems of a page. */
 function tabBadge(page) {
   const [worst] = totals(page === 'checks' ? (problems() ?? []) : urgentProblems(page));
-  return (
-    worst && h.span({role: 'img', 'aria-label': worst.text, title: worst.text}, badge(worst.tone, number(worst.total)))
-  );
+  if (!worst) return null;
+  // Beside "Topics" or "Brokers", a number of findings would be read as a number of topics or brokers.
+  const total = page === 'checks' && number(worst.total);
+  return h.span({role: 'img', 'aria-label': worst.text, title: worst.text}, badge(worst.tone, total));
 }
 
 /** Shows the current problems in the header, on the tabs, in the title and on the page. */

@@ -1,4 +1,4 @@
-import {badge, brokerLink, bytes, code, duration, h, hint, number, table} from './dom.js';
+import {badge, brokerLink, bytes, code, duration, h, hint, number, release, table} from './dom.js';
 import {t} from './language.js';
 
 const KINDS = {
@@ -28,7 +28,7 @@ const groupTable = groups =>
   table(t`By type, language and version`, groups, group => `${typeOf(group)} ${group.language} ${group.version}`, [
     [t`Type`, typeOf],
     [t`Language`, group => group.language ?? t`unknown`],
-    [t`Version`, group => group.version],
+    [t`Version`, group => release(group.version)],
     [t`Connections`, group => number(group.count), 'n'],
   ]);
 
@@ -39,6 +39,7 @@ function memberLink(member) {
 }
 
 const account = client => [
+  client.denied && [badge('error', t`Denied`), ' '],
   client.account && [code(client.account), ' '],
   client.signature === 'unsigned' && t`unsigned`,
   client.signature === 'unverified' && badge('muted', t`not verified`),
@@ -57,7 +58,7 @@ const clientTable = clients =>
   table(t`Connections`, clients, client => client.id, [
     [t`Address`, client => code(client.remote)],
     [t`Type`, typeOf],
-    [t`Version`, client => [client.language, ' ', client.version]],
+    [t`Version`, client => [client.language, ' ', release(client.version)]],
     [t`Account`, account],
     [t`Requests`, client => number(client.requests), 'n'],
     [t`Idle`, client => duration(client.idleMs), 'n'],

@@ -93,18 +93,34 @@ export function duration(millis) {
   return t`${Math.floor(seconds / 86400)} d ${Math.floor(seconds / 3600) % 24} h`;
 }
 
+/** Formats RocketMQ's name of a version, such as V5_3_3, as a release: 5.3.3. */
+export const release = version => version?.replace(/^V(\d+)_(\d+)_/, '$1.$2.').replace('_', '-');
+
+/** Compares names so that broker-2 precedes broker-10. */
+export const compareNames = new Intl.Collator('en', {numeric: true}).compare;
+
+/** Returns pairs of a name and the items that have it, sorted by name. */
+export function groupBy(items, nameOf) {
+  const groups = new Map(items.map(item => [nameOf(item), []]));
+  for (const item of items) groups.get(nameOf(item)).push(item);
+  return [...groups].sort(([a], [b]) => compareNames(a, b));
+}
+
 export function bytes(value) {
   let unit = 0;
   for (; value >= 1024 && unit < 3; unit++) value /= 1024;
   return `${number(value)} ${['B', 'KiB', 'MiB', 'GiB'][unit]}`;
 }
 
+// Creating a format takes much longer than using it.
+const ZONE_FORMAT = new Intl.DateTimeFormat('en-US', {timeZoneName: 'short'});
+
 /** Shows a time in the local time zone, for example 2026-12-31 23:59:59 GMT+8. */
 export function time(value) {
   const date = new Date(value);
   if (Number.isNaN(date.getTime())) return `${value}`; // brokers can send any number
   const iso = date.toISOString();
-  const zone = date.toLocaleTimeString('en-US', {timeZoneName: 'short'}).split(' ').at(-1);
+  const zone = ZONE_FORMAT.format(date).split(' ').at(-1);
   return h.time({datetime: iso, title: iso}, `${date.toLocaleString('sv')} ${zone}`);
 }
 

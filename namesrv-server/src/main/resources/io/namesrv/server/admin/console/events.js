@@ -1,3 +1,4 @@
+import {get} from './api.js';
 import {
   badge,
   brokerLink,
@@ -35,11 +36,12 @@ const TONES = {
   ok: ['broker_registered', 'broker_recovered', 'daemon_started', 'topic_created', 'perm_restored', 'writes_resumed'],
 };
 
-/** Events of one kind within this time belong together if they are about topics or changed brokers. */
+/** Events of one kind within this time belong together if they are about topics or brokers. */
 const FOLD_MILLIS = 5000;
 const RECENT_LINES = 4;
 
-const isFoldable = event => event.topic !== null || event.kind === 'broker_changed';
+const isFoldable = (event, complete) =>
+  event.topic !== null || event.kind === 'broker_changed' || (!complete && REMOVALS.includes(event.kind));
 
 /**
  * Joins events that have the same cause, for example a new topic on several brokers. If `complete` is set, joins only
@@ -51,14 +53,15 @@ export function folded(events, max, complete) {
     const hasSameCause = line =>
       line.kind === event.kind &&
       line.reason === event.reason &&
-      isFoldable(line) &&
+      isFoldable(line, complete) &&
       (!complete || (line.topic === event.topic && line.text === event.text)) &&
       Math.abs(Date.parse(line.at) - Date.parse(event.at)) < FOLD_MILLIS;
-    const line = isFoldable(event) && lines.slice(-RECENT_LINES).find(hasSameCause);
+    const line = isFoldable(event, complete) && lines.slice(-RECENT_LINES).find(hasSameCause);
     if (line) {
       line.topics.add(event.topic);
       line.brokers.add(event.broker);
       line.peers.add(event.peer);
+      if (line.id !== event.id) line.id = null;
       if (line.text !== event.text) line.text = '';
       line.seq = event.seq; // the oldest one, so that the key stays the same when newer events arrive
     } else if (lines.length === max) break;
@@ -73,7 +76,7 @@ export function folded(events, max, complete) {
 const tone = kind => Object.keys(TONES).find(tone => TONES[tone].includes(kind)) ?? 'muted';
 
 /** The kinds that the overview can show. The others occur all the time in a healthy cluster. */
-export const NOTABLE_KINDS = [
+const NOTABLE_KINDS = [
   ...TONES.error,
   ...TONES.warn,
   'broker_registered',
@@ -82,17 +85,35 @@ export const NOTABLE_KINDS = [
   'writes_resumed',
   'kv_changed',
   'config_changed',
+  'accounts_reloaded',
 ].filter(kind => kind !== 'daemon_stopping');
 
 const REMOVALS = ['broker_evicted', 'broker_connection_closed', 'broker_unregistered'];
 
-/** Omits summaries of topics, and registrations unless the broker has returned. The newest event comes first. */
-export const notable = events =>
+const hostOf = ({peer}) => peer?.replace(/:\d+( .*)?$/, '');
+
+/**
+ * Omits summaries of topics, repeated denials of one host, and registrations unless the broker has returned. The newest
+ * event comes first.
+ */
+const notable = events =>
   events.filter((event, index) => {
     if (event.kind === 'topic_deleted') return event.topic !== null;
+    if (event.kind === 'access_refused')
+      return event === events.find(other => other.kind === event.kind && hostOf(other) === hostOf(event));
     if (event.kind !== 'broker_registered') return true;
     return events.slice(index).some(({kind, broker}) => broker === event.broker && REMOVALS.includes(kind));
   });
+
+/** These kinds can occur by the hundreds. They are loaded separately, so that they do not displace the others. */
+const FREQUENT_KINDS = ['access_refused', 'topic_deleted'];
+
+/** Loads the events for the overview, newest first. */
+export async function loadNotable(signal) {
+  const queries = [FREQUENT_KINDS, NOTABLE_KINDS.filter(kind => !FREQUENT_KINDS.includes(kind))];
+  const pages = await Promise.all(queries.map(kinds => get(`events?sort=-seq&limit=200&kind=${kinds.join()}`, signal)));
+  return notable(pages.flatMap(({items}) => items).sort((a, b) => b.seq - a.seq));
+}
 
 /** The names of events whose kind is not clear enough. */
 const LABELS = {
@@ -156,7 +177,7 @@ const KINDS = {
   '': t`All`,
   [BROKER_KINDS]: t`Brokers`,
   'topic_created,topic_changed,topic_deleted': t`Topics`,
-  'perm_wiped,perm_restored,broker_dismissed,peer_synced,kv_changed,config_changed,change_refused,access_refused': t`Admin changes`,
+  'perm_wiped,perm_restored,broker_dismissed,peer_synced,kv_changed,config_changed,accounts_reloaded,change_refused,access_refused': t`Admin changes`,
   'broker_refused,writes_stopped,limit_hit,eviction_braked,clock_jump,snapshot_failed': t`Failures`,
 };
 

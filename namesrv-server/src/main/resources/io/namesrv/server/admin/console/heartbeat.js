@@ -3,11 +3,9 @@
 import {connection, stream} from './api.js';
 import {badge, copyable, duration, h, hint} from './dom.js';
 import {t} from './language.js';
-import {problems} from './problems.js';
 
 /** Brokers send a heartbeat every 30 s. */
 const INTERVAL_MILLIS = 30_000;
-const LATE_MILLIS = 40_000;
 
 const STATES = {
   NOT_AVAILABLE: ['error', t`Not available`],
@@ -24,6 +22,14 @@ const GROUP_STATES = {
   without_master: ['warn', t`Without master`],
   unresponsive: ['warn', t`Unresponsive`],
   lost: ['error', t`Lost`],
+};
+/** The states of a registered broker that a check reports. */
+const PROBLEMS = {
+  broker_late: ['warn', t`Late`],
+  broker_silent: GROUP_STATES.unresponsive,
+  broker_cut_off: GROUP_STATES.cut_off,
+  broker_borrowed: GROUP_STATES.cut_off,
+  broker_rejected: GROUP_STATES.rejected,
 };
 const TONES = ['error', 'warn', 'muted', 'ok'];
 
@@ -54,20 +60,40 @@ stream.addEventListener('seen', ({detail}) => {
 /** Milliseconds since the last heartbeat. Stands still while the stream is lost. */
 const age = broker => Math.max(0, (connection.live ? Date.now() : connection.since) - broker.seenAt);
 
-/** The server knows the interval of each broker, so its list of problems decides if that list is complete. */
-function isLate(broker) {
-  if (age(broker) <= Math.min(LATE_MILLIS, broker.timeoutMs / 3)) return false;
-  if (!problems()) return true;
-  const {total = 0, findings = []} = problems().find(check => check.name === 'broker_late') ?? {};
-  return total > findings.length || findings.some(({object}) => object === `${broker.name}/${broker.id}`);
+function status(broker) {
+  if (broker.state === 'PROVISIONAL') return PROBLEMS[broker.problem] ?? STATES.PROVISIONAL;
+  const byAge = age(broker) >= broker.timeoutMs ? PROBLEMS.broker_late : ['ok', t`Alive`];
+  return STATES[broker.state] ?? PROBLEMS[broker.problem] ?? byAge;
 }
 
-function status(broker) {
-  if (STATES[broker.state]) return STATES[broker.state];
-  if (age(broker) >= broker.timeoutMs || isLate(broker)) return ['warn', t`Late`];
-  const group = GROUP_STATES[broker.groupState];
-  return broker.id === 0 && group?.[0] === 'warn' ? group : ['ok', t`Alive`];
+/** Returns the tone and the text of a removed broker, given the event of its removal and the state of its group. */
+function removalStatus({kind}, groupState) {
+  if (groupState === 'cut_off' || groupState === 'rejected') return GROUP_STATES[groupState];
+  return kind === 'broker_unregistered' ? ['error', t`Unregistered`] : GROUP_STATES.lost;
 }
+
+/**
+ * Returns the registered and the removed brokers of a response, each with a `key`, and the `tone` and the `text` of its
+ * state. A removed broker has the event of its `removal`. Call setBrokers() first.
+ */
+export function allBrokers({items, gone, goneGroups}) {
+  const registered = items.map(item => {
+    const [tone, text] = status(brokers.get(keyOf(item)));
+    return {...item, key: keyOf(item), tone, text};
+  });
+  const removed = gone.map(removal => {
+    const {cluster, broker: name, id, addr, zone, seq} = removal;
+    const [tone, text] = removalStatus(removal, goneGroups[name]);
+    return {cluster, name, id, addr, zone, groupState: goneGroups[name], removal, key: seq, tone, text};
+  });
+  return [...registered, ...removed];
+}
+
+/** Returns whether a broker of allBrokers() has an outage. */
+export const isAffected = ({tone}) => tone === 'error' || tone === 'warn';
+
+/** Returns whether an operator has taken the group of a broker out of service. */
+export const isDrained = ({groupState}) => groupState === 'drained' || groupState === 'read_only';
 
 /** Shows the state of the group of a broker, unless the group is in service. */
 export const groupBadge = ({groupState}) => groupState in GROUP_STATES && badge(...GROUP_STATES[groupState]);
@@ -86,12 +112,6 @@ export const legend = () =>
     [...brokers.values()].some(({state}) => state === 'PROVISIONAL') &&
       t`A provisional broker is in the routes, but has not registered at this server yet.`,
   );
-
-/** Shows the state of a removed broker, given the event of its removal. */
-export const removalBadge = ({kind}) =>
-  kind === 'broker_unregistered' ? badge('muted', t`Unregistered`) : badge('warn', t`Offline`);
-
-export const stateBadge = item => badge(...status(brokers.get(keyOf(item))));
 
 /** Formats the time since the last heartbeat of a broker. */
 export const lastSeen = item => duration(age(brokers.get(keyOf(item))));

@@ -1,4 +1,4 @@
-import {connection, get, getAll, namesrvAddr} from './api.js';
+import {connection, getAll, namesrvAddr} from './api.js';
 import {
   badge,
   brokerDataHint,
@@ -6,18 +6,20 @@ import {
   code,
   count,
   duration,
+  groupBy,
   h,
-  nameText,
   number,
+  phrase,
   render,
   stats,
   time,
   url,
 } from './dom.js';
-import {eventTable, folded, NOTABLE_KINDS, notable} from './events.js';
-import {groupBadge, heartbeat, legend, rank, removalBadge, setBrokers, updateBars} from './heartbeat.js';
+import {eventTable, folded, loadNotable} from './events.js';
+import {allBrokers, groupBadge, heartbeat, legend, rank, setBrokers, updateBars} from './heartbeat.js';
 import {detail, t} from './language.js';
-import {isUrgent, problemCard, problems, summaryText} from './problems.js';
+import {brokerMap, clusterHeading} from './map.js';
+import {isUrgent, outage, outageCard, problemCard, problems, summaryText} from './problems.js';
 
 /** The upper limit of the server's latency histogram. */
 const LATENCY_MAX_MILLIS = 2500;
@@ -40,10 +42,10 @@ function responseTime({latencyMs: {p50, p99}, rates}) {
   return [t`median ${h.b(number(p50))} ms`, rates.requests['60s'] > P99_RATE_MIN && tail];
 }
 
-function summary(status, brokers, lost) {
+function summary(status, {items: brokers, gone}) {
   const alive = brokers.filter(broker => rank([broker]) === 3).length;
   return stats([
-    [t`Brokers alive`, h.b(number(alive)), t` of ${number(brokers.length + lost.length)}`],
+    [t`Brokers alive`, h.b(number(alive)), t` of ${number(brokers.length + gone.length)}`],
     [t`Topics`, h.b(number(status.topics))],
     [t`Connections`, h.b(number(status.connections))],
     [t`Requests per second`, h.b(number(status.rates.requests['10s'])), sparkline(status.history)],
@@ -56,6 +58,7 @@ function summary(status, brokers, lost) {
 /** Returns the heading. It describes the brokers only if there is no error or warning. */
 function headline(status, brokers) {
   if (status.phase === 'loading') return t`Loading saved routes`;
+  if (outage()) return phrase(outage().headline);
   if (problems()?.some(isUrgent) ?? true) return summaryText(problems());
   if (!brokers.length) return t`No brokers registered`;
   if (rank(brokers) === 2) return t`Waiting for brokers to register again`;
@@ -86,68 +89,54 @@ const serverSection = servers =>
     h.ul(servers.map(server => serverItem(server, servers))),
   );
 
-/** Returns the broker groups, sorted by severity. */
-function groupsOf(brokers) {
-  const groups = new Map();
-  for (const broker of brokers) {
-    const key = JSON.stringify([broker.cluster, broker.name]);
-    if (!groups.has(key)) groups.set(key, {key, cluster: broker.cluster, name: broker.name, members: []});
-    groups.get(key).members.push(broker);
-  }
-  const ranks = new Map([...groups.values()].map(group => [group, hasMaster(group.members) ? rank(group.members) : 0]));
-  return [...ranks.keys()].sort((a, b) => ranks.get(a) - ranks.get(b));
-}
+/** With more groups, the overview shows a map instead of the heartbeat of each broker. */
+const DETAILED_GROUPS_MAX = 12;
 
-/** Larger clusters show healthy groups in a compact form, so that hundreds fit on a wall screen. */
-const FULL_SIZE_MAX = 12;
+const groupRank = members => (members.some(member => member.id === 0) ? rank(members) : 0);
 
-const hasMaster = members => members.some(member => member.id === 0);
-
-function groupCard({key, name, members}, compact) {
-  return h.article(
-    {'data-key': key, class: compact ? 'group compact' : 'group'},
-    h.h3(brokerLink(name), !compact && [' ', groupBadge(members[0])]),
+const groupCard = ([name, members]) =>
+  h.article(
+    {'data-key': name, class: 'group'},
+    h.h3(brokerLink(name), ' ', groupBadge(members[0])),
     h.ul(members.map(member => heartbeat(member))),
   );
-}
 
-const isHealthy = ({members}) => rank(members) === 3 && members[0].groupState === 'in_service';
-
-function clusterSection([name, groups]) {
-  const brokers = groups.reduce((sum, group) => sum + group.members.length, 0);
-  const healthy = groups.length > FULL_SIZE_MAX ? groups.filter(isHealthy) : [];
-  const cards = groups.filter(group => !healthy.includes(group)).map(group => groupCard(group));
-  const compactCards = healthy.map(group => groupCard(group, true));
+function clusterSection([name, brokers]) {
+  const groups = groupBy(brokers, broker => broker.name).sort(([, a], [, b]) => groupRank(a) - groupRank(b));
   return h.section(
     {'data-key': `cluster ${name}`, class: 'cluster'},
-    h.h2(nameText(name), ' ', h.small(t`${count(groups.length, 'group')}, ${count(brokers, 'broker')}`)),
-    h.div({class: 'groups'}, cards),
-    healthy.length > 0 && h.p(badge('ok', t`${count(healthy.length, 'group')} alive`)),
-    healthy.length > 0 && h.div({class: 'groups many'}, compactCards),
+    clusterHeading(name, brokers),
+    h.div({class: 'groups'}, groups.map(groupCard)),
   );
 }
 
-/** The maximum number of removed brokers on the overview. */
-const REMOVED_MAX = 20;
-
-const isUnregistered = event => event.kind === 'broker_unregistered';
-
-function removedItem(event) {
-  const state = ['cut_off', 'rejected'].includes(event.groupState) ? groupBadge(event) : removalBadge(event);
-  const details = [brokerLink(event.broker), `/${event.id} `, time(event.at)];
-  return h.li({'data-key': event.seq}, state, ' ', details, ' ', !isUnregistered(event) && detail(event.text));
+function removedItem({key, name, id, tone, text, removal}) {
+  const reason = removal.kind !== 'broker_unregistered' && detail(removal.text);
+  return h.li({'data-key': key}, badge(tone, text), ' ', brokerLink(name), `/${id} `, time(removal.at), ' ', reason);
 }
 
-const removedSection = events =>
-  h.section(
-    {class: 'gone', 'data-key': 'gone'},
-    h.h2(t`Removed brokers`),
-    h.ul(events.slice(0, REMOVED_MAX).map(removedItem)),
-    events.length > REMOVED_MAX && h.a({href: url('brokers')}, t`All ${number(events.length)} removed brokers`),
-  );
+const removedSection = brokers =>
+  h.section({class: 'gone', 'data-key': 'gone'}, h.h2(t`Removed brokers`), h.ul(brokers.map(removedItem)));
+
+/** Draws each broker of a small cluster with its heartbeat. */
+function brokerDetails(brokers) {
+  const registered = brokers.filter(({removal}) => !removal);
+  const removed = brokers.filter(({removal}) => removal);
+  return [
+    !brokers.length && firstSteps(),
+    removed.length > 0 && removedSection(removed),
+    registered.length > 0 && [
+      legend(),
+      groupBy(registered, ({cluster}) => cluster).map(clusterSection),
+      brokerDataHint(),
+    ],
+  ];
+}
 
 const EVENTS_MAX = 6;
-const EVENTS_PATH = `events?sort=-seq&limit=200&kind=${NOTABLE_KINDS.join()}`;
+
+const eventSection = events =>
+  h.section(h.h2(t`Notable events`), eventTable(folded(events, EVENTS_MAX)), h.a({href: url('events')}, t`All events`));
 
 const firstSteps = () =>
   h.p(
@@ -157,45 +146,35 @@ const firstSteps = () =>
   );
 
 export function overview(page) {
-  let brokers = null;
-  let removed = [];
-  let lost = [];
+  let response = null;
+  let isLarge = false;
   let events = [];
   let servers = [];
-  page.drawProblems = () => problems()?.map(problemCard);
+  const problemCards = () => problems()?.map(problemCard);
+  // The map of a large cluster precedes the findings, so that it is on the first screen.
+  page.drawProblems = () => [outage() && outageCard(outage()), !isLarge && problemCards()];
+
   const draw = () => {
     const {status} = connection;
-    if (!brokers || !status) return;
-    const groups = groupsOf(brokers);
-    const clusters = new Map();
-    for (const group of groups) clusters.set(group.cluster, [...(clusters.get(group.cluster) ?? []), group]);
-    const left = h.div(
-      servers.length > 1 && serverSection(servers),
-      !groups.length && !removed.length && firstSteps(),
-      removed.length > 0 && removedSection(removed),
-      groups.length > 0 && [legend(), [...clusters].map(clusterSection), brokerDataHint()],
-    );
-    const right =
-      events.length > 0 &&
-      h.section(
-        h.h2(t`Notable events`),
-        eventTable(folded(events, EVENTS_MAX)),
-        h.a({href: url('events')}, t`All events`),
-      );
+    if (!response || !status) return;
+    const brokers = allBrokers(response);
+    isLarge = new Set(brokers.map(({name}) => name)).size > DETAILED_GROUPS_MAX;
+    const serverList = servers.length > 1 && serverSection(servers);
+    const eventList = events.length > 0 && eventSection(events);
     page.render(
-      headline(status, brokers),
-      h.div({id: 'summary'}, summary(status, brokers, lost)),
-      h.div({class: 'columns'}, left, right),
+      headline(status, response.items),
+      h.div({id: 'summary'}, summary(status, response)),
+      isLarge
+        ? [brokerMap(brokers), problemCards(), serverList, eventList]
+        : h.div({class: 'columns'}, h.div(serverList, brokerDetails(brokers)), eventList),
     );
   };
+
   const path = () => 'brokers?limit=1000';
-  const read = (path, signal) => Promise.all([getAll(path, signal), get(EVENTS_PATH, signal)]);
-  const update = ([response, recent]) => {
-    brokers = response.items;
-    events = notable(recent.items);
-    removed = response.gone.map(event => ({...event, groupState: response.goneGroups[event.broker]}));
-    lost = removed.filter(event => !isUnregistered(event));
-    setBrokers(brokers);
+  const read = (path, signal) => Promise.all([getAll(path, signal), loadNotable(signal)]);
+  const update = results => {
+    [response, events] = results;
+    setBrokers(response.items);
     draw();
   };
   const load = page.watch(
@@ -215,6 +194,6 @@ export function overview(page) {
   page.on('status', status => {
     const element = document.querySelector('#summary');
     if (!element || updateBars()) draw();
-    else render(element, summary(status, brokers, lost));
+    else render(element, summary(status, response));
   });
 }

@@ -77,24 +77,31 @@ export const pageOf = check => CHECKS[check.name]?.[1];
 
 /** The checks that have findings, in the form of /api/v1/checks; undefined at first, null after a failure. */
 let latest;
+let latestOutage = null;
 let loading = false;
 let loadedAt = 0;
 
 /** Returns the checks that have findings, most severe first. Returns nothing while they are unknown. */
 export const problems = () => latest;
 
-function groupByCheck({items, omitted}) {
+/** Returns the summary of an outage of several broker groups, or null. */
+export const outage = () => latestOutage;
+
+function groupByCheck({items, omitted, unavailableTopics}) {
   const checks = new Map();
   for (const {check: name, severity, meaning, cause, ...finding} of items) {
     if (!checks.has(name)) checks.set(name, {name, severity, meaning, total: omitted[name] ?? 0, findings: []});
     checks.get(name).findings.push({...finding, phrase: cause});
     checks.get(name).total++;
   }
-  return [...checks.values()];
+  return [...checks.values()].map(check =>
+    check.name === 'topic_unavailable' ? {...check, unavailableTopics} : check,
+  );
 }
 
-function publish(checks) {
-  latest = checks;
+function publish(response) {
+  latest = response && groupByCheck(response);
+  latestOutage = response?.outage ?? null;
   stream.dispatchEvent(new CustomEvent('problems'));
 }
 
@@ -102,9 +109,9 @@ async function load() {
   if (loading) return;
   loading = true;
   loadedAt = performance.now();
-  const checks = await get('problems', AbortSignal.timeout(TIMEOUT_MILLIS)).then(groupByCheck, () => null);
+  const response = await get('problems', AbortSignal.timeout(TIMEOUT_MILLIS)).catch(() => null);
   loading = false;
-  publish(connection.live ? checks : null);
+  publish(connection.live ? response : null);
 }
 
 stream.addEventListener('status', ({detail}) => {
@@ -194,13 +201,16 @@ function adviceCard(check, findings, omitted) {
   const [{advice}] = findings;
   const total = findings.length + omitted;
   const items = findings.map(finding => findingItem(check, finding));
+  // One finding can stand for many topics. Their number is known only for the whole check.
+  const topics = total === check.total && check.unavailableTopics;
+  const size = topics > 1 ? count(topics, 'topic') : total > 1 && count(total, 'finding');
   const rest = [h.ul(items.slice(FINDINGS_MAX)), andMore(omitted)];
   const commands = [...new Set(findings.flatMap(finding => finding.commands))];
   return card(
     severity,
     `${name} ${advice}`,
     h.div(
-      h.h2(severityBadge(severity), ' ', checkTitle(name), ' ', total > 1 && h.small(number(total))),
+      h.h2(severityBadge(severity), ' ', checkTitle(name), ' ', size && h.small(size)),
       h.ul(items.slice(0, FINDINGS_MAX)),
       items.length > FINDINGS_MAX ? h.details(h.summary(t`${number(total - FINDINGS_MAX)} more`), rest) : rest[1],
     ),
@@ -222,7 +232,7 @@ export function problemCard(check) {
 }
 
 /** Draws a check in one line, with its first finding. */
-export const problemLine = check =>
+const problemLine = check =>
   card(
     check.severity,
     check.name,
@@ -233,4 +243,32 @@ export const problemLine = check =>
       ' ',
       h.a({href: '#/'}, check.total > 1 ? t`${number(check.total - 1)} more` : t`What to do`),
     ),
+  );
+
+/** The checks whose findings the summary of an outage covers. */
+const OUTAGE_CHECKS = ['topic_unavailable', 'broker_lost', 'broker_late', 'broker_silent', 'broker_cut_off'];
+
+const outageLine = ({severity, headline}) =>
+  card(
+    severity,
+    'outage',
+    h.p(severityBadge(severity), ' ', phrase(headline), ' · ', h.a({href: '#/'}, t`What to do`)),
+  );
+
+/** Draws a line for each check, but only one for all checks of an outage. */
+export function problemLines(checks) {
+  const others = checks.filter(({name}) => !outage() || !OUTAGE_CHECKS.includes(name));
+  return [others.length < checks.length && outageLine(outage()), others.map(problemLine)];
+}
+
+/** Draws the summary of an outage without its headline, which is the heading of the page. */
+export const outageCard = ({severity, cause, since, evidence, advice}) =>
+  card(
+    severity,
+    'outage',
+    h.div(
+      h.h2(severityBadge(severity), ' ', phrase(cause)),
+      h.p(phrase(evidence), ' ', h.small({class: 'nowrap'}, t`since ${time(since)}`)),
+    ),
+    h.dl(h.dt(t`Action`), h.dd(phrase(advice))),
   );

@@ -46,13 +46,7 @@ export function topics(page) {
       broker && h.span(t`Broker`, ' ', brokerLink(broker), ' ', allBrokers),
     );
   };
-  const pager = ({total, next}) =>
-    h.p(
-      {class: 'pages'},
-      button(t`Previous`, () => page.setQuery({from: Math.max(0, from() - PAGE_SIZE) || ''}), {disabled: from() === 0}),
-      t` ${number(from() + 1)} to ${number(Math.min(total, from() + PAGE_SIZE))} of ${number(total)} `,
-      button(t`Next`, () => page.setQuery({from: next}), {disabled: next === null}),
-    );
+
   const draw = response =>
     page.render(
       t`Topics`,
@@ -60,7 +54,7 @@ export function topics(page) {
       response.servers && unusedBasis(response),
       response.total === 0 && h.p(page.param('q') || response.servers ? t`No matching topics.` : t`No topics.`),
       response.total > 0 && topicTable(page, response.items, sort()),
-      response.total > PAGE_SIZE && pager(response),
+      page.pager(from(), PAGE_SIZE, response.total),
       brokerDataHint(),
     );
   const query = () => ({

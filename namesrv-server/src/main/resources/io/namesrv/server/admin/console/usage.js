@@ -1,6 +1,20 @@
 // Draws which clients query a topic, and which name servers this knowledge comes from.
 
-import {andMore, badge, code, h, hint, list, number, table, time, topicLink, unbroken, withSize} from './dom.js';
+import {
+  andMore,
+  badge,
+  code,
+  h,
+  hint,
+  list,
+  number,
+  release,
+  table,
+  time,
+  topicLink,
+  unbroken,
+  withSize,
+} from './dom.js';
 import {t} from './language.js';
 
 const coveredServer = ({address, covered, since, reason}) =>
@@ -20,7 +34,7 @@ const clientTable = clients =>
   table(t`Clients`, clients, client => `${client.server} ${client.address}`, [
     [t`Address`, client => code(client.address)],
     [t`Language`, client => client.language],
-    [t`Version`, client => client.version],
+    [t`Version`, client => release(client.version)],
     [t`Last query`, client => time(client.lastQuery)],
     [t`Name server`, client => code(client.server)],
   ]);

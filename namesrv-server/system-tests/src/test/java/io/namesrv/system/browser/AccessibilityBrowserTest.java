@@ -7,7 +7,9 @@ import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.LargeCluster;
 import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
@@ -32,7 +34,7 @@ class AccessibilityBrowserTest {
     /** Collects the elements that can have the focus, in document order. */
     private static final String FOCUSABLE = """
             const focusable = [...document.querySelectorAll('a[href], button, input, select, textarea, summary, [tabindex="0"]')]
-              .filter(element => !element.disabled && element.checkVisibility());
+              .filter(element => !element.disabled && element.tabIndex >= 0 && element.checkVisibility());
             """;
 
     @RegisterExtension
@@ -73,6 +75,23 @@ class AccessibilityBrowserTest {
         "#/nothing, Page not found"
     })
     void page_has_no_accessibility_problems(String address, String heading) throws Exception {
+        assertAccessible(address, heading);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', '3 of 44 brokers are lost, and 54 topics are unavailable'", "#/brokers, Brokers"})
+    void page_of_a_large_cluster_has_no_accessibility_problems(String address, String heading) throws Exception {
+        List<TestBroker> brokers = LargeCluster.brokers(40).stream()
+                .map(broker -> broker.cluster("large"))
+                .toList();
+        daemon.register(brokers.toArray(TestBroker[]::new));
+        daemon.request(brokers.get(0).unregister());
+        daemon.request(brokers.get(1).unregister());
+
+        assertAccessible(address, heading);
+    }
+
+    private void assertAccessible(String address, String heading) throws IOException {
         browser.open(address);
         browser.awaitHeading(heading);
         for (int width : List.of(360, 600, 800, 1024, 1280, 1600)) {

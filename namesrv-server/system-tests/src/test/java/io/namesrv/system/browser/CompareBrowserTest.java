@@ -49,6 +49,7 @@ class CompareBrowserTest {
         browser.open("");
         browser.awaitText("Unreachable name servers", "No response since");
         assertThat(browser.text(".servers li")).contains("this server\n2 brokers", PEER_PORT + "\nNo response");
-        assertThat(browser.text("nav [href='#/compare'] .warn")).isEqualTo("1");
+        assertThat(browser.script("return document.querySelector(arguments[0]).title", "nav [href='#/compare'] span"))
+                .isEqualTo("1 warning");
     }
 }

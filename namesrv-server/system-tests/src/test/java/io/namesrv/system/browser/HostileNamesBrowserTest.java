@@ -5,11 +5,15 @@ import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.LargeCluster;
 import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -84,6 +88,27 @@ class HostileNamesBrowserTest {
         assertThat(browser.script("return document.querySelectorAll('script, img, iframe').length"))
                 .as("elements, of which one is the script of the page")
                 .isEqualTo(1L);
+    }
+
+    @ParameterizedTest
+    @MethodSource("names")
+    void name_is_text_in_the_map_and_in_the_summary_of_an_outage(Name name) throws Exception {
+        daemon.register(LargeCluster.brokers(26).toArray(TestBroker[]::new));
+        try (DaemonConnection failing = daemon.connect()) {
+            for (TestBroker member : List.of(master().name(name.name()), TestBroker.numbered(2))) {
+                TestDaemon.register(failing, member.cluster(name.name()).with("__ZONE_NAME", name.name()));
+            }
+        }
+        daemon.awaitGroupRemoved(name.name());
+
+        browser.open("");
+        browser.awaitText("The failures point to zone " + name.shown(), "Zone " + name.shown());
+        assertNoOverflow();
+
+        browser.click(".zone:has(.error) h3 a");
+        browser.awaitHeading("Brokers");
+        assertThat(browser.text("td:first-child a").lines()).containsExactlyInAnyOrder(name.shown(), "b2");
+        assertNoOverflow();
     }
 
     private void assertNoOverflow() {

@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.LargeCluster;
 import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A cluster that is shown in compact form, with the long names and addresses that brokers have in Kubernetes. */
+/** A cluster that is shown as a map, with the long names and addresses that brokers have in Kubernetes. */
 @Tag("browser")
 class LargeClusterBrowserTest {
     private static final int PORT = FreePorts.forServer();
@@ -63,9 +66,12 @@ class LargeClusterBrowserTest {
 
         browser.open("");
         browser.awaitText("z has no master.");
-        assertThat(browser.text(".group:not(.compact) h3")).isEqualTo("z Without master\n" + DRAINED + " Drained");
+        assertThat(tiles(":not(.ok)"))
+                .containsExactly(
+                        "z/0 · 10.0.0.1:10911 · Unregistered",
+                        DRAINED + "/0 · " + DRAINED + ".brokers.mq.svc.example.test:10911 · Drained");
 
-        browser.open("#/brokers?q=z");
+        browser.open("#/brokers?q=z%2F1");
         browser.awaitText("z/1");
         assertThat(browser.text("[data-label='Clients can send']")).isEqualTo("no");
 
@@ -84,5 +90,53 @@ class LargeClusterBrowserTest {
         browser.open("");
 
         browser.awaitHeading("All 1,001 brokers are alive");
+    }
+
+    @Test
+    void failed_zone_is_named_and_its_lost_brokers_keep_their_places() throws Exception {
+        DaemonConnection zone = registerZones();
+        browser.open("");
+        browser.awaitHeading("All 200 brokers are alive");
+        List<String> before = tiles("");
+
+        zone.close();
+
+        browser.awaitHeading("50 of 200 brokers are lost, and 1,250 topics are unavailable");
+        browser.awaitText("The failures point to zone east-b", "50 of 50 affected", "Unavailable topics 1,250 topics");
+        assertThat(tiles(".error")).hasSize(50);
+        assertThat(tiles("")).map(label -> label.replace("Lost", "Alive")).isEqualTo(before);
+    }
+
+    @Test
+    void brokers_are_filtered_and_paged() throws Exception {
+        registerZones().close();
+        daemon.register(master().cluster("c2"));
+        browser.open("#/brokers");
+        browser.awaitText("1 to 25 of 201");
+
+        browser.click(".pages button:last-child");
+        browser.awaitText("26 to 50 of 201");
+        browser.click("option[value=lost]");
+        browser.awaitText("1 to 25 of 50");
+        browser.click("option[value=c2]");
+        browser.awaitText("No matching brokers.");
+        browser.click("option[value=alive]");
+        assertThat(browser.text("td:first-child")).isEqualTo("b1/0 master");
+    }
+
+    /** Replaces the brokers by 200 others, and returns the connection of those in one zone. */
+    private DaemonConnection registerZones() throws Exception {
+        daemon.with("brokersPerChannelMax", 200).restart();
+        DaemonConnection zone = daemon.connect();
+        DaemonConnection others = daemon.connect();
+        for (TestBroker broker : LargeCluster.brokers(200)) {
+            TestDaemon.register(broker.fields().containsValue("east-b") ? zone : others, broker);
+        }
+        return zone;
+    }
+
+    private List<String> tiles(String condition) {
+        String script = "return [...document.querySelectorAll(arguments[0])].map(tile => tile.title).join('\\n')";
+        return browser.script(script, "a.tile" + condition).toString().lines().toList();
     }
 }

@@ -103,8 +103,8 @@ class OverviewBrowserTest {
 
         assertThat(browser.text(".card h2").lines())
                 .containsExactly(
-                        "Error Unavailable topics",
-                        "Risk Topics on only one broker group 300",
+                        "Error Unavailable topics 300 topics",
+                        "Risk Topics on only one broker group 300 findings",
                         "Risk Groups that lack topics",
                         "Info Drained groups");
         browser.awaitText("b1 is drained, so producers cannot send to 300 topics.", "297 more");
@@ -129,5 +129,21 @@ class OverviewBrowserTest {
         browser.awaitHeading("Problems unknown");
         assertThat(browser.text("#state")).isEqualTo("Problems unknown");
         assertThat(browser.title()).startsWith("Problems unknown");
+    }
+
+    @Test
+    void denied_host_is_one_notable_event() throws Exception {
+        daemon.with("adminAllowCidrs", "10.0.0.0/8")
+                .with("proxyProtocolFrom", "127.0.0.1")
+                .restart();
+        for (int i = 0; i < 5; i++) {
+            daemon.connectFrom("203.0.113.1")
+                    .request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
+        }
+
+        browser.open("");
+
+        browser.awaitText("Notable events");
+        assertThat(browser.text(".events .badge").lines()).containsOnlyOnce("access denied");
     }
 }
