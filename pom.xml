@@ -67,6 +67,8 @@
     <skipArchive>false</skipArchive>
 
     <netty.version>4.2.22.Final</netty.version>
+    <!-- Must be the version that netty-bom names. -->
+    <tcnative.version>2.0.86.Final</tcnative.version>
     <jmh.version>1.37</jmh.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
@@ -137,6 +139,31 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-pkitesting</artifactId>
         <version>${netty.version}</version>
+      </dependency>
+      <!-- Each of these jars depends on the jars for all other platforms. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-tcnative-boringssl-static</artifactId>
+        <version>${tcnative.version}</version>
+        <classifier>linux-aarch_64</classifier>
+        <exclusions>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-tcnative-boringssl-static</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-tcnative-boringssl-static</artifactId>
+        <version>${tcnative.version}</version>
+        <classifier>linux-x86_64</classifier>
+        <exclusions>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-tcnative-boringssl-static</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -35,11 +35,12 @@
       </excludes>
       <fileMode>0644</fileMode>
     </dependencySet>
-    <!-- Otherwise Netty copies its native library to /tmp, which can be read-only or mounted with noexec. -->
+    <!-- Otherwise Netty copies its native libraries to /tmp, which can be read-only or mounted with noexec. -->
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <includes>
+        <include>io.netty:netty-tcnative-boringssl-static</include>
         <include>io.netty:netty-transport-native-epoll</include>
       </includes>
       <unpack>true</unpack>

@@ -3,7 +3,6 @@ package io.namesrv.server;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.netty.HostPort;
-import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.config.ConfigException;
@@ -11,7 +10,6 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.ConfigValidator;
 import io.namesrv.server.config.LoadedConfig;
-import io.namesrv.server.config.MemoryBudget;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.TlsOptionsLoader;
 import io.namesrv.server.logging.LogDirectory;
@@ -23,6 +21,7 @@ import io.namesrv.server.process.SystemdNotifier;
 import io.namesrv.server.startup.CommandLineArguments;
 import io.namesrv.server.startup.CommandLineArguments.UsageException;
 import io.namesrv.server.startup.LibraryPreloader;
+import io.namesrv.server.startup.PlannedCapacity;
 import io.namesrv.server.startup.PreflightCheck;
 import io.namesrv.server.startup.ProcessExit;
 import io.namesrv.server.startup.StartupConsole;
@@ -150,10 +149,10 @@ public final class NamesrvStartup {
             ConfigLoader loader = new ConfigLoader(ConfigLoader.systemProperties(), System.getenv());
             LoadedConfig loaded = file.isPresent() ? loader.load(file.get()) : loader.load();
             loaded.file().ifPresent(path -> console.print("load config properties file OK, " + path));
-            MemoryBudget.FittedConfig fitted;
+            LoadedConfig fitted;
             ReloadingSslContexts tls;
             try {
-                fitted = MemoryBudget.fit(loaded, Runtime.getRuntime().maxMemory(), RemotingServer.directMemoryMax());
+                fitted = loaded.fittedToMemory();
                 tls = new ReloadingSslContexts(TlsOptionsLoader.ofProcess());
             } catch (ConfigException | IOException e) {
                 // The TLS files are unusable, or the configured limits need more memory than the JVM has.
@@ -196,14 +195,16 @@ public final class NamesrvStartup {
         System.exit(exitCode);
     }
 
-    private void run(MemoryBudget.FittedConfig fitted, ReloadingSslContexts tls, SerializeType serializeType)
+    private void run(LoadedConfig loaded, ReloadingSslContexts tls, SerializeType serializeType)
             throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
-        LoadedConfig loaded = fitted.loaded();
         log.info("{} home={}", BuildInfo.describe(), loaded.config().get(ConfigKeys.ROCKETMQ_HOME));
         loaded.configValues().changed().forEach(line -> log.info("setting {}", line));
         loaded.warnings().forEach(log::warn);
-        log.info(fitted.summary());
+        PlannedCapacity capacity = PlannedCapacity.of(loaded.config());
+        capacity.warning(loaded.config()).ifPresent(log::warn);
+        log.info(capacity.describe());
+
         NamesrvController controller =
                 new NamesrvController(loaded, tls, MonotonicClock.system(), serializeType, ProcessExit::halt);
         controller.keepEvents();
@@ -225,6 +226,7 @@ public final class NamesrvStartup {
                 Duration.ofNanos(System.nanoTime() - startNanos).toMillis());
         String listening = loaded.config().get(ConfigKeys.BIND_ADDRESS) + ":" + address.getPort();
         controller.peerRoutes().ifPresent(console::print);
+
         printPlaces(loaded.config(), controller.adminPort());
         console.print("The Name Server boot success. serializeType=" + serializeType + ", address " + listening);
         console.close();

@@ -100,9 +100,9 @@ public final class RouteInfoManager {
     private final BrokerIdentityPolicy identity;
 
     /** The state after the last completed write operation, for readers without the lock. */
-    private volatile Published published = new Published(0, 0, 0);
+    private volatile Published published = new Published(0, 0, 0, 0);
 
-    private record Published(long version, long groupsVersion, int pendingChanges) {}
+    private record Published(long version, long groupsVersion, int pendingChanges, long bytes) {}
 
     public RouteInfoManager(PauseAwareClock clock, RouteTableLimits limits, BrokerIdentityPolicy identity) {
         this.tables =
@@ -262,7 +262,8 @@ public final class RouteInfoManager {
             try {
                 return operation.get();
             } finally {
-                published = new Published(tables.version, tables.groupsVersion, tables.changeLog.size());
+                published =
+                        new Published(tables.version, tables.groupsVersion, tables.changeLog.size(), tables.bytes());
             }
         } finally {
             lock.writeLock().unlock();
@@ -510,9 +511,9 @@ public final class RouteInfoManager {
         return read(tables::sizes);
     }
 
-    /** Returns an estimated upper bound of the heap usage of the tables, in bytes. */
+    /** Returns an estimated upper bound of the heap usage of the tables, in bytes. Does not block. */
     public long bytes() {
-        return read(tables::bytes);
+        return published.bytes();
     }
 
     /** Returns statistics of the tables, or an empty result if a write operation holds the lock. Does not block. */

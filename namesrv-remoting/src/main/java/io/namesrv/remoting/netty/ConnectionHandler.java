@@ -291,7 +291,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
         boolean wrapped = exception instanceof DecoderException && exception.getCause() != null;
         Throwable cause = wrapped ? exception.getCause() : exception;
         if (cause instanceof SSLException) {
-            String detail = "TLS failed: " + UntrustedText.sanitizeForLog(String.valueOf(cause.getMessage()));
+            String detail = "TLS failed: " + UntrustedText.sanitizeForLog(TlsHandshake.describeFailure(cause));
             if (cause instanceof SSLHandshakeException) {
                 openConnections.reportRejection(
                         connection.remoteAddress(), new RejectedConnection(Cause.TLS_HANDSHAKE, detail, null));

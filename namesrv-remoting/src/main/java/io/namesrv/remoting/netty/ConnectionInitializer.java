@@ -5,13 +5,16 @@ import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.netty.ConnectionHandler.IoThreadState;
 import io.namesrv.remoting.protocol.PreparedResponseEncoder;
+import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.time.Clock;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -26,7 +29,7 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
     private final RequestDispatcher dispatcher;
     private final InboundScheduler scheduler;
     private final OpenConnections openConnections;
-    private final ConnectionLimiter connectionLimiter;
+    private final ConnectionLimitHandler limits;
     private final BufferQuota outboundQuota;
     private final PreparedResponseEncoder encoder;
     private final ConcurrentMap<EventLoop, IoThreadState> ioThreads = new ConcurrentHashMap<>();
@@ -39,7 +42,7 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
             RequestDispatcher dispatcher,
             GlobalInboundQuota inboundQuota,
             OpenConnections openConnections,
-            ConnectionLimiter connectionLimiter,
+            ConnectionLimitHandler limits,
             BufferQuota outboundQuota,
             TlsThreads tlsThreads) {
         this.options = options;
@@ -48,7 +51,7 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
         this.scheduler = new InboundScheduler(inboundQuota);
         this.recvAllocator = new CongestionAwareAllocator(scheduler).maxMessagesPerRead(MAX_READS);
         this.openConnections = openConnections;
-        this.connectionLimiter = connectionLimiter;
+        this.limits = limits;
         this.outboundQuota = outboundQuota;
         this.tlsThreads = tlsThreads;
     }
@@ -65,19 +68,38 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
                 Clock.systemUTC());
         if (options.proxyProtocolFrom().contains(connection.remoteAddress())) {
             channel.pipeline()
-                    .addLast(new ProxyProtocolDetector(connection, connectionLimiter, options.handshakeDeadline()));
+                    .addLast(new ProxyProtocolDetector(
+                            connection,
+                            client -> limits.onProxyHeader(connection, client),
+                            options.handshakeDeadline()));
         }
         options.tls()
                 .ifPresent(tls -> channel.pipeline()
-                        .addLast(new TlsDetector(
-                                tls.mode(), tls::server, tlsThreads::newHandshake, options.handshakeDeadline())));
-        if (channel.hasAttr(BrokerGate.ATTRIBUTE)) {
-            channel.pipeline().addLast(channel.attr(BrokerGate.ATTRIBUTE).getAndSet(null));
-        }
+                        .addLast(new TlsDetector(tls.mode(), tlsSetup(tls, connection), options.handshakeDeadline())));
         IoThreadState ioThread =
                 ioThreads.computeIfAbsent(channel.eventLoop(), loop -> new IoThreadState(loop, options));
         ConnectionHandler handler =
                 new ConnectionHandler(connection, openConnections, dispatcher, ioThread, encoder, scheduler, options);
         channel.pipeline().addLast(handler.decoder, handler);
+        limits.onPipelineReady(connection);
+    }
+
+    private TlsDetector.Setup tlsSetup(ReloadingSslContexts tls, NettyConnection connection) {
+        return new TlsDetector.Setup() {
+            @Override
+            public Executor newHandshake() {
+                return tlsThreads.newHandshake();
+            }
+
+            @Override
+            public SslHandler newHandler(Executor tasks) {
+                return tls.newServerHandler(connection.remoteAddress().getAddress(), connection.channel.alloc(), tasks);
+            }
+
+            @Override
+            public void onStart(SslHandler handler) {
+                limits.onTls(connection, handler.engine());
+            }
+        };
     }
 }

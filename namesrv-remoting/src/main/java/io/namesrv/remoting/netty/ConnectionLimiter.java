@@ -1,86 +1,226 @@
 package io.namesrv.remoting.netty;
 
+import io.namesrv.remoting.netty.internal.Capacity;
+import io.namesrv.remoting.netty.internal.ConnectionPolicy;
 import java.net.InetAddress;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the number of open connections, in total and per IP address. Above each limit, there is a reserve of 5 % for
- * brokers, so that a broker can reconnect after clients have used up the limit. Thread-safe.
+ * Decides which connections a server admits. Thread-safe.
+ *
+ * <p>A connection above a limit waits in the <em>reserve</em> until its first request shows whether it belongs to a
+ * broker, a peer or an operator. If the reserve is full, a new connection displaces the connection that has waited
+ * longest. Connections that send nothing therefore cannot keep a broker out.
+ *
+ * <p>An address must leave one place free for every 20 of its own connections. A program that leaks connections
+ * therefore cannot take the last places, but the clients behind one load balancer can use 95 % of the capacity.
  */
 final class ConnectionLimiter {
-    private static final int MIN_RESERVE = 4;
 
-    enum Admission {
-        ACCEPTED,
-        /** The connection is counted, and must pass a {@link BrokerGate}. */
-        BROKERS_ONLY,
-        /** The connection is not counted. */
-        REJECTED
+    static final String PER_ADDRESS_LIMIT = "connectionsPerIpMax";
+
+    private static final int MIN_RESERVE = 16;
+    private static final int CONNECTIONS_PER_FREE_PLACE = 20;
+
+    /** Displaced connections need their file descriptors until their I/O thread closes them. */
+    private static final int DISPLACED_MAX = 16;
+
+    /** An operator's address with more connections runs clients, whose route queries look like those of mqadmin. */
+    private static final int OPERATOR_CONNECTIONS_MAX = 16;
+
+    private enum State {
+        /** The connection is not counted, because it is new, rejected or closed. */
+        NONE,
+        ADMITTED,
+        /** The connection must pass a {@link ReserveGate}. */
+        WAITING,
+        DISPLACED,
+        /** A broker that has passed the gate. */
+        BROKER,
+        /** A peer or an operator that has passed the gate. */
+        GUEST
     }
 
-    private final int max;
-    private final int perIpMax;
-    private final Map<InetAddress, Integer> countByIp = new HashMap<>();
-    private final LongAdder rejected = new LongAdder();
-    private int open;
+    /** The sender of a connection's first request. */
+    enum Caller {
+        BROKER,
+        PEER_OR_OPERATOR,
+        /** A route query from the address of an operator. */
+        OPERATOR_OR_CLIENT,
+        CLIENT
+    }
 
     /**
-     * Creates a limiter.
+     * The result for a connection that exceeds a limit.
      *
-     * @param max maximum number of connections
-     * @param perIpMax maximum number of connections per address
+     * @param limit the name of the limit
+     * @param displaced completes when the connection loses its place in the reserve; complete if it has got none
      */
-    ConnectionLimiter(int max, int perIpMax) {
-        this.max = max;
-        this.perIpMax = perIpMax;
-    }
+    record Excess(String limit, CompletableFuture<?> displaced) {}
 
-    private static Admission admission(int count, int limit) {
-        if (count < limit) {
-            return Admission.ACCEPTED;
+    /** The place of one connection. Guarded by the limiter. */
+    static final class Permit {
+        private State state = State.NONE;
+        private @Nullable InetAddress address;
+        private int bytes = ConnectionPolicy.PLAIN_BYTES;
+
+        /** Creates a permit. The address is null for a proxy, which sends the client's address later. */
+        Permit(@Nullable InetAddress address) {
+            this.address = address;
         }
-        return count - limit < Math.max(MIN_RESERVE, limit / 20) ? Admission.BROKERS_ONLY : Admission.REJECTED;
     }
 
-    /** Counts a connection, unless it is rejected. */
-    synchronized Admission acquire() {
-        Admission admission = admission(open, max);
-        if (admission != Admission.REJECTED) {
-            open++;
+    private final ConnectionPolicy policy;
+    private final int maxByOpenFiles;
+    private final Map<InetAddress, Integer> countByAddress = new HashMap<>();
+
+    /** The connections that wait for their first request, oldest first. */
+    private final Map<Permit, Excess> waiting = new LinkedHashMap<>();
+
+    /** The admitted connections, including {@link #brokers} and {@link #guests}. */
+    private int open;
+
+    private long openBytes;
+    private int brokers;
+    private int guests;
+    private int displaced;
+
+    ConnectionLimiter(ConnectionPolicy policy, int maxByOpenFiles) {
+        this.policy = policy;
+        this.maxByOpenFiles = maxByOpenFiles;
+    }
+
+    /** Returns the capacity for connections that cost as much as the open ones. */
+    synchronized Capacity capacity() {
+        return policy.capacity(open == 0 ? ConnectionPolicy.PLAIN_BYTES : openBytes / open, maxByOpenFiles);
+    }
+
+    /** Counts a new connection. The result is empty if the connection is admitted. */
+    synchronized Optional<Excess> acquire(Permit permit) {
+        Capacity capacity = capacity();
+        Optional<String> limit = exceededLimit(permit, capacity);
+        if (limit.isEmpty()) {
+            setState(permit, State.ADMITTED);
+            return Optional.empty();
         }
-        return admission;
-    }
-
-    synchronized void release() {
-        open--;
-    }
-
-    /** Counts a connection from an IP address, unless it is rejected. */
-    synchronized Admission acquire(InetAddress ip) {
-        Admission admission = admission(countByIp.getOrDefault(ip, 0), perIpMax);
-        if (admission != Admission.REJECTED) {
-            countByIp.merge(ip, 1, Integer::sum);
+        int usedReserve = waiting.size() + Math.min(brokers + guests, Math.max(0, open - capacity.connections()));
+        if (usedReserve >= reserve(capacity.connections())) {
+            if (waiting.isEmpty() || displaced >= DISPLACED_MAX) {
+                return Optional.of(new Excess(limit.get(), CompletableFuture.completedFuture(true)));
+            }
+            displaceOldest();
         }
-        return admission;
+        Excess excess = new Excess(limit.get(), new CompletableFuture<>());
+        setState(permit, State.WAITING);
+        waiting.put(permit, excess);
+        return Optional.of(excess);
     }
 
-    void recordRejection() {
-        rejected.increment();
+    private Optional<String> exceededLimit(Permit permit, Capacity capacity) {
+        int fromAddress = connectionsFrom(permit);
+        int forOthers = fromAddress < policy.perAddressGuaranteed() ? 0 : fromAddress / CONNECTIONS_PER_FREE_PLACE;
+        if (open + forOthers >= capacity.connections()) {
+            return Optional.of(capacity.bound().key());
+        }
+        return fromAddress >= policy.perAddressMax() ? Optional.of(PER_ADDRESS_LIMIT) : Optional.empty();
     }
 
-    synchronized void release(InetAddress ip) {
-        countByIp.computeIfPresent(ip, (ignored, count) -> count == 1 ? null : count - 1);
+    private void displaceOldest() {
+        Map.Entry<Permit, Excess> oldest = waiting.entrySet().iterator().next();
+        oldest.getValue().displaced().complete(null);
+        setState(oldest.getKey(), State.DISPLACED);
     }
 
-    /** Returns the number of open connections. */
+    /** Sets the address from a PROXY header. The result is empty unless this makes the connection exceed a limit. */
+    synchronized Optional<Excess> setAddress(Permit permit, InetAddress address) {
+        return update(permit, () -> permit.address = address);
+    }
+
+    /** Sets the cost when TLS begins. The result is empty unless the connection now exceeds a limit. */
+    synchronized Optional<Excess> setCost(Permit permit, int bytes) {
+        return update(permit, () -> permit.bytes = bytes);
+    }
+
+    /** Changes a permit before the first request of its connection. */
+    private Optional<Excess> update(Permit permit, Runnable change) {
+        if (permit.state != State.ADMITTED) {
+            change.run();
+            return Optional.empty();
+        }
+        release(permit);
+        change.run();
+        return acquire(permit);
+    }
+
+    /** Admits a waiting connection if its caller may use the reserve. Half of the reserve is only for brokers. */
+    synchronized boolean tryAdmit(Permit permit, Caller caller) {
+        int capacity = capacity().connections();
+        int fromAddress = connectionsFrom(permit);
+        boolean allowed = switch (caller) {
+            case BROKER -> true;
+            case PEER_OR_OPERATOR -> guests < reserve(capacity) / 2;
+            case OPERATOR_OR_CLIENT ->
+                guests < reserve(capacity) / 4
+                        && fromAddress
+                                < Math.min(OPERATOR_CONNECTIONS_MAX, Math.min(capacity, policy.perAddressMax()) / 2);
+            case CLIENT -> false;
+        };
+        if (!allowed
+                || permit.state != State.WAITING
+                || fromAddress - policy.perAddressMax() >= reserve(policy.perAddressMax())) {
+            return false;
+        }
+        setState(permit, caller == Caller.BROKER ? State.BROKER : State.GUEST);
+        return true;
+    }
+
+    /** Stops counting a connection. Idempotent. */
+    synchronized void release(Permit permit) {
+        setState(permit, State.NONE);
+    }
+
+    /** Returns how many connections must close because their memory has shrunk. A margin absorbs small changes. */
+    synchronized int surplus() {
+        int capacity = capacity().connections();
+        return open - capacity > 2L * reserve(capacity) ? open - capacity : 0;
+    }
+
     synchronized int open() {
         return open;
     }
 
-    /** Returns the number of rejected connections since the start. */
-    long rejected() {
-        return rejected.sum();
+    private int connectionsFrom(Permit permit) {
+        return countByAddress.getOrDefault(permit.address, 0);
+    }
+
+    private static int reserve(int limit) {
+        return Math.max(MIN_RESERVE, (int) (limit * ConnectionPolicy.RESERVE));
+    }
+
+    private void setState(Permit permit, State state) {
+        waiting.remove(permit);
+        count(permit, -1);
+        permit.state = state;
+        count(permit, 1);
+    }
+
+    private void count(Permit permit, int delta) {
+        State state = permit.state;
+        brokers += state == State.BROKER ? delta : 0;
+        guests += state == State.GUEST ? delta : 0;
+        displaced += state == State.DISPLACED ? delta : 0;
+        if (state == State.ADMITTED || state == State.BROKER || state == State.GUEST) {
+            open += delta;
+            openBytes += (long) delta * permit.bytes;
+            if (permit.address != null) {
+                countByAddress.merge(
+                        permit.address, delta, (count, change) -> count + change == 0 ? null : count + change);
+            }
+        }
     }
 }

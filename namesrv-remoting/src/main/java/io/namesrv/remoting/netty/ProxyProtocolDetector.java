@@ -1,10 +1,6 @@
 package io.namesrv.remoting.netty;
 
-import static io.namesrv.remoting.netty.ConnectionLimitHandler.PER_IP_LIMIT;
-
 import io.namesrv.remoting.CloseReason;
-import io.namesrv.remoting.netty.ConnectionLimiter.Admission;
-import io.namesrv.remoting.netty.internal.RejectedConnection;
 import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -21,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,12 +31,12 @@ final class ProxyProtocolDetector extends ByteToMessageDecoder {
     private static final byte VERSION_2 = 0x0D;
 
     private final NettyConnection connection;
-    private final ConnectionLimiter connectionLimiter;
+    private final Consumer<InetAddress> onClientAddress;
     private final Duration deadline;
 
-    ProxyProtocolDetector(NettyConnection connection, ConnectionLimiter connectionLimiter, Duration deadline) {
+    ProxyProtocolDetector(NettyConnection connection, Consumer<InetAddress> onClientAddress, Duration deadline) {
         this.connection = connection;
-        this.connectionLimiter = connectionLimiter;
+        this.onClientAddress = onClientAddress;
         this.deadline = deadline;
     }
 
@@ -92,7 +89,7 @@ final class ProxyProtocolDetector extends ByteToMessageDecoder {
                 if (source != null) {
                     InetAddress client = normalizeSource(source);
                     connection.setRemoteAddress(new InetSocketAddress(client, header.sourcePort()));
-                    countClient(ctx, client);
+                    onClientAddress.accept(client);
                 } else if (header.command() == HAProxyCommand.PROXY) {
                     connection.setRemoteAddress(
                             NettyConnection.UNKNOWN); // the proxy's address may be local, but the client is not
@@ -110,29 +107,6 @@ final class ProxyProtocolDetector extends ByteToMessageDecoder {
         private InetAddress normalizeSource(InetAddress source) {
             InetAddress proxy = connection.remoteAddress().getAddress();
             return source.isLoopbackAddress() && !proxy.isLoopbackAddress() ? proxy : source;
-        }
-
-        private void countClient(ChannelHandlerContext ctx, InetAddress client) {
-            Admission admission = connectionLimiter.acquire(client);
-            if (admission == Admission.REJECTED) {
-                ctx.fireUserEventTriggered(new RejectedConnection(Cause.CONNECTION_LIMIT, PER_IP_LIMIT, null));
-                reject();
-                return;
-            }
-            ctx.channel().closeFuture().addListener(ignored -> connectionLimiter.release(client));
-            if (admission == Admission.BROKERS_ONLY) {
-                String decoder = ctx.pipeline().context(FrameDecoder.class).name();
-                ctx.pipeline().addBefore(decoder, "broker-gate", new BrokerGate(PER_IP_LIMIT, this::reject));
-            }
-        }
-
-        private void reject() {
-            connectionLimiter.recordRejection();
-            connection
-                    .channel
-                    .pipeline()
-                    .fireUserEventTriggered(new CloseConnectionEvent(
-                            CloseReason.LIMIT, "too many connections from one address (connectionsPerIpMax)"));
         }
 
         @Override

@@ -9,6 +9,8 @@ import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.LinkState;
 import io.namesrv.remoting.RequestDispatcher;
 import io.namesrv.remoting.internal.SocketErrors;
+import io.namesrv.remoting.netty.internal.Capacity;
+import io.namesrv.remoting.netty.internal.ConnectionPolicy;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -52,7 +54,7 @@ public final class RemotingServer {
     private static final Logger log = LoggerFactory.getLogger(RemotingServer.class);
 
     private final ServerOptions options;
-    private volatile int connectionLimit = Integer.MAX_VALUE;
+    private final ConnectionPolicy policy;
     private final RequestDispatcher dispatcher;
     private final GlobalInboundQuota inboundQuota;
     private final OpenConnections openConnections;
@@ -64,7 +66,7 @@ public final class RemotingServer {
     private volatile @Nullable EventLoopGroup workers;
     private @Nullable ServerBootstrap bootstrap;
     private final Set<Channel> serverChannels = ConcurrentHashMap.newKeySet();
-    private volatile @Nullable ConnectionLimiter connectionLimiter;
+    private volatile @Nullable ConnectionLimitHandler connectionLimits;
 
     /** Creates a server without starting threads or opening the port. */
     public RemotingServer(
@@ -72,7 +74,23 @@ public final class RemotingServer {
             RequestDispatcher dispatcher,
             List<ConnectionListener> listeners,
             GlobalInboundQuota inboundQuota) {
+        this(
+                options,
+                dispatcher,
+                listeners,
+                inboundQuota,
+                ConnectionPolicy.of(options.connectionsMax(), options.connectionsPerIpMax()));
+    }
+
+    /** Creates a server whose policy replaces the connection limits of the options. Not part of the public API. */
+    public RemotingServer(
+            ServerOptions options,
+            RequestDispatcher dispatcher,
+            List<ConnectionListener> listeners,
+            GlobalInboundQuota inboundQuota,
+            ConnectionPolicy policy) {
         this.options = options;
+        this.policy = policy;
         this.dispatcher = dispatcher;
         this.openConnections = new OpenConnections(options, listeners);
         this.inboundQuota = inboundQuota;
@@ -101,9 +119,9 @@ public final class RemotingServer {
         Transport transport = Transport.select(options.nativeTransport());
         acceptor = transport.newEventLoopGroup("namesrv-accept", 1);
         workers = transport.newEventLoopGroup("namesrv-io", options.selectorThreads());
-        ConnectionLimiter limiter = connectionLimiter();
-        connectionLimiter = limiter;
-        bootstrap = bootstrap(transport, acceptor, workers, limiter);
+        var limits = new ConnectionLimitHandler(policy, options.proxyProtocolFrom(), openConnections);
+        connectionLimits = limits;
+        bootstrap = bootstrap(transport, acceptor, workers, limits);
         Channel serverChannel;
         try {
             serverChannel = bind(options.bindAddress(), options.port());
@@ -147,17 +165,21 @@ public final class RemotingServer {
 
     /** Returns the maximum number of connections, which the limit of open files can reduce at the start. */
     public int connectionLimit() {
-        return connectionLimit;
+        return capacity().connections();
     }
 
-    private ConnectionLimiter connectionLimiter() {
-        int maxByFileDescriptors = FileDescriptorLimit.maxConnections();
-        int maxConnections = Math.min(options.connectionsMax(), maxByFileDescriptors);
-        connectionLimit = maxConnections;
-        if (maxConnections < options.connectionsMax()) {
-            log.info("open file limit reduces the connection limit connections={}", maxByFileDescriptors);
+    /** Returns the current capacity. Before the start, it ignores the limit of open files. Not part of the public API. */
+    public Capacity capacity() {
+        ConnectionLimitHandler limits = connectionLimits;
+        return limits == null ? policy.capacity(ConnectionPolicy.PLAIN_BYTES, Integer.MAX_VALUE) : limits.capacity();
+    }
+
+    /** Closes the clients that have been idle longest, if the capacity has fallen well below the open connections. */
+    public void closeSurplusConnections() {
+        ConnectionLimitHandler limits = connectionLimits;
+        if (limits != null) {
+            limits.closeSurplus();
         }
-        return new ConnectionLimiter(maxConnections, options.connectionsPerIpMax());
     }
 
     /** Returns the maximum size of direct memory for network buffers, in bytes. */
@@ -167,8 +189,8 @@ public final class RemotingServer {
 
     /** Returns the number of connections that were rejected because a connection limit was reached. */
     public long rejectedConnections() {
-        ConnectionLimiter limiter = connectionLimiter;
-        return limiter == null ? 0 : limiter.rejected();
+        ConnectionLimitHandler limits = connectionLimits;
+        return limits == null ? 0 : limits.rejected();
     }
 
     /** Returns the size of the unsent responses of all connections, in bytes. */
@@ -300,7 +322,10 @@ public final class RemotingServer {
     }
 
     private ServerBootstrap bootstrap(
-            Transport transport, EventLoopGroup acceptorGroup, EventLoopGroup workerGroup, ConnectionLimiter limiter) {
+            Transport transport,
+            EventLoopGroup acceptorGroup,
+            EventLoopGroup workerGroup,
+            ConnectionLimitHandler limits) {
         ByteBufAllocator allocator =
                 options.pooledBuffers() ? PooledByteBufAllocator.DEFAULT : UnpooledByteBufAllocator.DEFAULT;
         ServerBootstrap bootstrap = new ServerBootstrap()
@@ -311,9 +336,9 @@ public final class RemotingServer {
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.ALLOCATOR, allocator)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, options.waterMark())
-                .handler(new ConnectionLimitHandler(limiter, options.proxyProtocolFrom(), openConnections))
+                .handler(limits)
                 .childHandler(new ConnectionInitializer(
-                        options, dispatcher, inboundQuota, openConnections, limiter, outboundQuota, tlsThreads));
+                        options, dispatcher, inboundQuota, openConnections, limits, outboundQuota, tlsThreads));
         if (options.sendBuffer() > 0) {
             bootstrap.childOption(ChannelOption.SO_SNDBUF, options.sendBuffer());
         }

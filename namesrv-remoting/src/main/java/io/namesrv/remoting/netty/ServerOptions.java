@@ -76,7 +76,7 @@ public interface ServerOptions {
     /** Returns the maximum size of the unsent responses of all connections together, in bytes. */
     long outboundTotalMax();
 
-    /** Returns the maximum number of connections. Further connections are closed, except for a few of brokers. */
+    /** Returns the maximum number of connections. Only brokers, peers and operators can exceed it. */
     int connectionsMax();
 
     int connectionsPerIpMax();

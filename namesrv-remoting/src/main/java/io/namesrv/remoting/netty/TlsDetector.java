@@ -6,37 +6,40 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.haproxy.HAProxyMessageDecoder;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
 /**
  * Detects TLS by the first byte of a connection: a handshake starts with 0x16, and no valid frame does. Then removes
  * itself from the pipeline, and adds a TLS handler if necessary.
  */
 final class TlsDetector extends ByteToMessageDecoder {
+    /** Provides TLS for one connection. */
+    interface Setup {
+        /** Returns the executor for the tasks of a handshake that begins now. */
+        Executor newHandshake();
+
+        /** Creates the handler. Called by {@code tasks}, so it may block. */
+        SslHandler newHandler(Executor tasks);
+
+        /** Called on the I/O thread before the handler gets data. */
+        void onStart(SslHandler handler);
+    }
+
     private static final byte HANDSHAKE = 0x16;
 
     private final TlsMode mode;
-    private final Supplier<SslContext> serverContext;
-    private final Supplier<Executor> newHandshake;
+    private final Setup setup;
     private final Duration deadline;
     private boolean waiting;
 
-    /**
-     * Creates a detector.
-     *
-     * @param serverContext called on a thread for handshakes, so it may block
-     * @param newHandshake returns the executor for the tasks of one handshake
-     */
-    TlsDetector(TlsMode mode, Supplier<SslContext> serverContext, Supplier<Executor> newHandshake, Duration deadline) {
+    TlsDetector(TlsMode mode, Setup setup, Duration deadline) {
         this.mode = mode;
-        this.serverContext = serverContext;
-        this.newHandshake = newHandshake;
+        this.setup = setup;
         this.deadline = deadline;
     }
 
@@ -64,15 +67,17 @@ final class TlsDetector extends ByteToMessageDecoder {
             return;
         }
         waiting = true;
-        TlsHandshake tasks = new TlsHandshake(ctx.channel(), newHandshake, deadline);
+        TlsHandshake tasks = new TlsHandshake(ctx.channel(), setup::newHandshake, deadline);
         ctx.pipeline().addBefore(ctx.name(), null, tasks);
-        var ignored = CompletableFuture.supplyAsync(() -> serverContext.get().newHandler(ctx.alloc(), tasks), tasks)
+        var ignored = CompletableFuture.supplyAsync(() -> setup.newHandler(tasks), tasks)
                 .whenCompleteAsync(
                         (handler, failure) -> {
                             if (failure != null) {
                                 ctx.fireExceptionCaught(failure);
                             } else if (ctx.channel().isActive()) {
                                 startTls(ctx, handler, tasks);
+                            } else {
+                                ReferenceCountUtil.release(handler.engine());
                             }
                         },
                         ctx.executor());
@@ -90,6 +95,7 @@ final class TlsDetector extends ByteToMessageDecoder {
         handler.setHandshakeTimeoutMillis(0); // it would include the time for which the tasks wait
         ctx.pipeline().addAfter(ctx.name(), "tls", handler);
         handler.handshakeFuture().addListener(ignored -> tasks.onComplete());
+        setup.onStart(handler);
         ctx.pipeline().remove(this);
     }
 }

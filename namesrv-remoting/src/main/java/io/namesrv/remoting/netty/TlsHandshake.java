@@ -5,11 +5,15 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.concurrent.Future;
+import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class TlsHandshake extends ChannelDuplexHandler implements Executor {
     /** One TLS record has up to 16 KiB. */
     private static final int WAITING_BYTES_MAX = 20 << 10;
+
+    private static final Pattern BORINGSSL_ERROR = Pattern.compile("OPENSSL_internal:(\\w+)");
 
     private final Channel channel;
     private final Supplier<Executor> newHandshake;
@@ -38,6 +44,16 @@ final class TlsHandshake extends ChannelDuplexHandler implements Executor {
         this.firstHandshake = newHandshake.get();
         this.hasDeadline = !deadline.isZero();
         this.remainingNanos = deadline.toNanos();
+    }
+
+    /** Returns why TLS has failed, without the wrapper and the error numbers that come with BoringSSL. */
+    static String describeFailure(Throwable failure) {
+        if (failure.getCause() instanceof CertificateException rejection) {
+            return String.valueOf(rejection.getMessage());
+        }
+        String message = String.valueOf(failure.getMessage());
+        Matcher error = BORINGSSL_ERROR.matcher(message);
+        return error.find() ? error.group(1).replace('_', ' ').toLowerCase(Locale.ROOT) : message;
     }
 
     @Override

@@ -1,21 +1,16 @@
 package io.namesrv.remoting.tls;
 
-import io.namesrv.remoting.tls.SelfSignedCertificate.KeyType;
 import io.namesrv.remoting.tls.TlsOptions.Identity;
-import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.handler.ssl.ClientAuth;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,9 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +35,7 @@ public final class ReloadingSslContexts {
     private static final byte[] MISSING = {};
 
     private record Contexts(
-            SslContext server, Optional<SslContext> client, Map<String, X509Certificate> decisiveCertificates) {}
+            ServerContexts server, Optional<SslContext> client, Map<String, X509Certificate> decisiveCertificates) {}
 
     private final TlsOptions options;
     private volatile @Nullable Contexts contexts;
@@ -66,20 +60,20 @@ public final class ReloadingSslContexts {
     /** Creates postponed contexts now, unless no connection can use TLS. The first connection then does not wait. */
     public void prepare() {
         if (options.mode() != TlsMode.DISABLED || options.outgoing()) {
-            Contexts ignored = contexts();
+            contexts().server().prepare();
         }
     }
 
     /**
      * Like {@link #server}, but never blocks: another thread creates postponed contexts.
      *
-     * @deprecated the server calls {@link #server} on its threads for handshakes
+     * @deprecated the server calls {@link #newServerHandler} on its threads for handshakes
      */
     @Deprecated
     public CompletableFuture<SslContext> serverAsync() {
         Contexts current = contexts;
         return current != null
-                ? CompletableFuture.completedFuture(current.server())
+                ? CompletableFuture.completedFuture(current.server().jdk())
                 : CompletableFuture.supplyAsync(this::server, GlobalEventExecutor.INSTANCE);
     }
 
@@ -124,9 +118,19 @@ public final class ReloadingSslContexts {
         return options.testMode() ? Map.of() : contexts().decisiveCertificates();
     }
 
-    /** Returns the context for accepted connections. */
+    /** Returns the JDK's context for accepted connections. */
     public SslContext server() {
-        return contexts().server();
+        return contexts().server().jdk();
+    }
+
+    /**
+     * Creates the handler of an accepted connection. It uses BoringSSL if that library is on the class path and supports
+     * the settings. Can block. The caller must add the handler to a pipeline, or release its engine.
+     *
+     * @param tasks computes the handshake
+     */
+    public SslHandler newServerHandler(InetAddress client, ByteBufAllocator allocator, Executor tasks) {
+        return contexts().server().newHandler(client, allocator, tasks);
     }
 
     /** Returns the context for outgoing connections; empty if they use plaintext. */
@@ -146,7 +150,13 @@ public final class ReloadingSslContexts {
         }
         digest = newDigest;
         try {
-            contexts = build();
+            Contexts next = build();
+            next.server().prepare();
+            Contexts previous = contexts;
+            contexts = next;
+            if (previous != null) {
+                previous.server().release();
+            }
             reloadError = null;
             log.info("TLS files reloaded files={}", files());
             return true;
@@ -196,7 +206,7 @@ public final class ReloadingSslContexts {
 
     private Contexts build() throws IOException {
         return new Contexts(
-                buildServer(),
+                SslContextFactory.server(options),
                 options.outgoing() ? Optional.of(newClientContext(options)) : Optional.empty(),
                 readDecisiveCertificates());
     }
@@ -219,52 +229,9 @@ public final class ReloadingSslContexts {
             List<X509Certificate> chain = KeyAndChain.load(identity, prefix).chain();
             certificates.put(prefix + ".certPath", Collections.min(chain, byExpiry));
         }
-        if (identity.verifiesPeer() && identity.trustCertPath().isPresent()) {
-            String setting = prefix + ".trustCertPath";
-            List<X509Certificate> authorities =
-                    PemFile.read(setting, identity.trustCertPath()).certificates();
-            certificates.put(setting, Collections.max(authorities, byExpiry));
-        }
-    }
-
-    private SslContext buildServer() throws IOException {
-        SslContext context = build(serverBuilder(), options);
-        if (options.restrictsHandshake()) {
-            try {
-                List<Certificate> ignored = TestHandshake.run(context.newEngine(UnpooledByteBufAllocator.DEFAULT));
-            } catch (SSLException e) {
-                throw new IOException(
-                        "no client can connect with these values of tls.protocols, tls.ciphers and the server's key: "
-                                + e.getMessage(),
-                        e);
-            }
-        }
-        return context;
-    }
-
-    private SslContextBuilder serverBuilder() throws IOException {
-        if (options.testMode()) {
-            return SslContextBuilder.forServer(selfSigned()).trustManager(InsecureTrustManagerFactory.INSTANCE);
-        }
-        KeyAndChain keyAndChain = KeyAndChain.load(options.server(), "tls.server");
-        return configureTrust(
-                        SslContextBuilder.forServer(keyAndChain.key(), keyAndChain.chain()),
-                        options.server(),
-                        "tls.server")
-                .clientAuth(ClientAuth.valueOf(options.clientAuth().name()));
-    }
-
-    private KeyManagerFactory selfSigned() throws IOException {
-        boolean onlyRsa = options.cipherSuites().stream().anyMatch(suite -> suite.contains("_RSA_"))
-                && options.cipherSuites().stream().noneMatch(suite -> suite.contains("_ECDSA_"));
-        try {
-            return SelfSignedCertificate.generate(
-                            onlyRsa ? KeyType.RSA : KeyType.EC,
-                            Clock.systemUTC().instant())
-                    .keyManagers();
-        } catch (GeneralSecurityException e) {
-            throw new IOException("cannot create the TLS certificate for test mode: " + e.getMessage(), e);
-        }
+        SslContextFactory.authorities(identity, prefix).stream()
+                .max(byExpiry)
+                .ifPresent(latest -> certificates.put(prefix + ".trustCertPath", latest));
     }
 
     /**
@@ -274,41 +241,6 @@ public final class ReloadingSslContexts {
      * @throws IOException if the context cannot be created; the message names the invalid file or setting
      */
     public static SslContext newClientContext(TlsOptions options) throws IOException {
-        Identity identity = options.client();
-        SslContextBuilder builder = SslContextBuilder.forClient().endpointIdentificationAlgorithm(null);
-        if (options.testMode()) {
-            return build(builder.trustManager(InsecureTrustManagerFactory.INSTANCE), options);
-        }
-        if (identity.keyPath().isPresent() || identity.certPath().isPresent()) {
-            KeyAndChain keyAndChain = KeyAndChain.load(identity, "tls.client");
-            builder.keyManager(keyAndChain.key(), keyAndChain.chain());
-        }
-        return build(configureTrust(builder, identity, "tls.client"), options);
-    }
-
-    private static SslContext build(SslContextBuilder builder, TlsOptions options) throws IOException {
-        if (!options.cipherSuites().isEmpty()) {
-            builder.ciphers(options.cipherSuites());
-        }
-        try {
-            return builder.sslProvider(SslProvider.JDK)
-                    .protocols(options.protocols())
-                    .build();
-        } catch (SSLException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new IOException("cannot use the TLS keys and certificates: " + cause.getMessage(), e);
-        }
-    }
-
-    private static SslContextBuilder configureTrust(SslContextBuilder builder, Identity identity, String prefix)
-            throws IOException {
-        if (!identity.verifiesPeer()) {
-            return builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
-        }
-        if (identity.trustCertPath().isEmpty()) {
-            return builder; // trust the authorities of the JVM
-        }
-        return builder.trustManager(PemFile.read(prefix + ".trustCertPath", identity.trustCertPath())
-                .certificates());
+        return SslContextFactory.client(options);
     }
 }

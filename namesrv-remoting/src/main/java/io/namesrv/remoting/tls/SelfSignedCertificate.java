@@ -1,5 +1,6 @@
 package io.namesrv.remoting.tls;
 
+import io.netty.handler.ssl.OpenSslCachingX509KeyManagerFactory;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -86,7 +87,9 @@ record SelfSignedCertificate(PrivateKey key, X509Certificate certificate) {
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, password);
         store.setKeyEntry("key", key, password, new X509Certificate[] {certificate});
-        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        // Without the cache, BoringSSL would parse the key for each handshake.
+        KeyManagerFactory factory = new OpenSslCachingX509KeyManagerFactory(
+                KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm()));
         factory.init(store, password);
         return factory;
     }

@@ -57,7 +57,7 @@ class ProxyHeaderFuzzTest {
         NettyConnection connection = connection(channel);
         NextHandler nextHandler = new NextHandler(connection);
         channel.pipeline()
-                .addLast(new ProxyProtocolDetector(connection, new ConnectionLimiter(1, 1), Duration.ofSeconds(10)))
+                .addLast(new ProxyProtocolDetector(connection, client -> {}, Duration.ofSeconds(10)))
                 .addLast(nextHandler);
         List<ByteBuf> buffers = new ArrayList<>();
         for (int offset = 0; offset < bytes.length && channel.isOpen(); offset += pieceLength) {

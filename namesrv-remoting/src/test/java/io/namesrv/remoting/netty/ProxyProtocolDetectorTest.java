@@ -32,8 +32,7 @@ class ProxyProtocolDetectorTest {
             }
         };
         NettyConnection connection = ProxyHeaderFuzzTest.connection(channel);
-        channel.pipeline()
-                .addLast(new ProxyProtocolDetector(connection, new ConnectionLimiter(1, 1), Duration.ofSeconds(10)));
+        channel.pipeline().addLast(new ProxyProtocolDetector(connection, ignored -> {}, Duration.ofSeconds(10)));
 
         channel.writeInbound(Unpooled.copiedBuffer("PROXY " + header + " 40122 9876\r\n", US_ASCII));
 

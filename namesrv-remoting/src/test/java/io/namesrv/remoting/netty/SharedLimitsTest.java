@@ -1,8 +1,5 @@
 package io.namesrv.remoting.netty;
 
-import static io.namesrv.remoting.netty.ConnectionLimiter.Admission.ACCEPTED;
-import static io.namesrv.remoting.netty.ConnectionLimiter.Admission.BROKERS_ONLY;
-import static io.namesrv.remoting.netty.ConnectionLimiter.Admission.REJECTED;
 import static io.namesrv.remoting.netty.TestServer.ECHO;
 import static io.namesrv.remoting.netty.TestServer.LARGE;
 import static io.namesrv.remoting.netty.TestServer.ORDERED_LARGE;
@@ -12,18 +9,20 @@ import static org.awaitility.Awaitility.await;
 import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.LeakDetectionExtension;
+import io.namesrv.remoting.PeerType;
+import io.namesrv.remoting.netty.internal.Capacity;
+import io.namesrv.remoting.netty.internal.Capacity.Bound;
+import io.namesrv.remoting.netty.internal.ConnectionPolicy;
+import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -126,18 +125,59 @@ class SharedLimitsTest {
     }
 
     @Test
-    void counters_return_to_zero_after_all_connections_close() {
-        ConnectionLimiter limiter = new ConnectionLimiter(2, 1);
-        InetAddress ip = InetAddress.getLoopbackAddress();
+    void full_server_admits_brokers_peers_and_operators_but_no_other_tools() throws IOException {
+        TestOptions options =
+                TestOptions.handshake(Optional.empty(), CidrSet.parse("127.0.0.1"), Duration.ofSeconds(10));
+        options.policy = new ConnectionPolicy(
+                new Capacity(1, Bound.SETTING), () -> 0, 1, 100, 100, CidrSet.parse("10.9.0.0/24"));
+        RemotingCommand list = SocketClient.request(RequestCode.GET_BROKER_CLUSTER_INFO, 2);
+        try (TestServer server = new TestServer(options);
+                SocketClient first = proxied(server, "10.0.0.1")) {
+            first.sendAndReceive(ECHO, 1);
+            try (SocketClient local = proxied(server, "127.0.0.1");
+                    SocketClient operator = proxied(server, "10.9.0.7");
+                    SocketClient peer = proxied(server, "10.0.0.2");
+                    SocketClient broker = proxied(server, "10.0.0.3");
+                    SocketClient stranger = proxied(server, "10.0.0.4")) {
+                assertThat(local.send(list).receive().opaque()).isEqualTo(2);
+                assertThat(operator.send(list).receive().opaque()).isEqualTo(2);
+                assertThat(peer.send(list.withExtField(PeerType.FIELD, "PEER"))
+                                .receive()
+                                .opaque())
+                        .isEqualTo(2);
+                assertThat(broker.sendAndReceive(RequestCode.BROKER_HEARTBEAT, 2)
+                                .opaque())
+                        .isEqualTo(2);
+                assertThat(stranger.send(list).isClosedByServer()).isTrue();
+            }
+        }
+    }
 
-        assertThat(Stream.generate(limiter::acquire).limit(7))
-                .containsExactly(ACCEPTED, ACCEPTED, BROKERS_ONLY, BROKERS_ONLY, BROKERS_ONLY, BROKERS_ONLY, REJECTED);
-        assertThat(Stream.generate(() -> limiter.acquire(ip)).limit(6))
-                .containsExactly(ACCEPTED, BROKERS_ONLY, BROKERS_ONLY, BROKERS_ONLY, BROKERS_ONLY, REJECTED);
-        IntStream.range(0, 6).forEach(i -> limiter.release());
-        IntStream.range(0, 5).forEach(i -> limiter.release(ip));
-        assertThat(limiter.open()).isZero();
-        assertThat(limiter).extracting("countByIp").isEqualTo(Map.of());
+    @Test
+    void clients_are_closed_when_their_memory_shrinks_but_an_idle_broker_stays() throws IOException {
+        AtomicLong memory = new AtomicLong(1 << 20);
+        TestOptions options = new TestOptions();
+        options.policy = new ConnectionPolicy(new Capacity(100, Bound.SETTING), memory::get, 5, 100, 0, CidrSet.NONE);
+        List<SocketClient> clients = new ArrayList<>();
+        try (TestServer server = new TestServer(options);
+                SocketClient broker = server.connect()) {
+            broker.sendAndReceive(RequestCode.BROKER_HEARTBEAT, 1);
+            for (int i = 0; i < 50; i++) {
+                clients.add(server.connect());
+                clients.get(i).sendAndReceive(ECHO, 1);
+            }
+
+            memory.set(0);
+            server.server.closeSurplusConnections();
+
+            await().until(() -> server.server.connections().size() == 5);
+            assertThat(broker.sendAndReceive(RequestCode.BROKER_HEARTBEAT, 2).opaque())
+                    .isEqualTo(2);
+        } finally {
+            for (SocketClient client : clients) {
+                client.close();
+            }
+        }
     }
 
     // ---- unsent responses

@@ -1,12 +1,14 @@
 package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.CidrSet;
+import io.namesrv.remoting.netty.internal.ConnectionPolicy;
 import io.namesrv.remoting.protocol.HeaderLimits;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.netty.channel.WriteBufferWaterMark;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Server options that a test can change. The send buffer is small, so that unread responses accumulate in the server
@@ -31,6 +33,10 @@ final class TestOptions implements ServerOptions {
     long inboundMax = 0;
     int connectionsMax = 20_000;
     int connectionsPerIpMax = 10_000;
+
+    /** Replaces the two limits for connections. */
+    @Nullable
+    ConnectionPolicy policy;
 
     static TestOptions with(Consumer<TestOptions> change) {
         TestOptions options = new TestOptions();

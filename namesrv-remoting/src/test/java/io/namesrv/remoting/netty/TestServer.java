@@ -77,7 +77,10 @@ final class TestServer implements AutoCloseable {
     TestServer(TestOptions options, ConnectionListener listener, RequestObserver observer) throws IOException {
         quota = new GlobalInboundQuota(options.inboundMax, "registrationInFlightMax");
         RequestDispatcher dispatcher = new RequestDispatcher(table(), RemotingFakes.OPEN_ACCESS, observer, 479);
-        server = new RemotingServer(options, dispatcher, List.of(listener, new Events()), quota);
+        List<ConnectionListener> listeners = List.of(listener, new Events());
+        server = options.policy == null
+                ? new RemotingServer(options, dispatcher, listeners, quota)
+                : new RemotingServer(options, dispatcher, listeners, quota, options.policy);
         address = server.start();
     }
 

@@ -3,6 +3,7 @@ package io.namesrv.remoting.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsMode;
@@ -11,9 +12,10 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCounted;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -23,7 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,18 +37,30 @@ final class TlsDetectorTest {
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final EmbeddedChannel server = new EmbeddedChannel();
     private final EmbeddedChannel client = new EmbeddedChannel();
-    private Supplier<SslContext> context;
+    private Function<Executor, SslHandler> handlers;
+
+    private final class QueuedSetup implements TlsDetector.Setup {
+        @Override
+        public Executor newHandshake() {
+            return tasks::add;
+        }
+
+        @Override
+        public SslHandler newHandler(Executor executor) {
+            return handlers.apply(executor);
+        }
+
+        @Override
+        public void onStart(SslHandler handler) {}
+    }
 
     @BeforeEach
     void sendClientHello() throws IOException {
-        context = new ReloadingSslContexts(TlsOptions.DEFAULT)::server;
+        ReloadingSslContexts contexts = new ReloadingSslContexts(TlsOptions.DEFAULT);
+        handlers = executor -> contexts.newServerHandler(InetAddress.getLoopbackAddress(), server.alloc(), executor);
         server.freezeTime();
         server.pipeline()
-                .addLast(new TlsDetector(
-                        TlsMode.PERMISSIVE,
-                        () -> context.get(),
-                        () -> tasks::add,
-                        Duration.ofSeconds(DEADLINE_SECONDS)));
+                .addLast(new TlsDetector(TlsMode.PERMISSIVE, new QueuedSetup(), Duration.ofSeconds(DEADLINE_SECONDS)));
         client.pipeline()
                 .addLast(ReloadingSslContexts.newClientContext(TlsOptions.DEFAULT)
                         .newHandler(client.alloc()));
@@ -59,7 +73,7 @@ final class TlsDetectorTest {
         client.finishAndReleaseAll();
     }
 
-    private static void transfer(EmbeddedChannel sender, EmbeddedChannel receiver) {
+    static void transfer(EmbeddedChannel sender, EmbeddedChannel receiver) {
         while (!sender.outboundMessages().isEmpty()) {
             receiver.writeInbound(sender.<Object>readOutbound());
         }
@@ -150,10 +164,10 @@ final class TlsDetectorTest {
     @Test
     void task_of_a_closed_connection_is_skipped() {
         List<String> calls = new CopyOnWriteArrayList<>();
-        Supplier<SslContext> original = context;
-        context = () -> {
+        Function<Executor, SslHandler> original = handlers;
+        handlers = executor -> {
             calls.add("context");
-            return original.get();
+            return original.apply(executor);
         };
 
         server.close().syncUninterruptibly();
@@ -163,8 +177,22 @@ final class TlsDetectorTest {
     }
 
     @Test
+    void engine_is_released_if_the_connection_closes_while_it_is_created() {
+        SslHandler handler = handlers.apply(Runnable::run);
+        assumeTrue(handler.engine() instanceof ReferenceCounted, "no BoringSSL");
+        handlers = executor -> {
+            server.close().syncUninterruptibly();
+            return handler;
+        };
+
+        runTasks();
+
+        assertThat(((ReferenceCounted) handler.engine()).refCnt()).isZero();
+    }
+
+    @Test
     void failure_to_create_the_context_is_passed_to_the_next_handler() {
-        context = () -> {
+        handlers = executor -> {
             throw new IllegalStateException("no certificate");
         };
 

@@ -1,7 +1,6 @@
 package io.namesrv.embedded;
 
 import io.namesrv.core.MonotonicClock;
-import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsMode;
@@ -10,7 +9,6 @@ import io.namesrv.server.NamesrvController;
 import io.namesrv.server.config.ConfigException;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.LoadedConfig;
-import io.namesrv.server.config.MemoryBudget;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -108,11 +106,7 @@ final class EmbeddedServerLauncher implements AutoCloseable {
 
     private LoadedConfig load() {
         try {
-            return MemoryBudget.fit(
-                            new ConfigLoader(properties, Map.of()).load(),
-                            Runtime.getRuntime().maxMemory(),
-                            RemotingServer.directMemoryMax())
-                    .loaded();
+            return new ConfigLoader(properties, Map.of()).load().fittedToMemory();
         } catch (ConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -76,19 +76,4 @@ public final class ConfigValidator {
             }
         }
     }
-
-    /**
-     * Returns an error if the limits that the operator has set do not fit into the memory; see {@link MemoryBudget#fit}.
-     *
-     * @param heapMax the maximum size of the heap in bytes
-     * @param directMax the maximum size of the direct memory in bytes
-     */
-    public static List<Finding> checkMemory(LoadedConfig loaded, long heapMax, long directMax) {
-        try {
-            MemoryBudget.FittedConfig ignored = MemoryBudget.fit(loaded, heapMax, directMax);
-            return List.of();
-        } catch (ConfigException e) {
-            return List.of(new Finding(Level.ERROR, e.getMessage()));
-        }
-    }
 }

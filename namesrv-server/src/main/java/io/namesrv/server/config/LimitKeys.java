@@ -51,14 +51,14 @@ public final class LimitKeys {
                     + "protocol header. If either takes longer, the connection is closed.");
 
     // Connections
-    public static final ConfigKey<Integer> CONNECTIONS_MAX = key("connectionsMax", LIMIT, 20_000)
-            .doc("Maximum number of open connections. Further connections are closed, but brokers can exceed the "
-                    + "limit by 5 %. The server lowers the limit to at most 85 % of the system's limit of open files, "
-                    + "and keeps at least 64 files free.");
-    public static final ConfigKey<Integer> CONNECTIONS_PER_IP_MAX = key("connectionsPerIpMax", LIMIT, 10_000)
-            .doc("Maximum number of open connections from one IP address. Further connections are closed, "
-                    + "but brokers can exceed the limit by 5 %. The default is high because a whole cluster can "
-                    + "share the address of a load balancer.");
+    public static final ConfigKey<Integer> CONNECTIONS_MAX = key("connectionsMax", LIMIT, 1_000_000)
+            .doc("Maximum number of open connections. Further connections are closed, but brokers, peers and operators "
+                    + "can exceed the limit by 5 %. If the limit is not set, it follows the heap that the route tables leave. The "
+                    + "system's limit of open files can lower it in any case.");
+    public static final ConfigKey<Integer> CONNECTIONS_PER_IP_MAX = key("connectionsPerIpMax", LIMIT, 1_000_000)
+            .doc("Maximum number of open connections from one IP address, with the same reserve as connectionsMax. If "
+                    + "the limit is not set, an address must leave one place free for every 20 of its connections. If connectionsMax "
+                    + "is set, this rule begins at 10,000 connections from the address.");
     public static final ConfigKey<Integer> CHANNEL_PENDING_MAX = key("channelPendingMax", LIMIT, 1024)
             .doc("Maximum number of unanswered requests per connection. When a connection reaches this "
                     + "number, the server stops reading from it until responses are sent.");
@@ -66,7 +66,7 @@ public final class LimitKeys {
             .doc("Maximum number of route queries that wait for a route change, for all connections together. "
                     + "A query requests this wait with the header field routeWaitMillis. Further queries get a "
                     + "response immediately.");
-    public static final ConfigKey<Long> ROUTE_WATCH_MEMORY_MAX = key("routeWatchMemoryMax", LONG_LIMIT, 134_217_728L)
+    public static final ConfigKey<Long> ROUTE_WATCH_MEMORY_MAX = key("routeWatchMemoryMax", LONG_LIMIT, 4_294_967_296L)
             .doc(
                     "Maximum memory in bytes for all clients that use namesrv-route-watch. If this memory is "
                             + "used up, further clients poll their routes instead of watching them. The default is at most 1/12 of the heap.");
@@ -84,10 +84,10 @@ public final class LimitKeys {
                     + "limit of the same size applies to the memory for decoding registrations.");
 
     // Route tables
-    public static final ConfigKey<Integer> TOPICS_MAX = key("topicsMax", LIMIT, 500_000)
+    public static final ConfigKey<Integer> TOPICS_MAX = key("topicsMax", LIMIT, 50_000_000)
             .doc("Maximum number of topics. Further topics of a registration are skipped and reported. The "
                     + "broker stays registered, and its known topics are updated.");
-    public static final ConfigKey<Integer> TOPICS_PER_BROKER_MAX = key("topicsPerBrokerMax", LIMIT, 100_000)
+    public static final ConfigKey<Integer> TOPICS_PER_BROKER_MAX = key("topicsPerBrokerMax", LIMIT, 1_000_000)
             .doc("Maximum number of topics of one broker group. Further topics are skipped, as for topicsMax.");
     public static final ConfigKey<Integer> BROKERS_MAX = key("brokersMax", LIMIT, 10_000)
             .doc("Maximum number of brokers. The registration of a further broker is rejected.");
@@ -99,7 +99,7 @@ public final class LimitKeys {
                     + "registration of a further broker on the connection is rejected.");
     public static final ConfigKey<Integer> CLUSTERS_MAX = key("clustersMax", LIMIT, 1000)
             .doc("Maximum number of clusters. A registration that would add a further cluster is rejected.");
-    public static final ConfigKey<Long> ROUTE_TABLES_MAX = key("routeTablesMax", LONG_LIMIT, 536_870_912)
+    public static final ConfigKey<Long> ROUTE_TABLES_MAX = key("routeTablesMax", LONG_LIMIT, 17_179_869_184L)
             .doc("Heap memory for the route tables in bytes, above which further topics are skipped, as for "
                     + "topicsMax. Brokers and their known topics may exceed the limit by 25 %. The memory is "
                     + "estimated: about 200 bytes for each topic, 30 bytes for each broker group that has the topic, "

@@ -15,6 +15,11 @@ public record LoadedConfig(NamesrvConfig config, Optional<Path> file, List<Strin
         warnings = List.copyOf(warnings);
     }
 
+    /** Returns these settings with default limits that fit this JVM; see {@link MemoryBudget#fit}. */
+    public LoadedConfig fittedToMemory() throws ConfigException {
+        return new LoadedConfig(MemoryBudget.of(config).fit(), file, warnings);
+    }
+
     /** Returns the settings for display. */
     public ConfigFormatter configValues() {
         return new ConfigFormatter(config);

@@ -1,17 +1,25 @@
 package io.namesrv.server.config;
 
-import java.util.ArrayList;
+import io.namesrv.remoting.netty.RemotingServer;
+import io.namesrv.remoting.netty.internal.Capacity;
+import io.namesrv.remoting.netty.internal.Capacity.Bound;
+import io.namesrv.remoting.netty.internal.ConnectionPolicy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Ensures that the memory of the JVM is sufficient even if all limits are reached at the same time. If the limits that
  * the operator has set need too much memory, the server does not start. The defaults of the other limits are shares of
  * the memory, up to a maximum.
  *
- * <p>The memory use is estimated. For example, an idle connection without TLS uses 2 KiB of heap and is counted as 3
- * KiB. {@code RouteTableSizeEstimator} deliberately overestimates the size of the route tables.
+ * <p>Connections and route tables have one <em>pool</em>: the heap that the other limits leave. Their shares are only a
+ * guaranteed minimum. The tables can grow into the pool at any time, and the connections get what the tables do not use.
+ * Routes have priority because a rejected client can use another name server, whereas a missing route makes sends fail.
+ *
+ * <p>The memory use is estimated, by {@link ConnectionPolicy} and {@code RouteTableSizeEstimator}.
  */
 public final class MemoryBudget {
 
@@ -28,9 +36,15 @@ public final class MemoryBudget {
         }
     }
 
+    private static final Cost CONNECTIONS = new Cost(LimitKeys.CONNECTIONS_MAX, 3 << 10, 0.15);
+    private static final Cost TABLES = new Cost(LimitKeys.ROUTE_TABLES_MAX, 1, 0.35);
+
+    /** A connection needs direct memory only while a part of a request has arrived. */
+    private static final Cost READ_BUFFERS = new Cost(LimitKeys.CONNECTIONS_MAX, 2 << 10, 0.15);
+
     private static final List<Cost> HEAP_COSTS = List.of(
-            new Cost(LimitKeys.CONNECTIONS_MAX, 3 << 10, 0.15),
-            new Cost(LimitKeys.ROUTE_TABLES_MAX, 1, 0.35),
+            CONNECTIONS,
+            TABLES,
             // Each byte is stored up to three times: in the table, in its JSON text, and in the encoded text.
             new Cost(LimitKeys.KV_TOTAL_MAX, 3, 0.1),
             // Decompressed bodies can need as much memory as the received bytes.
@@ -41,7 +55,7 @@ public final class MemoryBudget {
             new Cost(LimitKeys.OUTBOUND_TOTAL_MAX, 0.25, 0.1));
 
     private static final List<Cost> DIRECT_COSTS = List.of(
-            new Cost(LimitKeys.CONNECTIONS_MAX, 2 << 10, 0.15),
+            READ_BUFFERS,
             // Received bytes are first in direct buffers, which are partly empty.
             new Cost(LimitKeys.REGISTRATION_IN_FLIGHT_MAX, 1.5, 0.5),
             new Cost(LimitKeys.OUTBOUND_TOTAL_MAX, 1, 0.35));
@@ -64,25 +78,53 @@ public final class MemoryBudget {
     /** The default of {@code bodyMaxDecompressed} is at most this fraction of {@code registrationInFlightMax}. */
     private static final double MAX_BODY_SHARE = 0.75;
 
+    /** The part of the memory that the limits can use. The garbage collector and the allocator need the rest. */
+    private static final double USABLE = 0.9;
+
+    /** The heap for a server without brokers and clients, which uses 13 MiB. */
+    private static final double IDLE_HEAP = 16 * MIB;
+
+    /** The part of the pool for new topics. Known topics can exceed their limit by a quarter, and so use the rest. */
+    private static final double TABLES_PART = 0.8;
+
+    /** The part of the direct memory that is used if all connections have an incomplete request. */
+    private static final double READ_BUFFERS_PART = 0.75;
+
+    private static final int GUARANTEED_CONNECTIONS_MAX = 20_000;
+
+    /** Up to this number, one address can use all connections of a {@code connectionsMax} that the operator has set. */
+    private static final int GUARANTEED_PER_ADDRESS = 10_000;
+
     /**
-     * The settings with limits that fit into the memory.
+     * The heap or the direct memory.
      *
-     * @param loaded the settings, with lower default limits if the memory is small
-     * @param summary the maximum memory use with these limits, to log as INFO
+     * @param option the option that sets the size
+     * @param base the bytes that are not divided into shares
      */
-    public record FittedConfig(LoadedConfig loaded, String summary) {}
+    private record Area(String name, String option, double max, double base, List<Cost> costs) {
+        double available() {
+            return USABLE * max - base;
+        }
+    }
 
-    private final String name;
-    private final double max;
-    private final double base;
-    private final List<Cost> costs;
+    private final NamesrvConfig config;
+    private final long heapMax;
+    private final Area heap;
+    private final Area direct;
 
-    /** Creates a budget for {@code max} bytes of heap or direct memory. The server always needs {@code base} bytes. */
-    private MemoryBudget(String name, double max, double base, List<Cost> costs) {
-        this.name = name;
-        this.max = max;
-        this.base = base;
-        this.costs = costs;
+    /** Creates a budget for the maximum sizes of the heap and the direct memory in bytes. Ignores fitted defaults. */
+    public MemoryBudget(NamesrvConfig config, long heapMax, long directMax) {
+        this.config = config;
+        this.heapMax = heapMax;
+        double heapBase = Math.min(40 * MIB, 0.4 * heapMax) + routeCacheMax(heapMax) + bodyPoolMax(heapMax);
+        double directBase = Math.min(32 * MIB, 0.25 * directMax);
+        heap = new Area("heap", "JAVA_HEAP_SIZE", (double) heapMax, heapBase, HEAP_COSTS);
+        direct = new Area("direct memory", "-XX:MaxDirectMemorySize", (double) directMax, directBase, DIRECT_COSTS);
+    }
+
+    /** Returns the budget of this JVM. */
+    public static MemoryBudget of(NamesrvConfig config) {
+        return new MemoryBudget(config, Runtime.getRuntime().maxMemory(), RemotingServer.directMemoryMax());
     }
 
     /** Returns the maximum size of the route response cache in bytes: 48 MiB, or 3/64 of a small heap. */
@@ -101,58 +143,131 @@ public final class MemoryBudget {
     }
 
     /**
-     * Checks the limits that the operator has set, and reduces default limits that need too much memory.
+     * Checks the limits that the operator has set, and returns the settings with default limits that fit the memory.
      *
-     * @param heapMax the maximum size of the heap in bytes
-     * @param directMax the maximum size of the direct memory in bytes
      * @throws ConfigException if the limits that the operator has set need too much memory
      */
-    public static FittedConfig fit(LoadedConfig loaded, long heapMax, long directMax) throws ConfigException {
-        double heapBase = Math.min(40 * MIB, 0.4 * heapMax) + routeCacheMax(heapMax) + bodyPoolMax(heapMax);
-        double directBase = Math.min(32 * MIB, 0.25 * directMax);
-        MemoryBudget heap = new MemoryBudget("heap", (double) heapMax, heapBase, HEAP_COSTS);
-        MemoryBudget direct = new MemoryBudget("direct memory", (double) directMax, directBase, DIRECT_COSTS);
-        NamesrvConfig config = direct.fit(heap.fit(loaded.config()));
-        double bodyMax = MAX_BODY_SHARE * config.get(LimitKeys.REGISTRATION_IN_FLIGHT_MAX);
-        config = reduceDefault(config, LimitKeys.BODY_MAX_DECOMPRESSED, bodyMax);
-        return new FittedConfig(
-                new LoadedConfig(config, loaded.file(), loaded.warnings()),
-                "maximum memory use in MiB: " + heap.describe(config) + "; " + direct.describe(config));
+    public NamesrvConfig fit() throws ConfigException {
+        check(heap);
+        check(direct);
+        NamesrvConfig fitted = config;
+        for (Cost cost : outsideOfPool()) {
+            fitted = reduceDefault(fitted, cost.key(), limit(cost.key()));
+        }
+        double bodyMax = MAX_BODY_SHARE * fitted.get(LimitKeys.REGISTRATION_IN_FLIGHT_MAX);
+        fitted = reduceDefault(fitted, LimitKeys.BODY_MAX_DECOMPRESSED, bodyMax);
+        fitted = reduceDefault(fitted, LimitKeys.ROUTE_TABLES_MAX, tablesMax());
+        Capacity withoutTopics = connectionPolicy(() -> 0).capacity(ConnectionPolicy.PLAIN_BYTES, Integer.MAX_VALUE);
+        return reduceDefault(fitted, LimitKeys.CONNECTIONS_MAX, withoutTopics.connections());
     }
 
-    /** Subtracts the limits that the operator has set from 90 % of the memory. The default limits share the rest. */
-    private NamesrvConfig fit(NamesrvConfig config) throws ConfigException {
-        double available = 0.9 * max - base;
-        double required = 0;
-        double shares = 0;
-        for (Cost cost : costs) {
-            if (config.isSet(cost.key())) {
-                required += cost.bytes(config);
-            } else {
-                shares += cost.share();
+    /** Returns the limits for connections. {@code tableBytes} returns the size of the route tables, and must not block. */
+    public ConnectionPolicy connectionPolicy(LongSupplier tableBytes) {
+        boolean configured = config.isSet(LimitKeys.CONNECTIONS_MAX);
+        Capacity fixed = configured
+                ? new Capacity(config.get(LimitKeys.CONNECTIONS_MAX), Bound.SETTING)
+                : new Capacity((int) declaredDefault(LimitKeys.CONNECTIONS_MAX), Bound.SETTING)
+                        .atMost(
+                                (long) (READ_BUFFERS_PART * direct.max() / READ_BUFFERS.bytesPerItem()),
+                                Bound.DIRECT_MEMORY);
+        int perAddressMax = config.get(LimitKeys.CONNECTIONS_PER_IP_MAX);
+        int perAddressDefault = configured ? GUARANTEED_PER_ADDRESS : 0;
+        long pool = (long) pool();
+        return new ConnectionPolicy(
+                fixed,
+                () -> pool - tableBytes.getAsLong(),
+                configured ? fixed.connections() : (int) Math.max(1, guaranteedConnections()),
+                perAddressMax,
+                config.isSet(LimitKeys.CONNECTIONS_PER_IP_MAX) ? perAddressMax : perAddressDefault,
+                config.get(ConfigKeys.ADMIN_ALLOW_CIDRS));
+    }
+
+    /** Returns what limits the memory of the route tables: the heap, or the setting if the operator has set it. */
+    public static String tablesBound(NamesrvConfig config) {
+        return config.isSet(LimitKeys.ROUTE_TABLES_MAX) ? LimitKeys.ROUTE_TABLES_MAX.name() : Bound.HEAP.key();
+    }
+
+    // ---- the pool
+
+    private double pool() {
+        double others = outsideOfPool().stream()
+                .filter(cost -> cost.share() > 0 || config.isSet(cost.key()))
+                .mapToDouble(cost -> cost.bytesPerItem() * limit(cost.key()))
+                .sum();
+        return USABLE * heapMax - IDLE_HEAP - routeCacheMax(heapMax) - bodyPoolMax(heapMax) - others;
+    }
+
+    private static List<Cost> outsideOfPool() {
+        return HEAP_COSTS.stream()
+                .filter(cost -> !cost.equals(CONNECTIONS) && !cost.equals(TABLES))
+                .toList();
+    }
+
+    private double guaranteedConnections() {
+        double limit = limit(LimitKeys.CONNECTIONS_MAX);
+        return config.isSet(LimitKeys.CONNECTIONS_MAX) ? limit : Math.min(GUARANTEED_CONNECTIONS_MAX, limit);
+    }
+
+    private double tablesMax() {
+        double besideConnections = pool() - guaranteedConnections() * ConnectionPolicy.PLAIN_BYTES;
+        return Math.max(limit(LimitKeys.ROUTE_TABLES_MAX), Math.min(TABLES_PART * pool(), besideConnections));
+    }
+
+    // ---- shares
+
+    /** Returns the limit that the operator has set (0 if it is disabled), or else the default that its shares allow. */
+    private double limit(ConfigKey<? extends Number> key) {
+        if (config.isSet(key)) {
+            return Double.parseDouble(config.text(key));
+        }
+        double limit = declaredDefault(key);
+        for (Area area : List.of(heap, direct)) {
+            for (Cost cost : area.costs()) {
+                if (cost.key().equals(key)) {
+                    limit = Math.min(limit, shareBytes(area, cost) / cost.bytesPerItem());
+                }
             }
         }
-        double allowed = available - RESERVED_FOR_DEFAULTS * shares * available;
-        if (required > 0 && required > allowed) {
-            throw exceeded(config, allowed);
-        }
-        NamesrvConfig fitted = config;
-        for (Cost cost : costs) {
-            double bytes = cost.share() == 0 ? UNSHARED_PART * max : (available - required) * cost.share() / shares;
-            fitted = reduceDefault(fitted, cost.key(), bytes / cost.bytesPerItem());
-        }
-        return fitted;
+        return limit;
     }
 
-    private ConfigException exceeded(NamesrvConfig config, double allowed) {
-        Cost largest = costs.stream()
-                .filter(cost -> config.isSet(cost.key()))
+    private static double declaredDefault(ConfigKey<? extends Number> key) {
+        return Double.parseDouble(key.defaultText());
+    }
+
+    private double shareBytes(Area area, Cost cost) {
+        return cost.share() == 0
+                ? UNSHARED_PART * area.max()
+                : (area.available() - configuredBytes(area)) * cost.share() / defaultShares(area);
+    }
+
+    private double configuredBytes(Area area) {
+        return configured(area).mapToDouble(cost -> cost.bytes(config)).sum();
+    }
+
+    private Stream<Cost> configured(Area area) {
+        return area.costs().stream().filter(cost -> config.isSet(cost.key()));
+    }
+
+    private double defaultShares(Area area) {
+        return area.costs().stream()
+                .filter(cost -> !config.isSet(cost.key()))
+                .mapToDouble(Cost::share)
+                .sum();
+    }
+
+    private void check(Area area) throws ConfigException {
+        double allowed = area.available() * (1 - RESERVED_FOR_DEFAULTS * defaultShares(area));
+        if (configuredBytes(area) <= Math.max(0, allowed)) {
+            return;
+        }
+        Cost largest = configured(area)
                 .max(Comparator.comparingDouble(cost -> cost.bytes(config)))
                 .orElseThrow();
-        return new ConfigException(largest.key().name() + ": " + config.text(largest.key())
-                + " may need " + mib(largest.bytes(config)) + " MiB of " + name
-                + ", but all limits that you have set can use only " + mib(allowed) + " of its " + mib(max)
-                + " MiB; lower the limit or give the name server more memory (JAVA_HEAP_SIZE), from "
+        throw new ConfigException(largest.key().name() + ": " + config.text(largest.key())
+                + " may need " + mib(largest.bytes(config)) + " MiB of " + area.name()
+                + ", but all limits that you have set can use only " + mib(allowed) + " of its " + mib(area.max())
+                + " MiB; lower the limit or give the name server more memory (" + area.option() + "), from "
                 + config.source(largest.key()).location());
     }
 
@@ -162,17 +277,6 @@ public final class MemoryBudget {
         }
         String reduced = Long.toString(Math.max(1, (long) maximum));
         return config.with(Map.of(key.name(), new ConfigValue<>(key, reduced, ConfigSource.DEFAULT)));
-    }
-
-    private String describe(NamesrvConfig config) {
-        double total = base;
-        List<String> parts = new ArrayList<>(List.of("base " + mib(base)));
-        for (Cost cost : costs) {
-            double bytes = cost.bytes(config);
-            total += bytes;
-            parts.add(cost.key().name() + " " + (bytes == 0 ? "unlimited" : mib(bytes)));
-        }
-        return name + " " + mib(total) + " of " + mib(max) + " (" + String.join(", ", parts) + ")";
     }
 
     private static String mib(double bytes) {

@@ -1,10 +1,10 @@
 package io.namesrv.server.startup;
 
 import io.namesrv.core.kv.KVConfigManager;
-import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.admin.AdminService;
+import io.namesrv.server.config.ConfigException;
 import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigLoader;
@@ -12,6 +12,7 @@ import io.namesrv.server.config.ConfigValidator;
 import io.namesrv.server.config.ConfigValidator.Finding;
 import io.namesrv.server.config.ConfigValidator.Level;
 import io.namesrv.server.config.ConfigValidator.Result;
+import io.namesrv.server.config.MemoryBudget;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.TlsOptionsLoader;
 import io.namesrv.server.file.AtomicFile.BadContentException;
@@ -33,6 +34,9 @@ import java.util.Optional;
  * for a moment and writes no files.
  */
 public final class PreflightCheck {
+    /** The result of a check. The capacity is absent if the settings cannot be read, or do not fit into the memory. */
+    public record Report(List<Finding> findings, Optional<PlannedCapacity> capacity) {}
+
     private static final String LOG_DIR = "NAMESRV_LOG_DIR";
 
     private final Map<String, String> properties;
@@ -48,7 +52,8 @@ public final class PreflightCheck {
 
     /** Returns everything that would prevent a start of this process with these settings. */
     public static List<String> errors(Optional<Path> configFile) {
-        return errors(check(ConfigLoader.systemProperties(), System.getenv(), configFile));
+        return errors(check(ConfigLoader.systemProperties(), System.getenv(), configFile)
+                .findings());
     }
 
     /** Returns why {@code listenPort} cannot be opened, if the cause is the admin server of another name server. */
@@ -68,16 +73,29 @@ public final class PreflightCheck {
     }
 
     /** Checks the settings, and then everything else that the name server needs to start. */
-    public static List<Finding> check(
+    public static Report check(
             Map<String, String> properties, Map<String, String> environment, Optional<Path> configFile) {
         Result checked = ConfigValidator.check(properties, environment, configFile);
-        List<Finding> findings = new ArrayList<>(checked.findings());
-        checked.loaded().ifPresent(loaded -> {
-            findings.addAll(ConfigValidator.checkMemory(
-                    loaded, Runtime.getRuntime().maxMemory(), RemotingServer.directMemoryMax()));
-            findings.addAll(new PreflightCheck(properties, environment, loaded.config()).findings());
-        });
-        return findings;
+        if (checked.loaded().isEmpty()) {
+            return new Report(checked.findings(), Optional.empty());
+        }
+        var check = new PreflightCheck(
+                properties, environment, checked.loaded().get().config());
+        check.findings.addAll(checked.findings());
+        Optional<PlannedCapacity> capacity = check.checkCapacity();
+        return new Report(check.findings(), capacity);
+    }
+
+    private Optional<PlannedCapacity> checkCapacity() {
+        try {
+            PlannedCapacity capacity =
+                    PlannedCapacity.of(MemoryBudget.of(config).fit());
+            capacity.warning(config).ifPresent(this::warning);
+            return Optional.of(capacity);
+        } catch (ConfigException e) {
+            error(String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
     }
 
     private List<Finding> findings() {

@@ -104,13 +104,14 @@ public final class AdminModule {
         health = new HealthChecks(
                 phase,
                 remoting.scanner(),
+                server,
                 sampler,
                 context.executors().all(),
                 new Fallbacks(state, config)::evaluate,
                 reloadedSources(config, tls));
         sources = sources(peers.peers(), tls);
         outages = new OutageFinder(sources, context.dynamicConfig()::current, context.wallClock());
-        ServerChecks serverChecks = new ServerChecks(health, tls, routeModule.watchers(), server::connectionLimit);
+        ServerChecks serverChecks = new ServerChecks(health, tls, routeModule.watchers(), server::capacity);
         StandingChecks checks = new StandingChecks(sources, outages, serverChecks);
         inspector = new Inspector(
                 checks, context.dynamicConfig(), phase, context.schedulers().checks());

@@ -7,6 +7,7 @@ import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LimitKeys;
+import io.namesrv.server.config.MemoryBudget;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.ConnectionLimitEventListener;
 import io.namesrv.server.event.EventDetails;
@@ -89,7 +90,8 @@ public record RemotingModule(
                         new RejectedConnectionRecorder(
                                 access.lockouts(), context.eventLog(), processors.anomalies()::recordDenial),
                         new ConnectionLimitEventListener(context.eventLog())),
-                inboundQuota);
+                inboundQuota,
+                MemoryBudget.of(config).connectionPolicy(state.routes()::bytes));
         var scanner = new ExpiredBrokerScanner(
                 state.routes(),
                 routeModule.changePublisher(),

@@ -168,9 +168,9 @@ final class ConfigDocs {
     private static final String LIMITS = """
             Leave these settings alone until `mqnamesrv doctor` or an error message names one. 0 disables a limit.
 
-            **The defaults of memory limits are upper bounds.** namesrv lowers them to fit its heap. With the default
-            heap, for example, `routeTablesMax` is about 285000000. If the limits that you set need more memory
-            than the JVM has, the server does not start.
+            **The defaults of memory limits and of `connectionsMax` are upper bounds.** namesrv lowers them to
+            [fit its heap](install.md#sizing). If the limits that you set need more memory than the JVM has, the server does not
+            start.
 
             """;
 
@@ -187,6 +187,16 @@ final class ConfigDocs {
             new files if the key matches the certificate. If it does not match, the previous files stay in use. If the
             files or settings are unusable at startup, the server exits with code 253. [Security](security.md) shows a complete
             example.
+
+            On Linux for x86-64 and arm64, the server accepts connections with BoringSSL. The log line `TLS ready` names the
+            provider. The server uses the JDK's slower TLS in these cases:
+
+            - The library cannot load, or the JVM has the option `-Dio.netty.handler.ssl.noOpenSsl=true`.
+            - BoringSSL does not support the server's key, a protocol or a cipher suite, or `tls.ciphers` has only some of the
+              three suites of TLS 1.3.
+            - Client certificates are `optional`, or a trusted authority has a key other than RSA, P-256 or P-384.
+            - Client certificates are required, and a handshake from the same address has failed since the files were loaded. A
+              client with another type of key therefore gets in at its second attempt.
 
             | key | default | meaning |
             | --- | --- | --- |

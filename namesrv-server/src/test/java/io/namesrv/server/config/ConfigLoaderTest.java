@@ -112,13 +112,13 @@ class ConfigLoaderTest {
         assertThat(loaded.config().get(LimitKeys.HANDSHAKE_DEADLINE_MILLIS)).isEqualTo(Duration.ofSeconds(10));
         assertThat(loaded.config().get(LimitKeys.CHANNEL_PENDING_MAX)).isEqualTo(1024);
         assertThat(loaded.config().get(LimitKeys.CHANNEL_OUTBOUND_MAX)).isEqualTo(8 << 20);
-        assertThat(loaded.config().get(LimitKeys.CONNECTIONS_MAX)).isEqualTo(20_000);
-        assertThat(loaded.config().get(LimitKeys.CONNECTIONS_PER_IP_MAX)).isEqualTo(10_000);
+        assertThat(loaded.config().get(LimitKeys.CONNECTIONS_MAX)).isEqualTo(1_000_000);
+        assertThat(loaded.config().get(LimitKeys.CONNECTIONS_PER_IP_MAX)).isEqualTo(1_000_000);
         assertThat(loaded.config().get(LimitKeys.REGISTRATION_IN_FLIGHT_MAX)).isEqualTo(256 << 20);
         assertThat(loaded.config().get(LimitKeys.OUTBOUND_TOTAL_MAX)).isEqualTo(128 << 20);
         assertThat(loaded.config().get(LimitKeys.ROUTE_WAITERS_MAX)).isEqualTo(10_000);
         assertThat(loaded.config().routeTableLimits())
-                .isEqualTo(new RouteTableLimits(500_000, 100_000, 10_000, 1000, 64, 1000, 512 << 20));
+                .isEqualTo(new RouteTableLimits(50_000_000, 1_000_000, 10_000, 1000, 64, 1000, 16L << 30));
         assertThat(loaded.config().kvLimits()).isEqualTo(new KVConfigManager.Limits(1000, 100_000, 4 << 20, 64 << 20));
         assertThat(loaded.config().get(ConfigKeys.NAME_CHECK)).isEqualTo(Strictness.WARN);
         assertThat(loaded.config().get(LimitKeys.TOPIC_NAME_MAX)).isEqualTo(512);

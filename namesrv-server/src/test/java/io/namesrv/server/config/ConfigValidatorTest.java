@@ -10,7 +10,6 @@ import io.namesrv.server.config.ConfigValidator.Level;
 import io.namesrv.server.config.ConfigValidator.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ConfigValidatorTest {
-    private static final long MIB = 1 << 20;
 
     @TempDir
     private Path home;
@@ -109,19 +107,5 @@ final class ConfigValidatorTest {
         try (Stream<Path> files = Files.list(home)) {
             assertThat(files).containsExactly(saved);
         }
-    }
-
-    @Test
-    void only_explicit_limits_beyond_the_memory_are_an_error() throws Exception {
-        LoadedConfig explicit = check("routeTablesMax=900000000").loaded().orElseThrow();
-        LoadedConfig defaults = check("listenPort=0").loaded().orElseThrow();
-
-        assertThat(ConfigValidator.checkMemory(explicit, 512 * MIB, 512 * MIB))
-                .singleElement()
-                .satisfies(finding -> {
-                    assertThat(finding.level()).isEqualTo(Level.ERROR);
-                    assertThat(finding.text()).startsWith("routeTablesMax: 900000000 may need ");
-                });
-        assertThat(ConfigValidator.checkMemory(defaults, 256 * MIB, 256 * MIB)).isEqualTo(List.of());
     }
 }

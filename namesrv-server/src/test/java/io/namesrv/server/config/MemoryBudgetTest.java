@@ -1,49 +1,90 @@
 package io.namesrv.server.config;
 
+import static io.namesrv.remoting.netty.internal.ConnectionPolicy.JDK_TLS_BYTES;
+import static io.namesrv.remoting.netty.internal.ConnectionPolicy.PLAIN_BYTES;
 import static io.namesrv.server.config.ConfigFixtures.loaded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.namesrv.remoting.netty.internal.Capacity;
+import io.namesrv.remoting.netty.internal.Capacity.Bound;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MemoryBudgetTest {
     private static final long MIB = 1 << 20;
-    private static final Pattern HEAP = Pattern.compile("heap (\\d+) of (\\d+) \\(base");
 
     @TempDir
     Path home;
 
+    private MemoryBudget budget(long heapMib, String... settings) throws Exception {
+        return new MemoryBudget(loaded(home, settings).config(), heapMib * MIB, 512 * MIB);
+    }
+
+    private static Capacity capacity(MemoryBudget budget, long tableBytes, int bytesPerConnection) {
+        return budget.connectionPolicy(() -> tableBytes).capacity(bytesPerConnection, Integer.MAX_VALUE);
+    }
+
+    /** The figures are the limits of release 1.1.0, rounded down. */
+    @ParameterizedTest
+    @CsvSource({
+        "64, 1365, 9",
+        "128, 3276, 22",
+        "256, 8504, 58",
+        "384, 13731, 93",
+        "1024, 20000, 272",
+        "4096, 20000, 512"
+    })
+    void connections_and_tables_keep_their_guaranteed_shares(int heapMib, int connections, int tablesMib)
+            throws Exception {
+        MemoryBudget budget = budget(heapMib);
+        long tablesMax = budget.fit().routeTableLimits().bytes();
+
+        assertThat(tablesMax).isGreaterThanOrEqualTo(tablesMib * MIB);
+        assertThat(capacity(budget, tablesMax, JDK_TLS_BYTES).connections()).isGreaterThanOrEqualTo(connections);
+    }
+
     @Test
-    void defaults_are_unchanged_if_there_is_enough_memory() throws Exception {
-        LoadedConfig loaded = loaded(home);
+    void connections_get_the_memory_that_the_tables_do_not_use() throws Exception {
+        assertThat(capacity(budget(1024), 50 * MIB, PLAIN_BYTES).connections()).isGreaterThan(100_000);
+        assertThat(capacity(budget(1024), 300 * MIB, PLAIN_BYTES).connections()).isBetween(40_000, 50_000);
+    }
 
-        MemoryBudget.FittedConfig fitted = MemoryBudget.fit(loaded, 4096 * MIB, 1024 * MIB);
+    @Test
+    void capacity_names_its_bound() throws Exception {
+        assertThat(capacity(budget(256), 0, PLAIN_BYTES).bound()).isEqualTo(Bound.HEAP);
+        assertThat(capacity(budget(4096), 0, PLAIN_BYTES)).isEqualTo(new Capacity(196_608, Bound.DIRECT_MEMORY));
+        assertThat(capacity(budget(256, "connectionsMax=40000"), 50 * MIB, JDK_TLS_BYTES))
+                .isEqualTo(new Capacity(40_000, Bound.SETTING));
+    }
 
-        assertThat(fitted.loaded().config().settings())
-                .isEqualTo(loaded.config().settings());
-        assertThat(fitted.summary())
-                .startsWith("maximum memory use in MiB: heap 1568 of 4096 (base 104, connectionsMax 59, ")
-                .contains("; direct memory 583 of 1024 (base 32, ");
+    @Test
+    void fitted_settings_give_the_same_capacity() throws Exception {
+        MemoryBudget fitted = new MemoryBudget(budget(256).fit(), 256 * MIB, 512 * MIB);
+
+        assertThat(capacity(fitted, MIB, PLAIN_BYTES)).isEqualTo(capacity(budget(256), MIB, PLAIN_BYTES));
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {32, 96, 256, 512, 1024})
-    void defaults_are_reduced_until_the_total_fits(int mebibytes) throws Exception {
-        MemoryBudget.FittedConfig fitted = MemoryBudget.fit(loaded(home), mebibytes * MIB, mebibytes * MIB);
+    @ValueSource(ints = {32, 96, 256, 512, 1024, 8192})
+    void defaults_are_reduced_until_the_total_fits(int heapMib) throws Exception {
+        MemoryBudget budget = budget(heapMib);
+        NamesrvConfig config = budget.fit();
+        long others = 3 * config.kvLimits().bytes()
+                + 2 * config.get(LimitKeys.REGISTRATION_IN_FLIGHT_MAX)
+                + config.get(LimitKeys.OUTBOUND_TOTAL_MAX) / 4
+                + MemoryBudget.routeCacheMax(heapMib * MIB);
 
-        String total = fitted.summary();
-        Matcher heap = HEAP.matcher(total);
-        assertThat(heap.find()).as(total).isTrue();
-        assertThat(Integer.parseInt(heap.group(1))).isLessThanOrEqualTo(Integer.parseInt(heap.group(2)));
-        NamesrvConfig config = fitted.loaded().config();
-        assertThat(config.get(LimitKeys.CONNECTIONS_MAX)).isBetween(100, 20_000);
-        assertThat(config.routeTableLimits().bytes()).isBetween(4 * MIB, 512 * MIB);
+        for (long tables : List.of(0L, config.routeTableLimits().bytes())) {
+            long connections =
+                    (long) PLAIN_BYTES * capacity(budget, tables, PLAIN_BYTES).connections();
+            assertThat(13 * MIB + others + tables + connections).isLessThan(heapMib * MIB * 9 / 10);
+        }
         assertThat(config.get(LimitKeys.BODY_MAX_DECOMPRESSED))
                 .isPositive()
                 .isLessThan(config.get(LimitKeys.REGISTRATION_IN_FLIGHT_MAX).intValue());
@@ -51,8 +92,7 @@ class MemoryBudgetTest {
 
     @Test
     void default_limits_that_depend_on_the_memory_do_not_count_as_changed() throws Exception {
-        ConfigFormatter configValues =
-                MemoryBudget.fit(loaded(home), 512 * MIB, 512 * MIB).loaded().configValues();
+        ConfigFormatter configValues = new ConfigFormatter(budget(512).fit());
 
         assertThat(configValues.changed()).noneMatch(line -> line.contains("Max="));
         assertThat(configValues.all())
@@ -62,16 +102,14 @@ class MemoryBudgetTest {
                     assertThat(setting.source()).isEqualTo("default");
                     assertThat(setting.value())
                             .isEqualTo(setting.defaultValue())
-                            .isNotEqualTo(536_870_912L);
+                            .isNotEqualTo(17_179_869_184L);
                 });
     }
 
     @Test
     void explicit_limits_are_kept_and_defaults_share_the_rest() throws Exception {
-        LoadedConfig loaded = loaded(home, "routeTablesMax=150000000", "connectionsMax=10000");
-
         NamesrvConfig config =
-                MemoryBudget.fit(loaded, 512 * MIB, 512 * MIB).loaded().config();
+                budget(512, "routeTablesMax=150000000", "connectionsMax=10000").fit();
 
         assertThat(config.routeTableLimits().bytes()).isEqualTo(150_000_000);
         assertThat(config.get(LimitKeys.CONNECTIONS_MAX)).isEqualTo(10_000);
@@ -80,23 +118,23 @@ class MemoryBudgetTest {
 
     @Test
     void explicit_limit_that_does_not_fit_is_rejected() throws Exception {
-        LoadedConfig loaded = loaded(home, "routeTablesMax=900000000", "connectionsMax=10");
+        MemoryBudget heap = budget(512, "routeTablesMax=900000000", "connectionsMax=10");
 
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> MemoryBudget.fit(loaded, 512 * MIB, 512 * MIB))
+                .isThrownBy(heap::fit)
                 .withMessageStartingWith("routeTablesMax: 900000000 may need ")
                 .withMessageEndingWith(", from file " + home.resolve("given.properties") + ":1");
-        LoadedConfig direct = loaded(home, "outboundTotalMax=1000000000");
+        MemoryBudget direct = budget(4096, "outboundTotalMax=1000000000");
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> MemoryBudget.fit(direct, 4096 * MIB, 512 * MIB))
+                .isThrownBy(direct::fit)
                 .withMessageStartingWith("outboundTotalMax: 1000000000 may need 954 MiB of direct memory, ");
     }
 
     @Test
-    void disabled_limit_is_reported_as_unlimited() throws Exception {
-        MemoryBudget.FittedConfig fitted = MemoryBudget.fit(loaded(home, "routeTablesMax=0"), 512 * MIB, 512 * MIB);
+    void disabled_limits_stay_disabled() throws Exception {
+        MemoryBudget budget = budget(512, "routeTablesMax=0", "connectionsMax=0");
 
-        assertThat(fitted.loaded().config().routeTableLimits().bytes()).isEqualTo(Long.MAX_VALUE);
-        assertThat(fitted.summary()).contains("routeTablesMax unlimited");
+        assertThat(budget.fit().routeTableLimits().bytes()).isEqualTo(Long.MAX_VALUE);
+        assertThat(capacity(budget, 0, PLAIN_BYTES).connections()).isEqualTo(Integer.MAX_VALUE);
     }
 }

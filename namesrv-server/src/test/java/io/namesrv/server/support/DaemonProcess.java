@@ -141,12 +141,16 @@ public final class DaemonProcess implements AutoCloseable {
 
     /** Returns the current resident memory in bytes. Works on Linux only. */
     public long residentBytes() throws IOException {
-        for (String line : Files.readAllLines(Path.of("/proc/" + pid() + "/status"))) {
+        return residentBytes(pid());
+    }
+
+    public static long residentBytes(long pid) throws IOException {
+        for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
             if (line.startsWith("VmRSS:")) {
                 return Long.parseLong(line.replaceAll("\\D", "")) << 10;
             }
         }
-        throw new IOException("no VmRSS of process " + pid());
+        throw new IOException("no VmRSS of process " + pid);
     }
 
     /** Sends the process the signal with this name, for example {@code STOP}. */

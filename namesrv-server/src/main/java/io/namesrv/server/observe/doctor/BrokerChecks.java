@@ -131,7 +131,8 @@ final class BrokerChecks {
                         group,
                         skipped.limit().key(),
                         skipped.limit().max());
-                findings.add(new Finding(group, cause, List.of(skipped.example()), List.of()));
+                Finding finding = new Finding(group, cause, List.of(skipped.example()), List.of());
+                findings.add(ServerChecks.adviseHeap(finding, skipped.limit().key(), inspection));
             }
         });
     }

@@ -96,7 +96,7 @@ final class LockoutCheck {
             case TLS_HANDSHAKE -> Advice.CORRECT_TLS;
             case PROXY_HEADER -> Advice.SEND_PROXY_HEADER;
             case UNLISTED_PROXY -> Advice.LIST_PROXY;
-            case CONNECTION_LIMIT -> Advice.RAISE_CONNECTION_LIMIT;
+            case CONNECTION_LIMIT -> Advice.forConnectionLimit(lockout.detail());
         };
     }
 }

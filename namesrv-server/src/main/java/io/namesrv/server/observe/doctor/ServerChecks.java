@@ -5,6 +5,8 @@ import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.ConnectionStats;
+import io.namesrv.remoting.netty.internal.Capacity;
+import io.namesrv.remoting.netty.internal.Capacity.Bound;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKey;
@@ -24,7 +26,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,19 +46,14 @@ public final class ServerChecks {
     private final HealthChecks health;
     private final ReloadingSslContexts tls;
     private final RouteWatchers watchers;
-    private final IntSupplier connectionLimit;
+    private final Supplier<Capacity> capacity;
 
-    /**
-     * Creates the checks.
-     *
-     * @param connectionLimit the limit in effect; the limit of open files can make it lower than {@code connectionsMax}
-     */
     public ServerChecks(
-            HealthChecks health, ReloadingSslContexts tls, RouteWatchers watchers, IntSupplier connectionLimit) {
+            HealthChecks health, ReloadingSslContexts tls, RouteWatchers watchers, Supplier<Capacity> capacity) {
         this.health = health;
         this.tls = tls;
         this.watchers = watchers;
-        this.connectionLimit = connectionLimit;
+        this.capacity = capacity;
     }
 
     List<StandingCheck> all() {
@@ -115,13 +112,18 @@ public final class ServerChecks {
     /** Finds limits that are more than 80 % used. Ignores the limits of buffers, whose usage changes within seconds. */
     private void limits(Inspection inspection, Findings findings) {
         int open = inspection.sources().connections().connections().size();
-        int allowed = connectionLimit.getAsInt();
-        if (allowed < inspection.config().get(LimitKeys.CONNECTIONS_MAX) && open > THRESHOLD * allowed) {
+        Capacity allowed = capacity.get();
+        if (open > THRESHOLD * allowed.connections()) {
+            String bound = allowed.bound().key();
             Phrase cause = Phrase.of(
-                    "The limit of open files is nearly reached: it allows {} connections, and {} are open.",
-                    allowed,
-                    open);
-            findings.add(new Finding("open_files", cause).advising(Advice.RAISE_FILE_LIMIT, List.of()));
+                    "The capacity is nearly reached: {} of {} connections are open (limit: {}).",
+                    open,
+                    allowed.connections(),
+                    bound);
+            // Operators silence findings by their subject, and the memory only determines the default of
+            // connectionsMax.
+            String subject = allowed.bound() == Bound.OPEN_FILES ? bound : LimitKeys.CONNECTIONS_MAX.name();
+            findings.add(new Finding(subject, cause).advising(Advice.forConnectionLimit(bound), List.of()));
         }
         for (Usage usage : measure(inspection.sources(), inspection.states())) {
             long limit = inspection.config().get(usage.limit()).longValue();
@@ -131,10 +133,20 @@ public final class ServerChecks {
                         usage.limit().name(),
                         usage.used(),
                         limit);
-                findings.add(new Finding(
-                        usage.limit().name(), cause, usage.user().stream().toList(), List.of()));
+                String setting = usage.limit().name();
+                Finding finding =
+                        new Finding(setting, cause, usage.user().stream().toList(), List.of());
+                findings.add(adviseHeap(finding, setting, inspection));
             }
         }
+    }
+
+    /** Advises a larger heap if the heap determines the value of the setting. */
+    static Finding adviseHeap(Finding finding, String setting, Inspection inspection) {
+        boolean followsHeap = Stream.of(LimitKeys.ROUTE_TABLES_MAX, LimitKeys.ROUTE_WATCH_MEMORY_MAX)
+                .anyMatch(key ->
+                        key.name().equals(setting) && !inspection.config().isSet(key));
+        return followsHeap ? finding.advising(Advice.RAISE_HEAP, List.of()) : finding;
     }
 
     private List<Usage> measure(ClusterSources sources, GroupStates states) {
@@ -158,7 +170,6 @@ public final class ServerChecks {
                 largest(LimitKeys.TOPICS_PER_BROKER_MAX, topicCounts),
                 largest(LimitKeys.BROKERS_PER_GROUP_MAX, count(brokers.stream().map(BrokerLiveInfo::brokerName))),
                 largest(LimitKeys.BROKERS_PER_CHANNEL_MAX, count(brokerConnections)),
-                new Usage(LimitKeys.CONNECTIONS_MAX, open.size()),
                 largest(LimitKeys.CONNECTIONS_PER_IP_MAX, count(hosts)),
                 new Usage(LimitKeys.ROUTE_WAITERS_MAX, watchers.waitingQueries()),
                 new Usage(LimitKeys.ROUTE_WATCH_MEMORY_MAX, watchers.watchMemory()),

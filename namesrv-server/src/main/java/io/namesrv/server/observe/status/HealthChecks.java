@@ -1,6 +1,8 @@
 package io.namesrv.server.observe.status;
 
 import io.namesrv.remoting.RequestExecutor;
+import io.namesrv.remoting.netty.RemotingServer;
+import io.namesrv.remoting.netty.internal.Capacity;
 import io.namesrv.server.route.liveness.ExpiredBrokerScanner;
 import io.namesrv.server.route.snapshot.LoadProgress;
 import java.time.Duration;
@@ -50,6 +52,7 @@ public final class HealthChecks {
 
     private final ServerPhase phase;
     private final ExpiredBrokerScanner scanner;
+    private final RemotingServer server;
     private final ThroughputSampler sampler;
     private final List<RequestExecutor> executors;
     private final Supplier<List<HealthCheck>> fallbacks;
@@ -58,12 +61,14 @@ public final class HealthChecks {
     public HealthChecks(
             ServerPhase phase,
             ExpiredBrokerScanner scanner,
+            RemotingServer server,
             ThroughputSampler sampler,
             List<RequestExecutor> executors,
             Supplier<List<HealthCheck>> fallbacks,
             List<ReloadedSource> sources) {
         this.phase = phase;
         this.scanner = scanner;
+        this.server = server;
         this.sampler = sampler;
         this.executors = executors;
         this.fallbacks = fallbacks;
@@ -89,8 +94,7 @@ public final class HealthChecks {
 
     /** Evaluates all checks without blocking. */
     public List<HealthCheck> evaluate() {
-        long rejected = sampler.increaseInLastMinute(ThroughputSampler.REJECTED_CONNECTIONS);
-        String rejections = rejected + " rejected in the last minute, see connectionsMax and connectionsPerIpMax";
+
         String fullQueues = executors.stream()
                 .filter(executor -> executor.queueSize() > executor.queueCapacity() / 2)
                 .map(executor -> executor.name() + " " + executor.queueSize() + "/" + executor.queueCapacity())
@@ -103,7 +107,7 @@ public final class HealthChecks {
                 degradedIf(
                         scanner.isSuppressed(), "eviction", "suspended, too many brokers expired together", "active"),
                 degradedIf(phase.snapshots().status().isFailing(), "snapshot", "last write failed", "no write errors"),
-                degradedIf(rejected > 0, "connections", rejections, "none rejected in the last minute"),
+                connections(),
                 degradedIf(!fullQueues.isEmpty(), "queues", fullQueues, "less than half full"),
                 degradedIf(lowMemory, "memory", "low, bulk requests are rejected", "sufficient")));
         if (phase.peers().isEnabled()) {
@@ -122,6 +126,14 @@ public final class HealthChecks {
     /** Returns whether all checks passed that have at least the given severity. */
     public static boolean isHealthy(List<HealthCheck> checks, Severity severity) {
         return checks.stream().allMatch(check -> check.ok() || check.severity().compareTo(severity) > 0);
+    }
+
+    private HealthCheck connections() {
+        long rejected = sampler.increaseInLastMinute(ThroughputSampler.REJECTED_CONNECTIONS);
+        Capacity capacity = server.capacity();
+        String detail = server.connections().size() + " of " + capacity.connections() + " open (limit: "
+                + capacity.bound().key() + "), " + rejected + " rejected in the last minute";
+        return new HealthCheck("connections", Severity.DEGRADED, rejected == 0, detail);
     }
 
     private static HealthCheck scanner(long ageMillis, Duration interval) {

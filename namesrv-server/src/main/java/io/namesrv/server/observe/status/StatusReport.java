@@ -5,7 +5,10 @@ import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.RouteTableStats;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.netty.RemotingServer;
+import io.namesrv.remoting.netty.internal.Capacity;
 import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.LimitKeys;
+import io.namesrv.server.config.MemoryBudget;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.logging.LogDirectory;
@@ -61,6 +64,7 @@ public final class StatusReport {
             @Inline RouteTableSizes sizes,
             Map<String, Integer> states,
             int connections,
+            Optional<Limits> capacity,
             long pending,
             long outboundPendingBytes,
             long requests,
@@ -73,6 +77,9 @@ public final class StatusReport {
             long events,
             Memory memory,
             Snapshot snapshot) {}
+
+    /** The capacity in effect. Servers before release 1.2 do not report it. */
+    public record Limits(int connections, String connectionsBound, long tables, String tablesBound) {}
 
     public record Queue(int waiting, int capacity) {}
 
@@ -172,6 +179,7 @@ public final class StatusReport {
                 stats.sizes(),
                 states(stats),
                 server.connections().size(),
+                Optional.of(limits()),
                 server.pending(),
                 server.pendingOutboundBytes(),
                 requestStats.requests(),
@@ -209,6 +217,15 @@ public final class StatusReport {
                 requestStats.rejected(),
                 throughputSampler.rate(ThroughputSampler.REQUESTS, 60),
                 Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
+    }
+
+    private Limits limits() {
+        Capacity capacity = server.capacity();
+        return new Limits(
+                capacity.connections(),
+                capacity.bound().key(),
+                config.get(LimitKeys.ROUTE_TABLES_MAX),
+                MemoryBudget.tablesBound(config));
     }
 
     private Memory memory(RouteTableStats stats) {

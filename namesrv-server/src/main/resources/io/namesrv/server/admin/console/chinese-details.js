@@ -131,9 +131,8 @@ export const CHINESE_DETAILS = {
   'in effect': '已生效',
   'no write errors': '没有写入错误',
   'last write failed': '最近一次写入失败',
-  'none rejected in the last minute': '最近 1 分钟没有拒绝连接',
-  '{} rejected in the last minute, see connectionsMax and connectionsPerIpMax':
-    '最近 1 分钟拒绝了 {0} 个连接，参见 connectionsMax 和 connectionsPerIpMax',
+  '{} of {} open (limit: {}), {} rejected in the last minute':
+    '已有 {0} 个，最多 {1} 个（受限于 {2}），最近 1 分钟拒绝了 {3} 个',
   'less than half full': '使用率低于一半',
   'sufficient': '充足',
   'low, bulk requests are rejected': '不足，批量请求会被拒绝',

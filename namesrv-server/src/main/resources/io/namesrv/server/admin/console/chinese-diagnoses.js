@@ -100,6 +100,10 @@ export const CHINESE_DIAGNOSES = {
     '删除 brokerClusterName 或 brokerName 中的空格，并重启 Broker。',
   'Raise the limit of open files (LimitNOFILE or ulimit -n), and restart.':
     '调高打开文件数的上限（LimitNOFILE 或 ulimit -n）并重启。',
+  'Remove the connections or topics that are not needed, or raise JAVA_HEAP_SIZE or the memory of the pod, and restart.':
+    '清理不需要的连接或 Topic，或者调大 JAVA_HEAP_SIZE 或 Pod 的内存并重启。',
+  'Raise -XX:MaxDirectMemorySize in JAVA_OPT_EXT, and restart.':
+    '在 JAVA_OPT_EXT 中调大 -XX:MaxDirectMemorySize 并重启。',
   'Sends fail, usually with "No route info of this topic" or a timeout.':
     '发送会失败，通常报错“No route info of this topic”或超时。',
   'Consumers receive nothing. Producers fail with "No route info of this topic", unless a broker creates the topic automatically.':
@@ -235,8 +239,8 @@ export const CHINESE_DIAGNOSES = {
   '{} {} cannot hear it either.': '{0}{1} 也联系不上它。',
   '{} {} still hears from {}.': '{0}{1} 仍能收到 {2} 的心跳。',
   '{} {} still hear from {}.': '{0}{1} 仍能收到 {2} 的心跳。',
-  'The limit of open files is nearly reached: it allows {} connections, and {} are open.':
-    '即将达到打开文件数的上限：最多允许 {0} 个连接，当前已有 {1} 个。',
+  'The capacity is nearly reached: {} of {} connections are open (limit: {}).':
+    '即将达到容量上限：已有 {0} 个连接，最多允许 {1} 个（受限于 {2}）。',
   'The order configuration of {} names {}, which is not registered.': '{0} 的顺序消息配置引用了未注册的 {1}。',
   'Brokers register the names {}, which differ only by blanks.': 'Broker 注册的名称 {0} 只有空格不同。',
   '{} is read-only (brokerPermission).': '{0} 为只读（brokerPermission）。',

@@ -242,8 +242,7 @@ class EventsDaemonTest {
                     .doesNotContain("rocketmq_namesrv_connections_closed_total{reason=\"limit\"} 0.0");
             JSONObject health = http.json("/healthz");
             assertThat(health.getString("status")).isEqualTo("degraded");
-            assertThat(health.getJSONArray("checks").toString())
-                    .contains("rejected in the last minute, see connectionsMax and connectionsPerIpMax");
+            assertThat(health.getJSONArray("checks").toString()).contains(" open (limit: connectionsMax), ");
         } finally {
             for (DaemonConnection peer : peers) {
                 peer.close();

@@ -5,7 +5,6 @@ import static io.namesrv.server.support.RegistrationBurst.BROKER_TIMEOUT;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
@@ -210,18 +209,20 @@ final class BrokerOverloadDaemonTest {
     @ParameterizedTest
     @ValueSource(strings = {"connectionsMax", "connectionsPerIpMax"})
     @MostlyWaits
-    void clients_that_send_nothing_fill_the_reserve_only_until_its_deadline(String setting) throws Exception {
+    void clients_that_send_nothing_do_not_keep_a_broker_out(String setting) throws Exception {
         daemon.with(setting, 1).restart();
         daemon.register(numbered(2));
-        List<DaemonConnection> silent = List.of(connect(), connect(), connect(), connect());
+        List<DaemonConnection> silent = new ArrayList<>();
+        while (silent.size() < 24) {
+            silent.add(connect());
+        }
 
-        DaemonConnection early = connect();
-        assertThatIOException().isThrownBy(() -> early.request(master().register()));
+        registered(master());
+
         for (DaemonConnection client : silent) {
             assertThat(client.isClosedByServer()).isTrue();
         }
 
-        await().ignoreExceptions().untilAsserted(() -> registered(master()));
         assertThat(daemon.brokerGroups()).containsExactlyInAnyOrder("b1", "b2");
     }
 }

@@ -69,8 +69,7 @@ final class ManyWatchersChaosIT {
 
     @Test
     void all_of_20000_watchers_get_a_change_beside_other_queries() throws Exception {
-        Map<String, String> settings = Map.of(
-                "connectionsMax", "25000", "connectionsPerIpMax", "0", "metricsPort", Integer.toString(metricsPort));
+        Map<String, String> settings = Map.of("metricsPort", Integer.toString(metricsPort));
         try (NamesrvProcess namesrv = NamesrvProcess.start(directory, 0, settings, "-Xms256m -Xmx1g", false);
                 Socket broker = FakeBroker.withTopics("many", TOPICS).register(namesrv.endpoint(), 1)) {
             changeCommonTopic(broker, 1);

@@ -56,8 +56,7 @@ final class MillionTopicsChaosIT {
         admin = new Http(adminPort);
         scripts = new Scripts(home)
                 .with("JAVA_OPT", "-Xms256m -Xmx1g -Duser.home=" + home)
-                .with("NAMESRV_CONF_ADMIN_PORT", Integer.toString(adminPort))
-                .with("NAMESRV_CONF_TOPICS_MAX", "1100000");
+                .with("NAMESRV_CONF_ADMIN_PORT", Integer.toString(adminPort));
     }
 
     @AfterEach
@@ -69,6 +68,7 @@ final class MillionTopicsChaosIT {
 
     @Test
     void default_memory_limit_skips_further_topics_and_keeps_the_routes() throws Exception {
+        scripts.with("JAVA_OPT_EXT", "-Xmx768m");
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv")) {
             port = daemon.awaitStarted();
 
@@ -83,7 +83,7 @@ final class MillionTopicsChaosIT {
 
     @Test
     void million_topics_are_served_also_after_a_stop_and_after_a_kill() throws Exception {
-        scripts.with("NAMESRV_CONF_ROUTE_TABLES_MAX", "370000000");
+
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv")) {
             port = daemon.awaitStarted();
             assertThat(registerUntilRejected()).isEqualTo(Reply.SUCCESS);

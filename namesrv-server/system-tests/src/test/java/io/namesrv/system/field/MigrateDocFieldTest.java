@@ -112,6 +112,9 @@ final class MigrateDocFieldTest {
 
         assertThat(run(section("migrate.md", "Before the migration")))
                 .contains("warning: listenPort: cannot listen on", "equal: ");
+        String port = home.address().substring(home.address().indexOf(':'));
+        assertThat(run(section("migrate.md", "Check the capacity").replace(":9876", port)))
+                .containsPattern("(?m)^[1-9]\\d*$(?s:.*)^[1-9]\\d*$");
         assertThat(run(section("migrate.md", "Replace a name server"))).contains("equal: ", "brokers      1 (ALIVE 1)");
         assertThat(run(section("upgrade.md", "Without systemd"))).contains("equal: ");
         assertThat(run(section("migrate.md", "Go back"))).contains("equal: ");

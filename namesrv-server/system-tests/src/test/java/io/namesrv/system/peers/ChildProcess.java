@@ -1,5 +1,6 @@
 package io.namesrv.system.peers;
 
+import io.namesrv.server.support.DaemonProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -141,6 +142,10 @@ public final class ChildProcess implements AutoCloseable {
     /** Returns the CPU time that the process has used so far. */
     public Duration cpuTime() {
         return process.info().totalCpuDuration().orElseThrow();
+    }
+
+    public long residentBytes() throws IOException {
+        return DaemonProcess.residentBytes(process.pid());
     }
 
     /** Returns everything that the process has printed so far. */

@@ -204,6 +204,10 @@ public final class NamesrvProcess implements AutoCloseable {
         assertThat(output()).contains(" unsupportedCodes={}").doesNotContain(" ERROR ");
     }
 
+    public long residentBytes() throws IOException {
+        return process.residentBytes();
+    }
+
     public Duration cpuTime() {
         return process.cpuTime();
     }

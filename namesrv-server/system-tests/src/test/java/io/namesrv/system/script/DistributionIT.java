@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the content of the distribution archives, and that they do not depend on the machine that built them. */
 final class DistributionIT {
-    private static final long MAX_SIZE = 12_000_000;
+    private static final long MAX_SIZE = 18_000_000;
 
     /** The owner, size and time of an entry in the output of {@code tar -t}. */
     private static final String OWNER_SIZE_TIME = " 0/0 +\\d+ 2026-01-01 00:00:00 ";

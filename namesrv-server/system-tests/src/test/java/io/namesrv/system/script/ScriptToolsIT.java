@@ -98,6 +98,19 @@ final class ScriptToolsIT {
     }
 
     @Test
+    void check_config_gives_the_capacity_and_warns_of_too_few_open_files() throws Exception {
+        scripts.with("JAVA_HEAP_SIZE", "128m").with("NAMESRV_CONF_CONNECTIONS_MAX", "5000");
+
+        ExitResult result = scripts.run("sh", "-c", "ulimit -n 1000 && sh mqnamesrv check-config");
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.out())
+                .containsPattern(
+                        "warning: connectionsMax: 5000, but the limit of open files allows only 8\\d\\d connections")
+                .containsPattern("capacity with a heap of 128 MiB: up to 8\\d\\d connections \\(limit: open_files\\)");
+    }
+
+    @Test
     void invalid_arguments_exit_with_1() throws Exception {
         assertThat(run("status", "--no-such").exitCode()).isEqualTo(1);
         assertThat(run("snapshot", "verify", home.resolve("none").toString()).exitCode())

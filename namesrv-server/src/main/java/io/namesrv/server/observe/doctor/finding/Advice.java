@@ -1,5 +1,8 @@
 package io.namesrv.server.observe.doctor.finding;
 
+import io.namesrv.remoting.netty.internal.Capacity.Bound;
+import java.util.Map;
+
 /** The actions for cases in which the usual action of a check does not fit. They contain no names, as metrics show them. */
 public enum Advice {
     END_DRAIN("End the drain when the maintenance is over."),
@@ -53,12 +56,27 @@ public enum Advice {
             "Search mqnamesrv clients for a program that leaks connections, or raise the limit and restart."),
     ADMIT_FIRST(
             "Check first whether the broker runs. If it does, correct the cause for which its connections are rejected."),
-    RAISE_FILE_LIMIT("Raise the limit of open files (LimitNOFILE or ulimit -n), and restart.");
+    RAISE_FILE_LIMIT("Raise the limit of open files (LimitNOFILE or ulimit -n), and restart."),
+    RAISE_HEAP(
+            "Remove the connections or topics that are not needed, or raise JAVA_HEAP_SIZE or the memory of the pod, and restart."),
+    RAISE_DIRECT_MEMORY("Raise -XX:MaxDirectMemorySize in JAVA_OPT_EXT, and restart.");
 
     private final String text;
 
     Advice(String text) {
         this.text = text;
+    }
+
+    /** Returns the action that raises a limit for connections, which is a setting or the key of a {@link Bound}. */
+    public static Advice forConnectionLimit(String limit) {
+        return Map.of(
+                        Bound.HEAP.key(),
+                        RAISE_HEAP,
+                        Bound.DIRECT_MEMORY.key(),
+                        RAISE_DIRECT_MEMORY,
+                        Bound.OPEN_FILES.key(),
+                        RAISE_FILE_LIMIT)
+                .getOrDefault(limit, RAISE_CONNECTION_LIMIT);
     }
 
     public String text() {

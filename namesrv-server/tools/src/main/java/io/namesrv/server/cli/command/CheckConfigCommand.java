@@ -4,9 +4,10 @@ import io.namesrv.server.cli.output.AnsiStyle;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.config.ConfigValidator.Finding;
 import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.startup.PlannedCapacity;
 import io.namesrv.server.startup.PreflightCheck;
+import io.namesrv.server.startup.PreflightCheck.Report;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,14 +21,16 @@ public final class CheckConfigCommand extends ConfiguredCommand {
 
     @Override
     public Integer call() {
-        List<Finding> findings = PreflightCheck.check(
+        Report report = PreflightCheck.check(
                 cliContext.properties(), cliContext.environment(), Optional.ofNullable(configFile));
+        List<Finding> findings = report.findings();
         boolean valid = PreflightCheck.errors(findings).isEmpty();
         if (json) {
-            printJson(findings);
+            printJson(report);
         } else {
             findings.forEach(this::print);
             if (valid) {
+                report.capacity().ifPresent(capacity -> terminal().line(capacity.describe()));
                 terminal().line(new StyledText(findings.isEmpty() ? "ok" : "ok: no errors", AnsiStyle.GOOD));
             }
         }
@@ -43,11 +46,12 @@ public final class CheckConfigCommand extends ConfiguredCommand {
         terminal().line(new StyledText(finding.level().label() + ":", style), " " + finding.text());
     }
 
-    private void printJson(List<Finding> findings) {
+    private void printJson(Report report) {
         record Line(String level, String text) {}
-        List<Line> lines = findings.stream()
+        record Output(List<Line> findings, Optional<String> capacity) {}
+        List<Line> lines = report.findings().stream()
                 .map(finding -> new Line(finding.level().label(), finding.text()))
                 .toList();
-        terminal().json(RecordJson.toText(Map.of("findings", lines)));
+        terminal().json(RecordJson.toText(new Output(lines, report.capacity().map(PlannedCapacity::describe))));
     }
 }

@@ -14,6 +14,7 @@ import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.status.StatusReport;
 import io.namesrv.server.observe.status.StatusReport.About;
+import io.namesrv.server.observe.status.StatusReport.Limits;
 import io.namesrv.server.observe.status.StatusReport.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,7 @@ public final class StatusCommand extends AdminCommand {
                 .add("brokers", brokers(status))
                 .add("topics", status.sizes().topics())
                 .add("connections", status.connections())
+                .add("capacity", status.capacity().map(StatusCommand::capacity).orElse("unknown"))
                 .add("requests", status.requests())
                 .add("memory", memory)
                 .add("snapshot", snapshot(status.snapshot()));
@@ -94,6 +96,12 @@ public final class StatusCommand extends AdminCommand {
         return new StyledText(
                 health.status() + " (this name server itself)",
                 StyledText.ofState(health.status()).style());
+    }
+
+    private static String capacity(Limits limits) {
+        String tables = limits.tables() == Long.MAX_VALUE ? "unlimited" : HumanReadable.bytes(limits.tables());
+        return limits.connections() + " connections (limit: " + limits.connectionsBound() + "), route tables " + tables
+                + " (limit: " + limits.tablesBound() + ")";
     }
 
     /** Returns the total number of brokers, and the number of brokers in each state. */

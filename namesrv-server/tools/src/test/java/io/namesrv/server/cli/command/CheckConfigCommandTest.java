@@ -269,7 +269,7 @@ final class CheckConfigCommandTest {
                 Files.writeString(home.resolve("accounts.yml"), "accounts: [{accessKey: a, secretKey: made-up}]");
         CliInvocation invocation = invocation().with("aclEnable", true).with("aclFile", accounts);
         Files.setPosixFilePermissions(accounts, PosixFilePermissions.fromString("rw-r-----"));
-        assertThat(invocation.run("check-config").out()).isEqualTo("ok\n");
+        assertThat(invocation.run("check-config").out()).matches("capacity with a heap of .*\nok\n");
 
         Files.setPosixFilePermissions(accounts, PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(lines(invocation.run("check-config"), "warning: "))

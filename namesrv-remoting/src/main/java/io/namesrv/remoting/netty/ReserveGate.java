@@ -1,49 +1,51 @@
 package io.namesrv.remoting.netty;
 
-import io.namesrv.remoting.PeerType;
-import io.namesrv.remoting.RejectionPolicy;
-import io.namesrv.remoting.netty.internal.RejectedConnection;
-import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RequestHeader;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.Future;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards a connection that uses the {@linkplain ConnectionLimiter reserve for brokers}. Closes the connection unless
- * the header of a broker's request arrives first, within two seconds. Until then, the later handlers do not learn of
- * the connection. Removes itself afterwards.
+ * Guards a connection that waits in the {@linkplain ConnectionLimiter reserve}. Rejects the connection unless the header
+ * of its first request arrives within two seconds and is admitted. Until then, the later handlers get no data. Removes
+ * itself afterwards.
  */
-final class BrokerGate extends ByteToMessageDecoder {
-    /** The gate of an accepted channel whose pipeline is not initialized yet. */
-    static final AttributeKey<BrokerGate> ATTRIBUTE = AttributeKey.valueOf(BrokerGate.class, "gate");
+final class ReserveGate extends ByteToMessageDecoder {
+
+    interface Listener {
+        boolean tryAdmit(RequestHeader request);
+
+        /** Must close the connection. The request is null if no valid header has arrived. */
+        void onRejected(@Nullable RequestHeader request);
+    }
 
     private static final long DEADLINE_MILLIS = 2000;
     private static final int TYPE_OFFSET = 4;
     private static final int HEADER_OFFSET = 8;
     private static final int HEADER_MAX_BYTES = 4 << 10;
 
-    private final String limitSetting;
-    private final Runnable onRejected;
+    private final CompletableFuture<?> displaced;
+    private final Listener listener;
     private @Nullable Future<?> timeoutTask;
     private boolean activeWithheld;
     private boolean rejected;
 
-    /** Creates a gate that calls {@code onRejected} before it closes the connection. */
-    BrokerGate(String limitSetting, Runnable onRejected) {
-        this.limitSetting = limitSetting;
-        this.onRejected = onRejected;
+    /** Creates a gate that also rejects the connection when {@code displaced} completes. */
+    ReserveGate(CompletableFuture<?> displaced, Listener listener) {
+        this.displaced = displaced;
+        this.listener = listener;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-        timeoutTask = ctx.executor().schedule(() -> reject(ctx), DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
+        timeoutTask = ctx.executor().schedule(() -> reject(null), DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
+        var ignored = displaced.thenRunAsync(() -> reject(null), ctx.executor());
     }
 
     @Override
@@ -69,22 +71,15 @@ final class BrokerGate extends ByteToMessageDecoder {
         }
         int headerLength = in.getUnsignedMedium(in.readerIndex() + TYPE_OFFSET + 1);
         if (headerLength > HEADER_MAX_BYTES) {
-            reject(ctx);
+            reject(null);
         } else if (in.readableBytes() >= HEADER_OFFSET + headerLength) {
             RemotingCommand request = FrameDecoder.peekHeader(in);
-            if (request == null) {
-                reject(ctx);
-            } else if (isFromBroker(request)) {
+            if (request != null && listener.tryAdmit(request)) {
                 admit(ctx);
             } else {
-                ctx.fireUserEventTriggered(new RejectedConnection(Cause.CONNECTION_LIMIT, limitSetting, request));
-                reject(ctx);
+                reject(request);
             }
         }
-    }
-
-    private static boolean isFromBroker(RemotingCommand request) {
-        return PeerType.UNKNOWN.after(request.code()) == PeerType.BROKER || RejectionPolicy.isGroupQuery(request);
     }
 
     private void admit(ChannelHandlerContext ctx) {
@@ -94,11 +89,10 @@ final class BrokerGate extends ByteToMessageDecoder {
         ctx.pipeline().remove(this);
     }
 
-    private void reject(ChannelHandlerContext ctx) {
+    private void reject(@Nullable RequestHeader request) {
         if (!rejected) {
             rejected = true;
-            onRejected.run();
-            ChannelFuture ignored = ctx.close();
+            listener.onRejected(request);
         }
     }
 }

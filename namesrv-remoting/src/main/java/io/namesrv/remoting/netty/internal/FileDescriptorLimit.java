@@ -1,22 +1,23 @@
-package io.namesrv.remoting.netty;
+package io.namesrv.remoting.netty.internal;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
 /** Calculates the maximum number of connections from the operating system's limit for open files. */
-final class FileDescriptorLimit {
-    private static final int PERCENT = 85;
+public final class FileDescriptorLimit {
+    /** The part of a small limit that connections can use, even if the reserve for brokers is then incomplete. */
+    private static final double MIN_SHARE = 0.85;
 
     /**
-     * The number of file descriptors that are reserved for files. For small limits, a quarter of the limit is reserved
-     * instead.
+     * The minimum number of file descriptors that are reserved for files and outgoing connections. For small limits, a
+     * quarter of the limit is reserved instead, and for large limits 2 %.
      */
     private static final int RESERVE = 64;
 
     private FileDescriptorLimit() {}
 
     /** Returns the maximum number of connections, or {@link Integer#MAX_VALUE} if the system reports no limit. */
-    static int maxConnections() {
+    public static int maxConnections() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean osBean
                 ? maxConnections(osBean.getMaxFileDescriptorCount(), openDescriptors(osBean))
                 : Integer.MAX_VALUE;
@@ -42,8 +43,8 @@ final class FileDescriptorLimit {
      * @return at least 1
      */
     static int maxConnections(long limit, long openDescriptors) {
-        long share = limit / 100 * PERCENT + limit % 100 * PERCENT / 100;
-        long remaining = limit - openDescriptors - Math.min(RESERVE, limit / 4);
-        return (int) Math.max(1, Math.min(Integer.MAX_VALUE, Math.min(share, remaining)));
+        double remaining = (double) limit - openDescriptors - Math.max(Math.min(RESERVE, limit / 4), limit / 50);
+        double withBrokers = remaining / (1 + ConnectionPolicy.RESERVE);
+        return (int) Math.max(1, Math.max(withBrokers, Math.min(MIN_SHARE * limit, remaining)));
     }
 }

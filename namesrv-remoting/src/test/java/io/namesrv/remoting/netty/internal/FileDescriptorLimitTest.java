@@ -1,4 +1,4 @@
-package io.namesrv.remoting.netty;
+package io.namesrv.remoting.netty.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,8 +6,10 @@ import org.junit.jupiter.api.Test;
 
 class FileDescriptorLimitTest {
     @Test
-    void connections_get_85_percent_of_the_limit() {
-        assertThat(FileDescriptorLimit.maxConnections(65536, 50)).isEqualTo(55705);
+    void connections_get_all_descriptors_that_files_and_brokers_do_not_need() {
+        assertThat(FileDescriptorLimit.maxConnections(65536, 50)).isEqualTo(61_120);
+        assertThat(FileDescriptorLimit.maxConnections(4096, 50)).isEqualTo(3776);
+        assertThat(FileDescriptorLimit.maxConnections(1024, 50)).isEqualTo(870);
         assertThat(FileDescriptorLimit.maxConnections(Long.MAX_VALUE, 50)).isEqualTo(Integer.MAX_VALUE);
     }
 

@@ -1,0 +1,94 @@
+package io.namesrv.remoting.tls;
+
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import java.lang.ref.Cleaner;
+import java.net.InetAddress;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The contexts for accepted connections that belong to one version of the TLS files. Prefers BoringSSL, whose handshakes
+ * need a fraction of the JDK's CPU time. Thread-safe.
+ *
+ * <p>The JDK supports more types of client keys, and a server cannot know the type before the handshake. If a handshake
+ * that requires a client certificate fails with BoringSSL, later connections from that address therefore use the JDK.
+ */
+final class ServerContexts {
+
+    private static final Logger log = LoggerFactory.getLogger(ReloadingSslContexts.class);
+
+    /** Releases the last context of a server that runs inside another program. */
+    private static final Cleaner CLEANER = Cleaner.create();
+
+    private static final int JDK_CLIENTS_MAX = 10_000;
+
+    private final SslContext jdk;
+    private final BoringSsl boringSsl;
+
+    /** The addresses whose handshakes use the JDK, oldest first. */
+    private final Set<InetAddress> jdkClients = new LinkedHashSet<>();
+
+    private @Nullable SslContext preferred;
+    private Cleaner.@Nullable Cleanable nativeMemory;
+
+    ServerContexts(SslContext jdk, BoringSsl boringSsl) {
+        this.jdk = jdk;
+        this.boringSsl = boringSsl;
+    }
+
+    SslContext jdk() {
+        return jdk;
+    }
+
+    /** Chooses the provider at the first call, and returns its context. The constructor would delay the startup. */
+    synchronized SslContext prepare() {
+        if (preferred == null) {
+            try {
+                ReferenceCountedOpenSslContext context = boringSsl.newContext(jdk);
+                nativeMemory = CLEANER.register(this, context::release);
+                preferred = context;
+                log.info("TLS ready provider={}", OpenSsl.versionString());
+            } catch (SSLException | RuntimeException | LinkageError e) {
+                preferred = jdk;
+                log.info("TLS ready provider=JDK reason=\"{}\"", e.getMessage());
+            }
+        }
+        return preferred;
+    }
+
+    synchronized SslHandler newHandler(InetAddress client, ByteBufAllocator allocator, Executor tasks) {
+        SslHandler handler = (jdkClients.contains(client) ? jdk : prepare()).newHandler(allocator, tasks);
+        if (handler.engine().getNeedClientAuth()) {
+            handler.handshakeFuture().addListener(handshake -> {
+                if (handshake.cause() instanceof SSLHandshakeException) {
+                    useJdkFor(client);
+                }
+            });
+        }
+        return handler;
+    }
+
+    private synchronized void useJdkFor(InetAddress client) {
+        if (jdkClients.add(client) && jdkClients.size() > JDK_CLIENTS_MAX) {
+            jdkClients.remove(jdkClients.iterator().next());
+        }
+    }
+
+    /** Frees the native memory when the last connection has closed. A handler that is created later uses the JDK. */
+    synchronized void release() {
+        preferred = jdk;
+        if (nativeMemory != null) {
+            nativeMemory.clean();
+        }
+    }
+}
