@@ -89,6 +89,8 @@ final class ProductionPeersFieldTest {
             Broker broker = new Broker(
                     ApachePeers.of(version, root, ProductionServers.ADDRESSES).on(servers.addHost(name, ip)),
                     BrokerSetup.master(Clusters.CLUSTER, name, 10911)
+                            // The first check of transactions creates a topic, which would end a drain.
+                            .with("transactionCheckInterval", "3600000")
                             .with("brokerIP1", ip)
                             .with("bindAddress", ip));
             brokers.put(broker, processes.add(broker.programs().startBroker(broker.setup())));

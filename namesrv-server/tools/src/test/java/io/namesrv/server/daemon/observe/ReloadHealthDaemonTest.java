@@ -58,7 +58,7 @@ class ReloadHealthDaemonTest {
         CliInvocation cli = new CliInvocation(daemon.home());
 
         for (String command : List.of("health", "check-config")) {
-            var result = cli.run(command);
+            var result = cli.run(command, "--json");
             assertThat(result.out()).contains("everybody is trusted with REGISTER and ADMIN");
             assertThat(result.exitCode()).isZero();
         }
