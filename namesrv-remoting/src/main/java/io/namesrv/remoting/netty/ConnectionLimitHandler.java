@@ -111,7 +111,7 @@ final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
         ReserveGate gate = new ReserveGate(excess.displaced(), new ReserveGate.Listener() {
             @Override
             public boolean tryAdmit(RequestHeader request) {
-                return limiter.tryAdmit(permit(connection), caller(connection, request));
+                return limiter.tryAdmit(permit(connection), caller(connection, request), isLocal(connection));
             }
 
             @Override
@@ -129,12 +129,12 @@ final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
         PeerType derived = PeerType.UNKNOWN.after(request.code());
         if (derived == PeerType.BROKER || RejectionPolicy.isGroupQuery(request)) {
             return Caller.BROKER;
-        } else if (stated == PeerType.PEER) {
+        } else if (stated == PeerType.PEER && operators.isEmpty()) {
             return Caller.PEER_OR_OPERATOR;
         } else if (!isLocal(connection) && !operators.contains(connection.remoteAddress())) {
             return Caller.CLIENT;
         }
-        return stated == PeerType.ADMIN || derived == PeerType.ADMIN
+        return stated == PeerType.PEER || stated == PeerType.ADMIN || derived == PeerType.ADMIN
                 ? Caller.PEER_OR_OPERATOR
                 : Caller.OPERATOR_OR_CLIENT;
     }

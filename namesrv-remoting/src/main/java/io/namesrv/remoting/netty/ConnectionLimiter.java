@@ -150,6 +150,8 @@ final class ConnectionLimiter {
     private Optional<Excess> update(Permit permit, Runnable change) {
         if (permit.state != State.ADMITTED) {
             change.run();
+            // TLS serves the oldest connection first, which would otherwise be displaced just as its handshake begins.
+            Optional.ofNullable(waiting.remove(permit)).ifPresent(excess -> waiting.put(permit, excess));
             return Optional.empty();
         }
         release(permit);
@@ -157,15 +159,21 @@ final class ConnectionLimiter {
         return acquire(permit);
     }
 
-    /** Admits a waiting connection if its caller may use the reserve. Half of the reserve is only for brokers. */
-    synchronized boolean tryAdmit(Permit permit, Caller caller) {
+    /**
+     * Admits a waiting connection if its caller may use the reserve. Each kind of caller leaves a part of the reserve to
+     * more important callers.
+     *
+     * @param local whether the caller runs on this machine
+     */
+    synchronized boolean tryAdmit(Permit permit, Caller caller, boolean local) {
         int capacity = capacity().connections();
         int fromAddress = connectionsFrom(permit);
+        int onlyForLocal = local ? reserve(capacity) / 8 : 0;
         boolean allowed = switch (caller) {
             case BROKER -> true;
-            case PEER_OR_OPERATOR -> guests < reserve(capacity) / 2;
+            case PEER_OR_OPERATOR -> guests < reserve(capacity) / 2 + onlyForLocal;
             case OPERATOR_OR_CLIENT ->
-                guests < reserve(capacity) / 4
+                guests < reserve(capacity) / 4 + onlyForLocal
                         && fromAddress
                                 < Math.min(OPERATOR_CONNECTIONS_MAX, Math.min(capacity, policy.perAddressMax()) / 2);
             case CLIENT -> false;

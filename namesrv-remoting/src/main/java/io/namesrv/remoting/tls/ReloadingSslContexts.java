@@ -152,11 +152,10 @@ public final class ReloadingSslContexts {
         try {
             Contexts next = build();
             next.server().prepare();
-            Contexts previous = contexts;
+            ServerContexts previous = contexts().server();
+            next.server().inheritJdkClients(previous);
             contexts = next;
-            if (previous != null) {
-                previous.server().release();
-            }
+            previous.release();
             reloadError = null;
             log.info("TLS files reloaded files={}", files());
             return true;

@@ -1,5 +1,6 @@
 package io.namesrv.remoting.tls;
 
+import io.namesrv.remoting.LogRateLimiter;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
@@ -7,6 +8,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.lang.ref.Cleaner;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -34,6 +36,7 @@ final class ServerContexts {
 
     private final SslContext jdk;
     private final BoringSsl boringSsl;
+    private final LogRateLimiter logLimiter = new LogRateLimiter(10, Duration.ofMinutes(1));
 
     /** The addresses whose handshakes use the JDK, oldest first. */
     private final Set<InetAddress> jdkClients = new LinkedHashSet<>();
@@ -79,8 +82,19 @@ final class ServerContexts {
     }
 
     private synchronized void useJdkFor(InetAddress client) {
-        if (jdkClients.add(client) && jdkClients.size() > JDK_CLIENTS_MAX) {
+        if (jdkClients.add(client) && nativeMemory != null) {
+            logLimiter.warn(
+                    log, "TLS handshake failed, using the JDK for this address from={}", client.getHostAddress());
+        }
+        if (jdkClients.size() > JDK_CLIENTS_MAX) {
             jdkClients.remove(jdkClients.iterator().next());
+        }
+    }
+
+    /** Keeps the addresses that use the JDK across a reload. Must be called before this object is shared. */
+    void inheritJdkClients(ServerContexts previous) {
+        synchronized (previous) {
+            jdkClients.addAll(previous.jdkClients);
         }
     }
 

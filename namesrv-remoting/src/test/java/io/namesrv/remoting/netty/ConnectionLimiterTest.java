@@ -26,6 +26,8 @@ final class ConnectionLimiterTest {
     private ConnectionLimiter limiter = new ConnectionLimiter(
             new ConnectionPolicy(new Capacity(5000, Bound.SETTING), memory::get, 100, 5000, 0, CidrSet.NONE), 4000);
 
+    private boolean local;
+
     private final List<Permit> permits = new ArrayList<>();
 
     private Permit permit(int host) {
@@ -54,7 +56,7 @@ final class ConnectionLimiterTest {
         for (int admitted = 0; ; admitted++) {
             Permit permit = permit(host);
             assertThat(limiter.acquire(permit)).isPresent();
-            if (!limiter.tryAdmit(permit, caller)) {
+            if (!limiter.tryAdmit(permit, caller, local)) {
                 limiter.release(permit);
                 return admitted;
             }
@@ -111,7 +113,9 @@ final class ConnectionLimiterTest {
         assertThat(fillReserve(Caller.CLIENT, -1)).isZero();
         assertThat(fillReserve(Caller.OPERATOR_OR_CLIENT, -1)).isEqualTo(12);
         assertThat(fillReserve(Caller.PEER_OR_OPERATOR, -1)).isEqualTo(13);
-        assertThat(fillReserve(Caller.BROKER, -1)).isEqualTo(25);
+        local = true;
+        assertThat(fillReserve(Caller.PEER_OR_OPERATOR, -1)).isEqualTo(6);
+        assertThat(fillReserve(Caller.BROKER, -1)).isEqualTo(19);
     }
 
     @Test
@@ -120,12 +124,13 @@ final class ConnectionLimiterTest {
         List<Excess> silent = IntStream.range(0, 50)
                 .mapToObj(host -> limiter.acquire(permit(host)).orElseThrow())
                 .toList();
+        limiter.setCost(permits.get(permits.size() - 50), ConnectionPolicy.BORINGSSL_BYTES); // the oldest begins TLS
         Permit broker = permit(-1);
 
         assertThat(limiter.acquire(broker)).map(Excess::limit).contains("heap");
 
-        assertThat(limiter.tryAdmit(broker, Caller.BROKER)).isTrue();
-        assertThat(silent).filteredOn(excess -> excess.displaced().isDone()).containsExactly(silent.get(0));
+        assertThat(limiter.tryAdmit(broker, Caller.BROKER, false)).isTrue();
+        assertThat(silent).filteredOn(excess -> excess.displaced().isDone()).containsExactly(silent.get(1));
     }
 
     @Test

@@ -136,7 +136,7 @@ class SharedLimitsTest {
             first.sendAndReceive(ECHO, 1);
             try (SocketClient local = proxied(server, "127.0.0.1");
                     SocketClient operator = proxied(server, "10.9.0.7");
-                    SocketClient peer = proxied(server, "10.0.0.2");
+                    SocketClient peer = proxied(server, "10.9.0.2");
                     SocketClient broker = proxied(server, "10.0.0.3");
                     SocketClient stranger = proxied(server, "10.0.0.4")) {
                 assertThat(local.send(list).receive().opaque()).isEqualTo(2);

@@ -227,5 +227,8 @@ final class TlsProvidersTest {
         connect(server, client);
 
         assertThat(reconnect(server, client)).isEqualTo(new Handshake(false, "CN=program"));
+        write("trusted", trusted.getCertificatePEM() + "\n");
+        assertThat(server.reload()).isTrue();
+        assertThat(reconnect(server, client)).isEqualTo(new Handshake(false, "CN=program"));
     }
 }

@@ -87,6 +87,9 @@ public final class MemoryBudget {
     /** The part of the pool for new topics. Known topics can exceed their limit by a quarter, and so use the rest. */
     private static final double TABLES_PART = 0.8;
 
+    /** A start holds the tables twice while it loads the snapshot, so they get at most this part of the heap. */
+    private static final double LOADABLE_PART = 0.35;
+
     /** The part of the direct memory that is used if all connections have an incomplete request. */
     private static final double READ_BUFFERS_PART = 0.75;
 
@@ -210,7 +213,8 @@ public final class MemoryBudget {
 
     private double tablesMax() {
         double besideConnections = pool() - guaranteedConnections() * ConnectionPolicy.PLAIN_BYTES;
-        return Math.max(limit(LimitKeys.ROUTE_TABLES_MAX), Math.min(TABLES_PART * pool(), besideConnections));
+        double maximum = Math.min(TABLES_PART * pool(), LOADABLE_PART * heapMax);
+        return Math.max(limit(LimitKeys.ROUTE_TABLES_MAX), Math.min(maximum, besideConnections));
     }
 
     // ---- shares

@@ -13,11 +13,13 @@ import java.util.Optional;
  * The capacity of a server that has no brokers and clients yet.
  *
  * @param plain the capacity if no client uses TLS
- * @param tls the capacity if all clients use TLS
+ * @param tls the capacity if all clients use TLS with BoringSSL
+ * @param jdkTls the capacity if the server uses the JDK for TLS
  * @param topics the approximate number of topics, if each is on four broker groups
  * @param topicsBound the heap, or the setting that limits the topics
  */
-public record PlannedCapacity(long heapMax, Capacity plain, Capacity tls, long topics, String topicsBound) {
+public record PlannedCapacity(
+        long heapMax, Capacity plain, Capacity tls, Capacity jdkTls, long topics, String topicsBound) {
 
     /** The estimate of the route tables for a name of 32 characters on four broker groups. */
     private static final int TOPIC_BYTES = 328;
@@ -36,6 +38,7 @@ public record PlannedCapacity(long heapMax, Capacity plain, Capacity tls, long t
                 Runtime.getRuntime().maxMemory(),
                 policy.capacity(ConnectionPolicy.PLAIN_BYTES, maxByOpenFiles),
                 policy.capacity(ConnectionPolicy.BORINGSSL_BYTES, maxByOpenFiles),
+                policy.capacity(ConnectionPolicy.JDK_TLS_BYTES, maxByOpenFiles),
                 topics,
                 topicsBound);
     }
@@ -43,7 +46,8 @@ public record PlannedCapacity(long heapMax, Capacity plain, Capacity tls, long t
     public String describe() {
         return "capacity with a heap of " + (heapMax >> 20) + " MiB: up to "
                 + plain.connections() + " connections (limit: " + plain.bound().key() + "), "
-                + tls.connections() + " with TLS (limit: " + tls.bound().key() + "), about "
+                + tls.connections() + " with TLS (limit: " + tls.bound().key() + "; without BoringSSL "
+                + jdkTls.connections() + "), about "
                 + topics + " topics (limit: " + topicsBound + ")";
     }
 

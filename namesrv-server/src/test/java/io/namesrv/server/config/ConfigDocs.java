@@ -195,7 +195,7 @@ final class ConfigDocs {
             - BoringSSL does not support the server's key, a protocol or a cipher suite, or `tls.ciphers` has only some of the
               three suites of TLS 1.3.
             - Client certificates are `optional`, or a trusted authority has a key other than RSA, P-256 or P-384.
-            - Client certificates are required, and a handshake from the same address has failed since the files were loaded. A
+            - Client certificates are required, and a handshake from the same address has failed since the start. A
               client with another type of key therefore gets in at its second attempt.
 
             | key | default | meaning |

@@ -3,6 +3,7 @@ package io.namesrv.system.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.system.peers.FakeBroker;
 import io.namesrv.system.peers.NamesrvProcess;
@@ -48,7 +49,8 @@ final class CapacityChaosIT {
     void full_server_rejects_clients_serves_brokers_and_operators_and_recovers(int heapMib, boolean tls, int groups)
             throws Exception {
         String options = "-Xmx" + heapMib + "m " + String.join(" ", ClientCrowd.writeServerCertificate(directory));
-        try (NamesrvProcess namesrv = NamesrvProcess.start(directory, 0, Map.of(), options, tls)) {
+        int port = FreePorts.forServer();
+        try (NamesrvProcess namesrv = NamesrvProcess.start(directory, port, Map.of(), options, tls)) {
             while (brokers.size() < groups) {
                 assertThat(addGroup(namesrv)).isTrue();
             }
@@ -78,6 +80,12 @@ final class CapacityChaosIT {
             }
             assertThat(namesrv.output()).doesNotContain("OutOfMemoryError");
             assertThat(namesrv.stop()).isZero();
+        }
+        try (NamesrvProcess restarted = NamesrvProcess.start(directory, port, Map.of(), options, tls)) {
+            assertThat(restarted
+                            .send(RawQuery.route(topic(brokers.size() - 2, 0)))
+                            .code())
+                    .isZero();
         }
     }
 

@@ -59,13 +59,16 @@ final class TlsBurstChaosIT {
     void no_broker_is_evicted_and_queries_wait_no_longer_than_at_apache_name_server() throws Exception {
         List<String> options = ClientCrowd.writeServerCertificate(directory);
         Result ours;
-        try (NamesrvProcess namesrv = NamesrvProcess.startTls(directory, "-Xmx384m " + String.join(" ", options))) {
+        try (NamesrvProcess namesrv =
+                NamesrvProcess.startTls(directory, "-Xms128m -Xmx384m " + String.join(" ", options))) {
             ours = burst(namesrv);
             namesrv.stopCleanly();
         }
         Result apache;
         String[] withOptimizingCompiler = Stream.concat(
-                        options.stream(), Stream.of("-Xmx384m", "-XX:TieredStopAtLevel=4"))
+                        options.stream(),
+                        Stream.of(
+                                "-Xms128m", "-Xmx384m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=4"))
                 .toArray(String[]::new);
         try (NamesrvProcess namesrv = NamesrvProcess.startApache(
                 Clusters.NEWEST, directory, FreePorts.forServer(), Map.of(), withOptimizingCompiler)) {
@@ -94,7 +97,12 @@ final class TlsBurstChaosIT {
             }
             observer.setSoTimeout((int) LIMIT.toMillis());
             assertThat(hasAllBrokers(observer)).isTrue();
-            return observe(observer, crowd.connect(CLIENTS));
+            Duration cpuTimeBefore = namesrv.cpuTime();
+            Result result = observe(observer, crowd.connect(CLIENTS));
+            System.out.printf(
+                    "CPU time per client: %d microseconds; resident memory: %d MiB%n",
+                    namesrv.cpuTime().minus(cpuTimeBefore).toNanos() / 1000 / CLIENTS, namesrv.residentBytes() >> 20);
+            return result;
         } finally {
             heartbeats.shutdownNow();
 
