@@ -26,8 +26,8 @@ final class Restrictions {
 
     private static final Pattern LIST_ITEM = Pattern.compile("[-\\s,=\"'\\[]*+" + NETWORK.pattern());
 
-    /** Matches a line with a word or a path, but without a key. The padding of a Base64 token is no separator. */
-    private static final Pattern LONE_VALUE = Pattern.compile("\\s*[\"'/]?\\w[^=:]*|\\s+[\\w+/-]+=+\\s*");
+    /** Matches a line with a word or a path, but without a key. */
+    private static final Pattern LONE_VALUE = Pattern.compile("\\s*[\"'/]?\\w[^=:]*");
 
     private Restrictions() {}
 
@@ -86,13 +86,13 @@ final class Restrictions {
             Optional<ConfigKey<?>> key = keys.apply(entry.key());
             ConfigSource source = file.atLine(entry.lineNumber());
             if (key.isEmpty()) {
-                if (entry.naturalLines().stream().anyMatch(Restrictions::isListItem)) {
+                boolean isForeign = UnknownKeys.isForeignKey(entry.key());
+                if (!isForeign && entry.naturalLines().stream().anyMatch(Restrictions::isListItem)) {
                     problems.error(
                             "a network belongs to no setting; write the list on the line of its key, or end each line"
                                     + " before it with a backslash",
                             source);
-                } else if (withoutValue.isPresent()
-                        && LONE_VALUE.matcher(entry.line()).matches()) {
+                } else if (withoutValue.isPresent() && !isForeign && mayBeValueOf(withoutValue.get(), entry)) {
                     problems.error(
                             withoutValue.get().name()
                                     + ": is empty, but text follows; write the value on the line of its key",
@@ -106,6 +106,11 @@ final class Restrictions {
             }
             withoutValue = key.filter(known -> contains(known) && known.isEmpty(valueOf(known, entry)));
         }
+    }
+
+    /** A token or a path can contain any character, such as the {@code =} at the end of Base64. */
+    private static boolean mayBeValueOf(ConfigKey<?> key, Entry unknown) {
+        return TOKENS.contains(key) || LONE_VALUE.matcher(unknown.line()).matches();
     }
 
     private static boolean isListItem(String line) {
@@ -155,12 +160,20 @@ final class Restrictions {
         }
     }
 
+    private static boolean isDefault(ConfigKey<?> key, String text) {
+        try {
+            return key.normalize(text).equals(key.defaultText());
+        } catch (ConfigException ignored) {
+            return false;
+        }
+    }
+
     /** Returns whether this text restricts access, whereas the settings in effect lack the restriction. */
     private static boolean isLost(ConfigKey<?> key, String text, NamesrvConfig config) {
         List<ConfigKey<?>> alternatives = TOKENS.contains(key) ? TOKENS : List.of(key);
         return contains(key)
                 && !key.isEmpty(text)
-                && !text.strip().equalsIgnoreCase(key.defaultText())
+                && !isDefault(key, text)
                 && alternatives.stream().allMatch(other -> config.text(other).equals(other.defaultText()));
     }
 }

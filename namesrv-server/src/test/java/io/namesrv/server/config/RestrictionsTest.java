@@ -69,6 +69,8 @@ final class RestrictionsTest {
             '#adminAllowCidrs=10.0.8.0/28,\\¶ 10.0.0.0/28' | 2 | a network belongs to no setting
             'adminToken=¶secret'                           | 2 | adminToken: is empty, but text follows
             'adminToken=¶  c2VjcmV0cw=='                   | 2 | adminToken: is empty, but text follows
+            'adminToken=¶c2VjcmV0cw=='                     | 2 | adminToken: is empty, but text follows
+            'adminTokenFile=¶./secret'                     | 2 | adminTokenFile: is empty, but text follows
             'adminTokenFile=¶  /etc/secret'                | 2 | adminTokenFile: is empty, but text follows
             'aclEnable=¶  true'                            | 2 | aclEnable: is empty, but text follows
             'controllerStorePath=D:\\¶aclEnable=true'      | 1 | aclEnable: is hidden by the backslash
