@@ -53,7 +53,7 @@ public final class DrainLoader {
         // A master that has registered since the last merge has ended any drain that began in between.
         peers.forEach(peer -> addPending(peer, awaited));
         awaited = routes.brokers().stream()
-                .filter(live -> live.broker().isMaster() && !isRegistered(live))
+                .filter(live -> live.broker().isMaster() && live.lease().state() != Lease.State.REGISTERED)
                 .map(BrokerLiveInfo::brokerName)
                 .collect(Collectors.toSet());
         peers.forEach(peer -> addPending(peer, awaited));
@@ -73,12 +73,12 @@ public final class DrainLoader {
     }
 
     private boolean hasRegisteredMaster(String group) {
-        return routes.membersOfGroup(group).stream()
-                .anyMatch(live -> live.broker().isMaster() && isRegistered(live));
+        return hasMaster(group, Lease.State.REGISTERED);
     }
 
-    private static boolean isRegistered(BrokerLiveInfo live) {
-        return live.lease().state() == Lease.State.REGISTERED;
+    private boolean hasMaster(String group, Lease.State state) {
+        return routes.membersOfGroup(group).stream()
+                .anyMatch(live -> live.broker().isMaster() && live.lease().state() == state);
     }
 
     private void follow(PeerView peer, DrainReports reports, RepairRound round) throws IOException {
@@ -97,7 +97,7 @@ public final class DrainLoader {
         Set<String> witnessed = new HashSet<>();
         for (String group : groups) {
             DrainReports reports = reportsOn(group, peers);
-            if (reports.isWitnessed()) {
+            if (reports.isWitnessed(hasMaster(group, Lease.State.DETACHED))) {
                 witnessed.add(group);
                 // The master can restart before the next poll. As a copy, the drain then ends with that of the witness.
                 history.recordCopy(group, reports.own().change(), reports.own().change());

@@ -47,9 +47,15 @@ record DrainReports(String group, DrainHistory.Entry own, boolean isRegisteredHe
         });
     }
 
-    /** Returns whether the drain at this server may outlast the master's next registration. */
-    boolean isWitnessed() {
+    /**
+     * Returns whether the drain at this server may outlast the master's next registration.
+     *
+     * @param isDetachedHere whether the master's lease is detached. Peers report such a master as registered, so servers
+     *     that have all closed its connection would take each other for witnesses.
+     */
+    boolean isWitnessed(boolean isDetachedHere) {
         return !isRegisteredHere
+                && !isDetachedHere
                 && own.change().kind() == Kind.DRAINED
                 && peers.stream().anyMatch(peer -> isWitness(peer) && !hasEndedAfter(changeAt(peer)));
     }

@@ -8,6 +8,7 @@ import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.route.kv.ChangeTime;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -71,6 +72,12 @@ final class DrainReportsTest {
             UNDONE@20       | DRAINED@10 heard@190                     | false
             """)
     void drain_outlasts_the_registration_only_with_a_witness(String own, String peers, boolean outlasts) {
-        assertThat(reports(own, false, peers).isWitnessed()).isEqualTo(outlasts);
+        assertThat(reports(own, false, peers).isWitnessed(false)).isEqualTo(outlasts);
+    }
+
+    @Test
+    void drain_of_a_detached_master_has_no_witness() {
+        assertThat(reports("DRAINED@10", false, "DRAINED@10 heard@190").isWitnessed(true))
+                .isFalse();
     }
 }
