@@ -78,6 +78,7 @@ export const CHINESE_DETAILS = {
   '{}, {} and {} loaded from peers': '已从其他节点加载 {0}、{1}和 {2}',
   'new connections use the changed files': '新连接使用变更后的文件',
   'views: {}': '视图数：{0}',
+  'started less than {} minutes ago': '启动不足 {0} 分钟',
   'accounts: {}, trusted entries: {}': '账号数：{0}，受信任条目数：{1}',
 
   // the steps of a topic

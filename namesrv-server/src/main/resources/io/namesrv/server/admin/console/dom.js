@@ -5,6 +5,7 @@ import {clause, t, translate} from './language.js';
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 const SVG = new Set(['svg', 'rect', 'line', 'polyline']);
 const HANDLERS = ['onclick', 'oninput', 'onchange', 'onsubmit', 'ontoggle'];
+const CONTROLS = 'button,input,select,form,details';
 
 /**
  * Creates elements: `h.p('text')`, `h.a({href}, 'text')`. The attributes are optional. Functions become event handlers;
@@ -74,7 +75,8 @@ function update(old, node) {
     if (old.getAttribute(name) !== value) old.setAttribute(name, value);
   }
   for (const handler of HANDLERS) old[handler] = node[handler];
-  render(old, ...node.childNodes);
+  // The browser compares thousands of tiles much faster, but it ignores the handlers of controls.
+  if (!old.isEqualNode(node) || node.querySelector(CONTROLS)) render(old, ...node.childNodes);
 }
 
 /** Formats 1234567 as 1,234,567. */

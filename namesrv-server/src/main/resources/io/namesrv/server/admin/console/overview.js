@@ -186,9 +186,12 @@ export function overview(page) {
   );
   page.every(5, load); // the state of a group can change without an event
   const loadServers = async () => {
-    if (connection.live) servers = (await page.get('servers').catch(() => ({items: []}))).items;
-    draw();
+    if (!connection.live) return;
+    const previous = JSON.stringify(servers);
+    servers = (await page.get('servers').catch(() => ({items: []}))).items;
+    if (JSON.stringify(servers) !== previous) draw();
   };
+  page.on('problems', draw);
   page.on('problems', loadServers);
   loadServers();
   page.on('status', status => {

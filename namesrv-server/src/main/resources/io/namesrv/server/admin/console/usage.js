@@ -15,13 +15,13 @@ import {
   unbroken,
   withSize,
 } from './dom.js';
-import {t} from './language.js';
+import {detail, t} from './language.js';
 
 const coveredServer = ({address, covered, since, reason}) =>
   h.li(
     {class: 'muted'},
     covered ? t`${code(address)} is covered since ${time(since)}` : t`${code(address)} is not covered`,
-    reason && [t`: `, unbroken(reason)],
+    reason && [t`: `, unbroken(detail(reason))],
   );
 
 const coverage = ({complete, servers}, consequence) => [
