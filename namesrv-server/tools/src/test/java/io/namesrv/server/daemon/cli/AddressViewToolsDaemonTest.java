@@ -119,7 +119,7 @@ final class AddressViewToolsDaemonTest {
                         "  The view rule far/B1 is unused: addressViewsFile: "
                                 + daemon.home().resolve("views.yml")
                                 + ": line 3: the rule matches no registered broker. (",
-                        "view_rule_unused           1 finding\n"));
+                        "view_rule_unused      1 finding\n"));
     }
 
     @Test

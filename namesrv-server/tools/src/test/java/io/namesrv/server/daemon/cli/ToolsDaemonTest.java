@@ -82,7 +82,7 @@ final class ToolsDaemonTest {
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.out())
                 .startsWith("WARNING server_degraded\n")
-                .contains("\nhealth       degraded\n")
+                .contains("\nhealth       degraded (this name server itself)\n")
                 .contains("failed memory: ");
         assertThat(out("health")).isEmpty();
         assertThat(out("health", "--ready")).isEmpty();
