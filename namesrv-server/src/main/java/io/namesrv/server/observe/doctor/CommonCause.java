@@ -8,7 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +59,12 @@ record CommonCause(Scope scope, List<String> names, int affected, int brokers) {
                         .thenComparing(CommonCause::scope));
     }
 
+    /** Returns the machine that runs all brokers, if it has failed. For this server alone, that looks like its own failure. */
+    static Optional<CommonCause> onlyMachine(Collection<Location> affected, Collection<Location> all) {
+        return Optional.of(failedPlaces(Scope.MACHINE, affected, all))
+                .filter(cause -> cause.names().size() == 1 && cause.brokers() == all.size());
+    }
+
     /** Brokers that fail together are noticed one by one, so three quarters stand for all. */
     static boolean isNearlyAll(int affected, int brokers) {
         return 4L * affected >= 3L * brokers;
@@ -64,17 +72,20 @@ record CommonCause(Scope scope, List<String> names, int affected, int brokers) {
 
     private static CommonCause failedPlaces(Scope scope, Collection<Location> affected, Collection<Location> all) {
         Map<String, Integer> sizes = countByPlace(scope, all);
-        // The members of a group are often stopped together, so only groups count as independent.
-        long groups = affected.stream().map(Location::group).distinct().count();
+        Map<String, Set<String>> failedGroups = affected.stream()
+                .collect(Collectors.groupingBy(
+                        broker -> broker.placeIn(scope), Collectors.mapping(Location::group, Collectors.toSet())));
         List<String> names = new ArrayList<>();
         int affectedInside = 0;
         int brokersInside = 0;
         for (Map.Entry<String, Integer> place : countByPlace(scope, affected).entrySet()) {
             int failed = place.getValue();
             int size = sizes.getOrDefault(place.getKey(), failed);
+            // The members of a group are often stopped together, so only groups count as independent.
+            int groups = failedGroups.getOrDefault(place.getKey(), Set.of()).size();
             boolean isConcentrated =
                     failed == affected.size() && Math.pow((double) size / all.size(), groups - 1.0) < CHANCE_MAX;
-            if (failed > 1 && (isNearlyAll(failed, size) || isConcentrated)) {
+            if (groups > 1 && (isNearlyAll(failed, size) || isConcentrated)) {
                 names.add(place.getKey());
                 affectedInside += failed;
                 brokersInside += size;

@@ -83,7 +83,7 @@ public final class OutageChecks {
         return outage.isUnresponsive() && outage.lockout() == null && outage.evidence() != Evidence.DOWN;
     }
 
-    private static boolean seemsIsolated(GroupStates states) {
+    static boolean seemsIsolated(GroupStates states) {
         long failed = states.outages().stream()
                 .filter(OutageChecks::isUnconfirmedFailure)
                 .count();

@@ -62,6 +62,9 @@ final class OutageSummarizer {
 
     private final List<Outage> outages;
 
+    /** The outages that decide cause and time. Regular shutdowns count only if little else has failed. */
+    private final List<Outage> failures;
+
     OutageSummarizer(Inspection inspection) {
         this.inspection = inspection;
         for (LostBroker lost : inspection.sources().removals().brokers().list()) {
@@ -74,6 +77,14 @@ final class OutageSummarizer {
         this.outages = OutageChecks.reported(inspection).stream()
                 .filter(outage -> brokers.containsKey(keyOf(outage)))
                 .toList();
+        List<Outage> unplanned = outages.stream()
+                .filter(outage -> Condition.of(outage) != Condition.SHUT_DOWN)
+                .toList();
+        this.failures = hasSeveralGroups(unplanned) ? unplanned : outages;
+    }
+
+    private static boolean hasSeveralGroups(List<Outage> outages) {
+        return outages.stream().map(Outage::group).distinct().count() >= GROUPS_MIN;
     }
 
     private void add(Location broker) {
@@ -90,31 +101,38 @@ final class OutageSummarizer {
      * @param topicsInDoubt see {@link TopicChecks#countInDoubt}
      */
     Optional<OutageSummary> summarize(Map<CheckName, CheckResult> results, long topicsInDoubt) {
-        if (outages.stream().map(Outage::group).distinct().count() < GROUPS_MIN) {
+        if (!hasSeveralGroups(outages)) {
             return Optional.empty();
         }
-        long unavailableTopics =
-                Objects.requireNonNull(results.get(CheckName.TOPIC_UNAVAILABLE)).unavailableTopics();
-        List<Location> affected = outages.stream()
+        CheckResult topics = Objects.requireNonNull(results.get(CheckName.TOPIC_UNAVAILABLE));
+        List<Location> affected = failures.stream()
                 .map(outage -> Objects.requireNonNull(brokers.get(keyOf(outage))))
                 .toList();
-        CommonCause common = CommonCause.find(affected, brokers.values()).orElse(null);
-        Condition condition = Collections.max(
+
+        Condition mostFrequent = Collections.max(
                 List.of(Condition.values()),
                 Comparator.comparingInt(candidate -> outagesIn(candidate).size()));
+        Condition condition = CommonCause.isNearlyAll(outagesIn(mostFrequent).size(), failures.size())
+                ? mostFrequent
+                : Condition.UNCONFIRMED;
+        CommonCause common = CommonCause.find(affected, brokers.values())
+                .or(() -> condition == Condition.DOWN
+                        ? CommonCause.onlyMachine(affected, brokers.values())
+                        : Optional.empty())
+                .orElse(null);
         return Optional.of(new OutageSummary(
-                (unavailableTopics > 0 ? Severity.ERROR : Severity.WARNING).label(),
+                (topics.unavailableTopics() > 0 ? Severity.ERROR : Severity.WARNING).label(),
                 outages.size(),
                 brokers.size(),
                 since(results),
-                Phrase.of("{}, and {}", describeBrokers(), describeTopics(unavailableTopics, topicsInDoubt)),
+                Phrase.of("{}, and {}", describeBrokers(), describeTopics(topics, topicsInDoubt)),
                 describeCause(common, condition),
-                describeEvidence(condition),
+                describeEvidence(mostFrequent),
                 advise(common, condition)));
     }
 
     private List<Outage> outagesIn(Condition condition) {
-        return outages.stream()
+        return failures.stream()
                 .filter(outage -> Condition.of(outage) == condition)
                 .toList();
     }
@@ -125,7 +143,7 @@ final class OutageSummarizer {
         Stream<Instant> ofFindings = Stream.of(CheckName.BROKER_REJECTED, CheckName.BROKER_BORROWED)
                 .flatMap(check -> Objects.requireNonNull(results.get(check)).findings().stream())
                 .map(Finding::since);
-        Stream<Instant> ofOutages = outages.stream()
+        Stream<Instant> ofOutages = failures.stream()
                 .filter(outage -> outage.kind() != Kind.REJECTED && outage.kind() != Kind.BORROWED)
                 .map(Outage::since);
         List<Instant> times = Stream.concat(ofFindings, ofOutages).sorted().toList();
@@ -135,7 +153,8 @@ final class OutageSummarizer {
     }
 
     private boolean isEverywhere() {
-        return CommonCause.isNearlyAll(outages.size(), brokers.size());
+        return CommonCause.isNearlyAll(outages.size(), brokers.size())
+                || OutageChecks.seemsIsolated(inspection.states());
     }
 
     private Phrase describeBrokers() {
@@ -152,11 +171,11 @@ final class OutageSummarizer {
         return Phrase.of("{} are affected", subject);
     }
 
-    private Phrase describeTopics(long unavailable, long inDoubt) {
+    private Phrase describeTopics(CheckResult topics, long inDoubt) {
         RemovalHistory removals = inspection.sources().removals();
-        boolean isIncomplete =
-                !removals.topics().knowsAllTopicsOf(removals.brokers().groups());
-        long total = unavailable + inDoubt;
+        boolean isIncomplete = topics.silenced() > 0
+                || !removals.topics().knowsAllTopicsOf(removals.brokers().groups());
+        long total = topics.unavailableTopics() + inDoubt;
         if (total == 0) {
             return isIncomplete ? Phrase.of("topics may be unavailable") : Phrase.of("all topics are available");
         }
@@ -174,14 +193,16 @@ final class OutageSummarizer {
             return Phrase.of("This name server rejects the brokers.");
         } else if (common != null) {
             return describePlaces(common);
+        } else if (condition == Condition.CUT_OFF) {
+            return Phrase.of("The brokers run, but do not reach this name server.");
+        } else if (condition == Condition.SHUT_DOWN) {
+            return Phrase.of("The brokers were shut down.");
         } else if (!isEverywhere()) {
             return Phrase.of("No common cause was found: no single machine, zone or cluster explains the failures.");
         }
-        return switch (condition) {
-            case CUT_OFF -> Phrase.of("The brokers run, but do not reach this name server.");
-            case UNCONFIRMED -> Phrase.of("The network of this name server is the first suspect.");
-            default -> Phrase.of("Brokers are down everywhere, and not only for this name server.");
-        };
+        return condition == Condition.DOWN
+                ? Phrase.of("Brokers are down everywhere, and not only for this name server.")
+                : Phrase.of("The network of this name server is the first suspect.");
     }
 
     private Phrase describePlaces(CommonCause common) {

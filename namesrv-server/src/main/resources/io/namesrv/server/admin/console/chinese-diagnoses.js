@@ -375,6 +375,7 @@ export const CHINESE_DIAGNOSES = {
   'zone {}': '可用区 {0}',
   'cluster {}': '集群 {0}',
   'This name server rejects the brokers.': '本节点拒绝这些 Broker 注册。',
+  'The brokers were shut down.': '这些 Broker 已被关闭。',
   'No common cause was found: no single machine, zone or cluster explains the failures.':
     '未发现共同原因：这些故障无法归结到某一台机器、某个可用区或集群。',
   'The brokers run, but do not reach this name server.': 'Broker 仍在运行，但连不上本节点。',

@@ -56,4 +56,23 @@ class CommonCauseTest {
                         affected, Stream.concat(affected.stream(), ALL.stream()).toList()))
                 .isEmpty();
     }
+
+    @Test
+    void place_with_only_one_group_is_no_common_cause() {
+        List<Location> affected = Stream.of("x", "y")
+                .flatMap(name -> Stream.of(1, 2).map(port -> new Location(name, name + ":" + port, "", name)))
+                .toList();
+
+        assertThat(CommonCause.find(
+                        affected, Stream.concat(affected.stream(), ALL.stream()).toList()))
+                .isEmpty();
+    }
+
+    @Test
+    void only_machine_is_found() {
+        assertThat(CommonCause.onlyMachine(ALL.subList(0, 4), ALL.subList(0, 4)))
+                .map(CommonCause::names)
+                .contains(List.of("m0"));
+        assertThat(CommonCause.onlyMachine(ALL, ALL)).isEmpty();
+    }
 }

@@ -50,9 +50,9 @@ public final class ProblemPrinter {
         print(list, problem -> true);
     }
 
-    /** Like {@link #print(ProblemList)}, but omits the risks while there are errors or an outage. */
+    /** Like {@link #print(ProblemList)}, but omits the risks while there are errors. */
     public void printUrgent(ProblemList list) {
-        boolean urgent = list.outage().isPresent() || list.counts().getOrDefault(Severity.ERROR.label(), 0L) > 0;
+        boolean urgent = list.counts().getOrDefault(Severity.ERROR.label(), 0L) > 0;
         print(list, problem -> !urgent || !problem.severity().equals(Severity.RISK.label()));
     }
 

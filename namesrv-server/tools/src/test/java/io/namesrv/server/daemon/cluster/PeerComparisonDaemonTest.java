@@ -70,9 +70,10 @@ class PeerComparisonDaemonTest {
                         "  The name server " + DOWN + " cannot be queried: ",
                         "  b2 differs between name servers: 127.0.0.1:" + comparing.port()
                                 + " has b2/0 at 10.1.0.3:10911 in cluster c1; 127.0.0.1:" + PEER + " lacks it. (",
-                        "\npeer_unreachable           1 finding\n",
-                        "\npeer_brokers_differ        1 finding\n",
-                        "\npeer_settings_differ       ok\n"));
+                        " checks passed:\n")
+                .containsPattern("\npeer_unreachable +1 finding\n")
+                .containsPattern("\npeer_brokers_differ +1 finding\n")
+                .containsPattern("(?s)passed:.* peer_settings_differ"));
         JSONObject page = http.json("/api/v1/compare");
         assertThat(page.getBooleanValue("equal")).isFalse();
         assertThat(page.getLongValue("ageMs")).isNotNegative();

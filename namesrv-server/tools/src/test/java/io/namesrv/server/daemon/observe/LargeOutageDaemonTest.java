@@ -165,12 +165,13 @@ class LargeOutageDaemonTest {
     }
 
     @Test
-    void status_only_counts_the_risks_during_an_outage() throws Exception {
-        start(false);
+    void status_only_counts_the_risks_while_there_are_errors() throws Exception {
+        start(true);
 
         fail(ZONE, true);
 
-        assertThat(run("status")).doesNotContain("RISK").containsPattern("\nproblems .* risks; ");
+        await().untilAsserted(() ->
+                assertThat(run("status")).doesNotContain("RISK").containsPattern("\nproblems .* risks; "));
         assertThat(run("doctor")).startsWith("OUTAGE 50 of 200").contains("RISK topic_on_one_broker");
     }
 
@@ -182,5 +183,29 @@ class LargeOutageDaemonTest {
         fail(ZONE, true);
 
         assertThat(run("status")).contains("problems").doesNotContain("OUTAGE");
+    }
+
+    @Test
+    void retired_brokers_do_not_hide_a_failed_machine() throws Exception {
+        start(false);
+        for (int i = 0; i < 10; i++) {
+            daemon.register(TestBroker.numbered(i));
+            daemon.request(TestBroker.numbered(i).unregister());
+        }
+
+        fail(MACHINE, true);
+
+        assertThat(run("status")).contains("point to machine 10.8.2.3: 5 of 5", "Affected brokers elsewhere: 10.");
+    }
+
+    @Test
+    void silenced_topics_are_not_called_available() throws Exception {
+        daemon.with("checksSilenced", "topic_unavailable").restart();
+        start(false);
+
+        fail(ZONE, false);
+
+        await().untilAsserted(() -> assertThat(run("status"))
+                .startsWith("OUTAGE 50 of 200 brokers are lost, and topics may be unavailable."));
     }
 }
