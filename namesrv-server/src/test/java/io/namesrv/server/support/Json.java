@@ -8,7 +8,7 @@ import java.util.TreeMap;
  * Normalizes JSON so that texts can be compared: sorts members and array elements and removes white space. Tokens are
  * not changed, so an unquoted key differs from a quoted one, and an escaped character from a plain one.
  */
-final class Json {
+public final class Json {
     private final String text;
     private int position;
 
@@ -16,7 +16,7 @@ final class Json {
         this.text = text;
     }
 
-    static String sorted(String text) {
+    public static String sorted(String text) {
         Json json = new Json(text);
         String value = json.value();
         json.skipBlanks();

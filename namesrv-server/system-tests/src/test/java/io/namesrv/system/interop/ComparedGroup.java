@@ -1,0 +1,139 @@
+package io.namesrv.system.interop;
+
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_MEMBER_GROUP;
+
+import io.namesrv.core.data.DataVersion;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestBroker.Topic;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+
+/** A simulated broker group whose members each have a {@link ComparedConnection}. */
+final class ComparedGroup implements Closeable {
+    static final int MASTER = 0;
+
+    private record Member(String address, String haAddress, ComparedConnection connection) {}
+
+    private final TestBroker template;
+    private final String host;
+    private final Callable<ComparedConnection> connector;
+    private final NavigableMap<Integer, Member> members = new TreeMap<>();
+    private final Map<String, Topic> topics = new TreeMap<>();
+    private int lastPort = 10_911;
+    private long elections;
+    private long topicChanges;
+
+    /** Creates a group without members. All members will have the cluster, name and header fields of the template. */
+    ComparedGroup(TestBroker template, String host, Callable<ComparedConnection> connector) {
+        this.template = template;
+        this.host = host;
+        this.connector = connector;
+        putTopic(new Topic("TBW102").perm(7));
+        putTopic(new Topic(template.name()).queues(1));
+    }
+
+    String name() {
+        return template.name();
+    }
+
+    String cluster() {
+        return template.cluster();
+    }
+
+    boolean hasMaster() {
+        return members.containsKey(MASTER);
+    }
+
+    Request memberQuery() {
+        return Request.of(GET_BROKER_MEMBER_GROUP)
+                .with("clusterName", cluster())
+                .with("brokerName", name());
+    }
+
+    void putTopic(Topic topic) {
+        topics.put(topic.name(), topic);
+        topicChanges++;
+    }
+
+    void removeTopic(String topic) {
+        topics.remove(topic);
+        topicChanges++;
+    }
+
+    /** Registers a member with all topics. If the member is not running, it starts at a new address. */
+    void register(int id) throws Exception {
+        if (!members.containsKey(id)) {
+            lastPort += 2;
+            members.put(id, new Member(host + ":" + lastPort, host + ":" + (lastPort + 1), connector.call()));
+        }
+        member(id).connection().change(broker(id).register());
+    }
+
+    /** Changes a topic, which the master then registers alone, as after {@code mqadmin updateTopic}. */
+    void updateTopic(Topic topic) throws IOException {
+        putTopic(topic);
+        if (hasMaster()) {
+            member(MASTER).connection().change(broker(MASTER).topics(topic).register());
+        }
+    }
+
+    /** Stops a member if it is running, and waits until both servers have removed it. */
+    void stop(int id, boolean unregister) throws Exception {
+        if (!members.containsKey(id)) {
+            return;
+        }
+        Member member = member(id);
+        if (unregister) {
+            member.connection().change(broker(id).unregister());
+        } else {
+            member.connection().close();
+        }
+        try (ComparedConnection client = connector.call()) {
+            client.awaitBody(memberQuery(), body -> !body.contains(member.address()));
+        }
+        member.connection().close();
+        members.remove(id);
+    }
+
+    /** Kills the master, and promotes a slave if there is one. */
+    void failOver() throws Exception {
+        stop(MASTER, false);
+        if (!members.isEmpty()) {
+            members.put(MASTER, members.pollLastEntry().getValue());
+            elections++;
+            register(MASTER);
+        }
+    }
+
+    void sendHeartbeats() throws IOException {
+        for (int id : members.keySet()) {
+            member(id).connection().compare(broker(id).heartbeat());
+            member(id).connection().compare(broker(id).queryDataVersion());
+        }
+    }
+
+    private Member member(int id) {
+        return Objects.requireNonNull(members.get(id));
+    }
+
+    private TestBroker broker(int id) {
+        return template.id(id)
+                .addr(member(id).address())
+                .with("haServerAddr", member(id).haAddress())
+                .dataVersion(new DataVersion(elections, template.dataVersion().timestamp(), topicChanges))
+                .topics(topics.values().toArray(Topic[]::new));
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Member member : members.values()) {
+            member.connection().close();
+        }
+    }
+}
