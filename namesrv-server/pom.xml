@@ -174,7 +174,18 @@
   </build>
 
   <profiles>
-
+    <!-- In a Git worktree, the plugin would record the commit of the main checkout, or fail if that checkout is missing. -->
+    <profile>
+      <id>unknown-commit</id>
+      <activation>
+        <file>
+          <missing>${basedir}/../.git/HEAD</missing>
+        </file>
+      </activation>
+      <properties>
+        <maven.gitcommitid.skip>true</maven.gitcommitid.skip>
+      </properties>
+    </profile>
     <profile>
       <id>test-libraries</id>
       <activation>

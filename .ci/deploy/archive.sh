@@ -60,6 +60,13 @@ tls_works_with_the_runtime() {
     prints 'Cipher is TLS' openssl s_client -connect 127.0.0.1:9876 -tls1_3
     prints 'Cipher is ECDHE' openssl s_client -connect 127.0.0.1:9876 -tls1_2
     as_user 'mqnamesrv drain broker-a --undo -n 127.0.0.1:9876 --tls'
+    await grep 'TLS ready provider=BoringSSL' "$root/home/user/logs/rocketmqlogs/namesrv.log"
+}
+
+# A binary names the versions of glibc whose symbols it uses.
+native_code_needs_at_most_the_glibc_of_centos_7() {
+    newest=$(grep -rahoE 'GLIBC_2\.[0-9]+' "$root"/home/user/installed/{runtime,lib/META-INF/native} | sort -V | tail -n 1)
+    test "${newest#GLIBC_2.}" -le 17
 }
 
 gbk_file_is_read_by_the_runtime() {
@@ -119,5 +126,5 @@ clone_builds_itself_and_serves_a_broker() {
 start_broker >"$logs/broker.log" 2>&1
 check archive runtime_archive_serves_a_broker_without_java commands_work_with_the_runtime \
     class_archive_is_created_while_the_server_runs tls_works_with_the_runtime gbk_file_is_read_by_the_runtime \
-    second_server_of_the_manual_starts_and_stops runtime_has_jmx_and_ignores_java_8 \
+    second_server_of_the_manual_starts_and_stops runtime_has_jmx_and_ignores_java_8 native_code_needs_at_most_the_glibc_of_centos_7 \
     archive_serves_a_broker_outside_of_the_checkout clone_builds_itself_and_serves_a_broker

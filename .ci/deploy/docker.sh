@@ -66,6 +66,7 @@ named_volumes_keep_the_data_of_a_random_uid_with_a_read_only_root() {
     prints persisted request $host 9876 101 '"namespace":"n","key":"k"'
     prints '"status": ?"ok"' curl -sS "$(address_of ns):9557/healthz"
     grep transport=EPOLL /var/lib/docker/volumes/logs/_data/rocketmqlogs/namesrv.log
+    await grep 'TLS ready provider=BoringSSL' /var/lib/docker/volumes/logs/_data/rocketmqlogs/namesrv.log
     await is_healthy ns
 }
 
@@ -80,7 +81,7 @@ bind_mounts_get_the_data_within_a_memory_limit() {
 
 compose_file_for_apaches_image_works() {
     install -d -m 777 /root/guide/logs
-    cd /root/guide
+    cd /root/guide || return
     # shellcheck disable=SC2016 # the script expands the variable
     echo 'exec java -XX:+UseConcMarkSweepGC -Djava.ext.dirs=../lib "$@"' >runserver.sh
     cat >docker-compose.yml <<END
@@ -113,7 +114,7 @@ END
 
 compose_file_of_the_views_gives_the_host_its_own_addresses() {
     mkdir -p /root/views/views
-    cd /root/views
+    cd /root/views || return
     manual views.md 'Docker Compose' 1 >docker-compose.yml
     manual views.md 'Docker Compose' 2 >views/views.yml
     docker-compose up -d

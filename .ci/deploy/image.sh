@@ -14,7 +14,7 @@ image=namesrv:$version
 
 # Takes the place of docker build. Maven has no network here, so it gets a copy of the local repository.
 docker() {
-    buildah "$1" --pull-never -v "$scratch/repository:/root/.m2/repository" "${@:2}"
+    buildah "$1" --pull-never -v "$scratch/repository:${repository_mount:-/root/.m2/repository}" "${@:2}"
 }
 
 stand_in_images_are_created() {
@@ -38,7 +38,7 @@ serves() (
     container=$(buildah from --pull-never "$image")
     run=(buildah run --env "$1" "$container" --)
     shift
-    trap 'jobs -p | xargs -r kill; buildah rm "$container"' EXIT
+    trap 'jobs -pr | xargs -r kill; buildah rm "$container"' EXIT
     "${run[@]}" ./docker-entrypoint.sh "$@" &
     server=$!
     simulate_broker 127.0.0.1 127.0.0.1:10911 &
@@ -65,6 +65,19 @@ readme_builds_the_image_from_a_clone() {
     serves TZ=Asia/Shanghai nameserver
 }
 
+# Maven's local repository is empty here, so the build succeeds only if it uses the mirror.
+worktree_builds_the_image_with_a_maven_mirror() {
+    git -C "$scratch/clone" worktree add --detach "$scratch/worktree"
+    cd "$scratch/worktree"
+    install -D /dev/stdin "$scratch/home/.m2/settings.xml" <<'END'
+<settings><mirrors><mirror><id>test</id><mirrorOf>*</mirrorOf><url>file:///mirror</url></mirror></mirrors></settings>
+END
+    HOME=$scratch/home sh -ec "$(manual install.md 'As a container' 3)"
+    repository_mount=/mirror
+    eval "$(grep '^docker build ' README.md)"
+    serves NODE_ROLE=nameserver
+}
+
 starts_for_apaches_image_work_on_one_processor() {
     taskset -pc 0 $BASHPID
     serves 'JAVA_OPT=-Xms512m -Xmx512m -Xmn256m' sh mqnamesrv '&'
@@ -73,4 +86,4 @@ starts_for_apaches_image_work_on_one_processor() {
 }
 
 check image stand_in_images_are_created manual_builds_the_image_from_the_archive readme_builds_the_image_from_a_clone \
-    starts_for_apaches_image_work_on_one_processor
+    starts_for_apaches_image_work_on_one_processor worktree_builds_the_image_with_a_maven_mirror

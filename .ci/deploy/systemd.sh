@@ -1,4 +1,4 @@
-# Checks the unit in the guest. Each check continues with the state that the previous one has left.
+# Checks the units in the guest. Each check continues with the state that the previous one has left.
 # shellcheck shell=bash disable=SC2154 # guest.sh sets the variables
 
 # The addresses belong to the networks of the manual's settings file. All its peers are this server.
@@ -7,11 +7,16 @@ broker=10.2.0.1
 ip address add $operator dev lo
 ip address add $broker dev lo
 
-install_commands() {
+# Prints the commands that create the links and the settings file.
+configure_commands() {
     manual install.md 'Build and unpack' 3
     echo "cat >namesrv.properties <<'END'"
     manual install.md 'Three servers for production' 1
     echo END
+}
+
+install_commands() {
+    configure_commands
     manual install.md 'Three servers for production' 2
 }
 
@@ -83,6 +88,7 @@ probes_logs_and_tls_work() {
     prints ^process_open_fds curl -fsS $operator:9557/metrics
     grep 'The Name Server boot success' /var/log/namesrv/namesrv.log
     prints 'Cipher is TLS' openssl s_client -connect $operator:9876
+    await grep 'TLS ready provider=BoringSSL' /var/log/namesrv/namesrv.log
 }
 
 stop_and_start_keep_the_data() {
@@ -139,6 +145,15 @@ graceful_stop_is_not_killed() {
     prints '^success$' property Result
 }
 
+manual_installs_the_plain_unit() {
+    set_options
+    as_operator "$(unpack_commands; configure_commands; manual install.md 'On CentOS 7' 1)"
+    cmp /opt/namesrv/share/systemd/namesrv-plain.service /etc/systemd/system/namesrv.service
+    systemctl is-enabled namesrv
+    prints '^listening on' property StatusText
+    prints '^problems +none' mqnamesrv status
+}
+
 if [ ! -f /var/lib/rebooted ]; then
     echo "$operator ns1 ns2 ns3" >>/etc/hosts
     check systemd upgrade_leaves_the_running_installation_alone_and_keeps_the_data
@@ -151,4 +166,7 @@ if [ ! -f /var/lib/rebooted ]; then
     exit
 fi
 check systemd reboot_starts_the_server_with_its_data_and_certificate graceful_stop_is_not_killed
+uninstall >&2
+check systemd-plain manual_installs_the_plain_unit probes_logs_and_tls_work stop_and_start_keep_the_data \
+    killed_server_is_restarted_with_its_data
 uninstall >&2

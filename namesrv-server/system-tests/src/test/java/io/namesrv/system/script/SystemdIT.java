@@ -8,6 +8,7 @@ import io.namesrv.server.support.NotifySocket;
 import io.namesrv.system.support.Scripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +28,7 @@ final class SystemdIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"namesrv.service", "rocketmq-controller.service"})
+    @ValueSource(strings = {"namesrv.service", "namesrv-plain.service", "rocketmq-controller.service"})
     void unit_file_is_valid(String name) throws Exception {
         scripts.assumeCommandWorks("systemd-analyze", "--version");
         String unit = Files.readString(scripts.root().resolve("share/systemd/" + name));
@@ -36,6 +37,21 @@ final class SystemdIT {
 
         assertThat(scripts.run("systemd-analyze", "verify", installed.toString()))
                 .isEqualTo(new ExitResult(0, "", ""));
+    }
+
+    /** Before you add a directive here, find it in {@code src/core/load-fragment-gperf.gperf.m4} of systemd 219. */
+    @Test
+    void plain_unit_has_the_values_of_the_main_unit_and_only_directives_of_systemd_219() throws Exception {
+        String shared = "(Description|Wants|After|Type|NotifyAccess|User|Environment|ExecStart|Restart|RestartSec"
+                + "|StartLimitBurst|TimeoutStopSec|SuccessExitStatus|LimitNOFILE|PrivateTmp|WantedBy)=.*";
+        Path units = scripts.root().resolve("share/systemd");
+        Stream<String> expected = Stream.concat(
+                Files.readAllLines(units.resolve("namesrv.service")).stream().filter(line -> line.matches(shared)),
+                Stream.of("StartLimitInterval=120", "ProtectSystem=full"));
+
+        assertThat(Files.readAllLines(units.resolve("namesrv-plain.service")))
+                .filteredOn(line -> line.matches("\\w+=.*"))
+                .containsExactlyInAnyOrderElementsOf(expected.toList());
     }
 
     @Test
