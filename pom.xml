@@ -320,7 +320,6 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:${javac.lint}</arg>
-              <arg>-Werror</arg>
               <!-- Uses StringBuilder for string concatenation. The default, invokedynamic, adds 0.1 s to the startup. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
@@ -500,7 +499,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Adds the system tests, Error Prone, NullAway, the format check and the coverage report (docs/contributing.md). -->
+    <!-- Adds the system tests, Error Prone, NullAway and the format check (docs/contributing.md). -->
     <profile>
       <id>full</id>
       <modules>
@@ -538,6 +537,8 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
+                <!-- Only here, so that a new warning of a later JDK cannot stop the build of a user. -->
+                <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:${nullaway.scope}</arg>
@@ -569,6 +570,17 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Writes one coverage report for all modules to namesrv-server/coverage/target/site/jacoco-aggregate. -->
+    <profile>
+      <id>coverage</id>
+      <modules>
+        <module>namesrv-server/coverage</module>
+      </modules>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
@@ -579,13 +591,11 @@
                 <goals>
                   <goal>prepare-agent</goal>
                 </goals>
-              </execution>
-              <execution>
-                <id>jacoco-report</id>
-                <goals>
-                  <goal>report</goal>
-                </goals>
-                <phase>verify</phase>
+                <configuration>
+                  <includes>
+                    <include>io.namesrv.*</include>
+                  </includes>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -2,7 +2,7 @@
 #
 # Sets install_dir (the parent of bin), ROCKETMQ_HOME and lib (the directory of the jars, empty if nothing is built).
 # Disables globbing (set -f), so that JVM options can be split into words without expanding a * in them.
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154 # the caller sets bin
 
 # Prints a warning or an error, as JSON if the log of the server is JSON.
 warn() {
@@ -67,7 +67,6 @@ find_lib() {
     lib=
 }
 
-# shellcheck disable=SC2154 # the caller sets bin
 install_dir=${bin%/*}
 [ -n "${ROCKETMQ_HOME-}" ] || ROCKETMQ_HOME=$install_dir
 export ROCKETMQ_HOME

@@ -46,6 +46,7 @@ find_java() {
 # Prints the class path: the jars of this project, then the libraries, then $CLASSPATH. The order must not depend on the
 # locale, because a class data archive is only valid for the class path that it was made with.
 class_path() (
+    # shellcheck disable=SC2030 # only this function needs the locale C
     LC_ALL=C
     set +f
     for jar in "$lib"/namesrv-*.jar; do
@@ -270,6 +271,7 @@ if [ -z "$lib" ]; then
     exit 1
 fi
 # In the locale C, which services often have, the JVM cannot open files whose names contain characters outside of ASCII.
+# shellcheck disable=SC2031
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac
 # Keeps the C library from translating its error messages, because the manual quotes them.
 export LANGUAGE=C
