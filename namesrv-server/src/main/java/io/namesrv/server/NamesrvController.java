@@ -377,7 +377,7 @@ public final class NamesrvController implements AutoCloseable {
         return state.routes();
     }
 
-    /** Returns the route of a topic as clients receive it now; empty if the topic has no route. */
+    /** Returns the route of a topic, without write stops and address views; empty if the topic has no route. */
     public Optional<TopicRouteData> route(String topic) {
         NamesrvConfig settings = context.dynamicConfig().current();
         return routes().pickupTopicRouteData(
