@@ -1,5 +1,6 @@
 package io.namesrv.server.simulation;
 
+import static org.awaitility.Awaitility.await;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.route.RouteInfoManager;
@@ -19,6 +20,11 @@ final class Daemon {
 
     /** Connections measure delays in real time. Their checks, one per second, notice a stall of this length. */
     private static final Duration REAL_STALL = Duration.ofMillis(2_600);
+
+    /** For this real time after a stall, a closed connection can mean that its broker has given up. */
+    private static final Duration AFTER_STALL = Duration.ofMillis(2_200);
+
+    private boolean hasStalled;
 
     private static final TlsOptions WITHOUT_TLS = new TlsOptions(
             TlsMode.DISABLED,
@@ -93,6 +99,16 @@ final class Daemon {
 
     void stall() {
         daemon.internals().stallIoThreads(REAL_STALL);
+        hasStalled = true;
+    }
+
+    /** Lets the real time after a stall pass, because it would otherwise cover many simulated seconds. */
+    void finishStall() {
+        if (hasStalled) {
+            hasStalled = false;
+            long end = System.nanoTime() + AFTER_STALL.toNanos();
+            await().until(() -> System.nanoTime() - end >= 0);
+        }
     }
 
     /** Waits until the server has processed the end of the connections that it has closed. */

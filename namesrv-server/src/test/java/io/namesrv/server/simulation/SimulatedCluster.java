@@ -216,6 +216,7 @@ final class SimulatedCluster implements AutoCloseable {
                 link.deliver();
             }
         }
+        running().forEach(server -> server.daemon().ifPresent(Daemon::finishStall));
         for (SimulatedBroker broker : brokers) {
             if (broker.isLive()) {
                 broker.work(seconds());
