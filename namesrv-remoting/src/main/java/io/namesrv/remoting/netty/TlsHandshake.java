@@ -8,6 +8,7 @@ import io.netty.util.concurrent.Future;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -64,12 +65,28 @@ final class TlsHandshake extends ChannelDuplexHandler implements Executor {
             try {
                 if (channel.isActive()) { // in a burst, many clients give up while they wait
                     task.run();
-                    channel.eventLoop().execute(this::onTaskDone);
+                    awaitIoThread(channel.eventLoop().submit(this::onTaskDone));
                 }
             } catch (RejectedExecutionException ignored) {
                 // the server has stopped
             }
         });
+    }
+
+    /**
+     * BoringSSL computes its signature on the I/O thread, just after a task. Without this wait, a burst would queue
+     * thousands of signatures there, in front of the responses to connected brokers and clients.
+     */
+    private void awaitIoThread(Future<?> turn) {
+        try {
+            if (!channel.eventLoop().inEventLoop()) {
+                turn.get();
+            }
+        } catch (ExecutionException e) {
+            channel.pipeline().fireExceptionCaught(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void onTaskDone() {

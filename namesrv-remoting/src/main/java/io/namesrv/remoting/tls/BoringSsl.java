@@ -77,6 +77,8 @@ final class BoringSsl {
         var context = (ReferenceCountedOpenSslContext) builder.sslProvider(SslProvider.OPENSSL_REFCNT)
                 .protocols(protocols)
                 .ciphers(enabledSuites)
+                // Only the verification of a certificate is worth a further change of threads.
+                .option(OpenSslContextOption.USE_TASKS, options.clientAuth() != TlsOptions.ClientAuth.NONE)
                 .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, CHAIN_BYTES_MAX)
                 .build();
         if (!options.testMode()) {

@@ -12,6 +12,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCounted;
 import java.io.IOException;
@@ -86,13 +87,19 @@ final class TlsDetectorTest {
         }
     }
 
+    private void useJdk() throws IOException {
+        SslContext jdk = new ReloadingSslContexts(TlsOptions.DEFAULT).server();
+        handlers = executor -> jdk.newHandler(server.alloc(), executor);
+    }
+
     private void passSeconds(int seconds) {
         server.advanceTimeBy(seconds, TimeUnit.SECONDS);
         server.runPendingTasks();
     }
 
     @Test
-    void io_thread_neither_creates_the_engine_nor_computes_the_handshake() {
+    void io_thread_neither_creates_the_engine_nor_computes_the_handshake_of_the_jdk() throws IOException {
+        useJdk();
         assertThat(server.pipeline().get(SslHandler.class)).isNull();
 
         tasks.remove().run();
@@ -105,7 +112,8 @@ final class TlsDetectorTest {
     }
 
     @Test
-    void deadline_counts_only_the_time_for_which_the_server_waits_for_the_client() {
+    void deadline_counts_only_the_time_for_which_the_server_waits_for_the_client() throws IOException {
+        useJdk();
         passSeconds(60);
         tasks.remove().run();
         passSeconds(0);
@@ -115,6 +123,15 @@ final class TlsDetectorTest {
         passSeconds(DEADLINE_SECONDS - 1);
         assertThat(server.isActive()).isTrue();
         passSeconds(1);
+        assertThat(server.isActive()).isFalse();
+    }
+
+    @Test
+    void abandoned_handshake_is_closed_at_the_deadline() {
+        runTasks();
+
+        passSeconds(DEADLINE_SECONDS);
+
         assertThat(server.isActive()).isFalse();
     }
 

@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
@@ -135,7 +136,7 @@ final class TlsProvidersTest {
                     boringSsl, tls.engine().getSession().getPeerPrincipal().getName());
         } catch (DecoderException e) {
             assertThat(e.getCause()).isInstanceOf(SSLHandshakeException.class);
-            return new Handshake(boringSsl, TlsHandshake.describeFailure(e.getCause()));
+            return new Handshake(boringSsl, TlsHandshake.describeFailure(Objects.requireNonNull(e.getCause())));
         } finally {
             serverSide.finishAndReleaseAll();
             clientSide.finishAndReleaseAll();

@@ -3,6 +3,7 @@ package io.namesrv.system.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.system.peers.Clusters;
 import io.namesrv.system.peers.NamesrvAddress;
@@ -133,7 +134,10 @@ final class TlsBurstChaosIT {
     }
 
     private static boolean hasAllBrokers(Socket socket) throws IOException {
-        String route = RawQuery.route("t1").send(socket).body();
+        // Unlike a cached route, this response passes through the task queue of the I/O thread.
+        String route = RawQuery.of(RequestCode.GET_BROKER_CLUSTER_INFO, Map.of())
+                .send(socket)
+                .body();
         return BROKERS.stream().allMatch(broker -> route.contains('"' + broker.addr() + '"'));
     }
 
