@@ -159,11 +159,12 @@ public final class TopicEndpoints {
 
     private CompletableFuture<AdminResponse> clients(AdminRequest request) {
         long end = (long) Pagination.cursor(request) + Pagination.limit(request);
-        return usage.clients(resolve(request.path().get(3)), end).thenApply(clients -> {
-            Page<ClusterUsage.Client> page =
-                    Pagination.page(request, clients.items(), clients.total(), client -> client);
-            return AdminResponse.json(new ClientPage(page, clients.oneOff(), clients.coverage()));
-        });
+        return usage.clientsForPage(resolve(request.path().get(3)), Pagination.cursor(request), end)
+                .thenApply(clients -> {
+                    Page<ClusterUsage.Client> page =
+                            Pagination.page(request, clients.items(), clients.total(), client -> client);
+                    return AdminResponse.json(new ClientPage(page, clients.oneOff(), clients.coverage()));
+                });
     }
 
     private AdminResponse list(AdminRequest request, List<TopicListItem> matching, Optional<UnusedBasis> unused) {

@@ -83,6 +83,11 @@ public final class ClusterUsage {
 
     private volatile @Nullable Asked latest;
 
+    /** The list of which a caller is reading the pages. */
+    private volatile @Nullable PagedClients paged;
+
+    private record PagedClients(String topic, Clients clients, Instant at) {}
+
     public ClusterUsage(TopicUsage usage, NameServerList served, PeerDirectory peers, Clock clock) {
         this.clock = clock;
         this.local = new UsageProcessor(usage);
@@ -101,6 +106,31 @@ public final class ClusterUsage {
                 UsageProcessor.LIMIT,
                 Long.toString(limit));
         return CompletableFuture.supplyAsync(() -> collectClients(fields), threads);
+    }
+
+    /**
+     * Returns at least the clients before the position {@code end}. The pages after the first one share one complete list,
+     * because collecting it for each page would take quadratic time.
+     */
+    public CompletableFuture<Clients> clientsForPage(String topic, int start, long end) {
+        PagedClients previous = paged;
+        paged = null;
+        if (start == 0) {
+            return clients(topic, end);
+        }
+        CompletableFuture<PagedClients> list =
+                previous != null && previous.topic().equals(topic) && isRecent(previous.at())
+                        ? CompletableFuture.completedFuture(previous)
+                        : clients(topic, Integer.MAX_VALUE)
+                                .thenApply(all -> new PagedClients(topic, all, clock.instant()));
+        return list.thenApply(current -> {
+            paged = end < current.clients().items().size() ? current : null;
+            return current.clients();
+        });
+    }
+
+    private boolean isRecent(Instant time) {
+        return Duration.between(time, clock.instant()).abs().toMinutes() < 1;
     }
 
     private Clients collectClients(Map<String, String> fields) {
@@ -150,10 +180,7 @@ public final class ClusterUsage {
     /** Like {@link #askedTopics}, but reuses a result of the last minute. For the further pages of a list. */
     public CompletableFuture<Asked> recentlyAskedTopics() {
         Asked recent = latest;
-        return recent != null
-                        && Duration.between(recent.at(), clock.instant()).abs().toMinutes() < 1
-                ? CompletableFuture.completedFuture(recent)
-                : askedTopics();
+        return recent != null && isRecent(recent.at()) ? CompletableFuture.completedFuture(recent) : askedTopics();
     }
 
     /** Sends a request to all servers, and passes the address and the response body of each covered server on. */

@@ -2,9 +2,12 @@ package io.namesrv.server.cli.output;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Formats durations, counts and sizes. */
 public final class HumanReadable {
+
+    private static final Pattern VERSION_PREFIX = Pattern.compile("^V(\\d+)_(\\d+)_");
     private static final List<String> SIZES = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
 
     private HumanReadable() {}
@@ -40,6 +43,6 @@ public final class HumanReadable {
 
     /** Formats RocketMQ's name of a version, such as {@code V5_3_3}, as a release: {@code 5.3.3}. */
     public static String release(String version) {
-        return version.replaceFirst("^V(\\d+)_(\\d+)_", "$1.$2.").replace('_', '-');
+        return VERSION_PREFIX.matcher(version).replaceFirst("$1.$2.").replace('_', '-');
     }
 }

@@ -25,7 +25,21 @@ public final class TerminalText {
      * {@code \}{@code uXXXX}. Truncates the text to {@link #MAX_LENGTH} characters.
      */
     static String escape(String text) {
+        if (text.length() <= MAX_LENGTH && isPlainAscii(text)) {
+            return text;
+        }
         return replace(UntrustedText.sanitize(text, MAX_LENGTH), TerminalText::isFormat, "\\u%04X");
+    }
+
+    /** Most cells of a large table need neither escapes nor a lookup of their width. */
+    private static boolean isPlainAscii(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c < ' ' || c > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static String replace(String text, IntPredicate unsafe, String format) {
@@ -53,7 +67,9 @@ public final class TerminalText {
 
     /** Returns the width in columns: two for wide characters, none for combining marks. */
     static int width(String text) {
-        return text.codePoints().map(TerminalText::width).sum();
+        return isPlainAscii(text)
+                ? text.length()
+                : text.codePoints().map(TerminalText::width).sum();
     }
 
     private static int width(int point) {
