@@ -201,9 +201,6 @@ public final class NamesrvStartup {
         log.info("{} home={}", BuildInfo.describe(), loaded.config().get(ConfigKeys.ROCKETMQ_HOME));
         loaded.configValues().changed().forEach(line -> log.info("setting {}", line));
         loaded.warnings().forEach(log::warn);
-        PlannedCapacity capacity = PlannedCapacity.of(loaded.config());
-        capacity.warning(loaded.config()).ifPresent(log::warn);
-        log.info(capacity.describe());
 
         NamesrvController controller =
                 new NamesrvController(loaded, tls, MonotonicClock.system(), serializeType, ProcessExit::halt);
@@ -224,6 +221,9 @@ public final class NamesrvStartup {
         log.info(
                 "started in {} ms",
                 Duration.ofNanos(System.nanoTime() - startNanos).toMillis());
+        PlannedCapacity capacity = PlannedCapacity.of(loaded.config());
+        capacity.warning(loaded.config()).ifPresent(log::warn);
+        log.info(capacity.describe());
         String listening = loaded.config().get(ConfigKeys.BIND_ADDRESS) + ":" + address.getPort();
         controller.peerRoutes().ifPresent(console::print);
 

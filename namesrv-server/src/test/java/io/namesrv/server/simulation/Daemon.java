@@ -1,6 +1,7 @@
 package io.namesrv.server.simulation;
 
 import static org.awaitility.Awaitility.await;
+
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.route.RouteInfoManager;
