@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The changes that operators have made to one key or drain, in their order. For each server, it derives from the steps
@@ -21,6 +22,13 @@ final class KeyHistory {
     /** The index of the latest change that can have reached each server. */
     private final Map<SimulatedServer, Integer> possible = new HashMap<>();
 
+    /** The servers that have confirmed the latest change, if it is a deletion. */
+    private Set<SimulatedServer> deletedAt = Set.of();
+
+    synchronized boolean wasDeletedAt(SimulatedServer server) {
+        return deletedAt.contains(server);
+    }
+
     /** Returns the values that a server may have. */
     synchronized List<Optional<String>> valuesAt(SimulatedServer server) {
         return List.copyOf(changes.subList(required.getOrDefault(server, 0), possible.getOrDefault(server, 0) + 1));
@@ -29,6 +37,7 @@ final class KeyHistory {
     /** Records a change that these servers have confirmed. */
     synchronized void confirmed(Optional<String> value, Collection<SimulatedServer> servers) {
         changes.add(value);
+        deletedAt = value.isEmpty() ? Set.copyOf(servers) : Set.of();
         for (SimulatedServer server : servers) {
             required.put(server, changes.size() - 1);
             possible.put(server, changes.size() - 1);

@@ -143,7 +143,11 @@ final class SimulatedServer implements AutoCloseable {
             }
             run();
             for (Request request : abandonedRequests) {
-                client().request(request);
+                // On the connection that also sends group queries, a rejection would count as a broker's heartbeat.
+                try (DaemonConnection operator =
+                        new DaemonConnection(daemon.orElseThrow().port())) {
+                    operator.request(request);
+                }
             }
             abandonedRequests.clear();
         }
