@@ -42,9 +42,7 @@ public final class MemoryBudget {
     /** A connection needs direct memory only while a part of a request has arrived. */
     private static final Cost READ_BUFFERS = new Cost(LimitKeys.CONNECTIONS_MAX, 2 << 10, 0.15);
 
-    private static final List<Cost> HEAP_COSTS = List.of(
-            CONNECTIONS,
-            TABLES,
+    private static final List<Cost> OUTSIDE_OF_POOL = List.of(
             // Each byte is stored up to three times: in the table, in its JSON text, and in the encoded text.
             new Cost(LimitKeys.KV_TOTAL_MAX, 3, 0.1),
             // Decompressed bodies can need as much memory as the received bytes.
@@ -53,6 +51,9 @@ public final class MemoryBudget {
             new Cost(LimitKeys.ROUTE_WAITERS_MAX, 3 << 10, 0.05),
             new Cost(LimitKeys.ROUTE_WATCH_MEMORY_MAX, 1, 0),
             new Cost(LimitKeys.OUTBOUND_TOTAL_MAX, 0.25, 0.1));
+
+    private static final List<Cost> HEAP_COSTS = Stream.concat(Stream.of(CONNECTIONS, TABLES), OUTSIDE_OF_POOL.stream())
+            .toList();
 
     private static final List<Cost> DIRECT_COSTS = List.of(
             READ_BUFFERS,
@@ -154,7 +155,7 @@ public final class MemoryBudget {
         check(heap);
         check(direct);
         NamesrvConfig fitted = config;
-        for (Cost cost : outsideOfPool()) {
+        for (Cost cost : OUTSIDE_OF_POOL) {
             fitted = reduceDefault(fitted, cost.key(), limit(cost.key()));
         }
         double bodyMax = MAX_BODY_SHARE * fitted.get(LimitKeys.REGISTRATION_IN_FLIGHT_MAX);
@@ -193,17 +194,11 @@ public final class MemoryBudget {
     // ---- the pool
 
     private double pool() {
-        double others = outsideOfPool().stream()
+        double others = OUTSIDE_OF_POOL.stream()
                 .filter(cost -> cost.share() > 0 || config.isSet(cost.key()))
                 .mapToDouble(cost -> cost.bytesPerItem() * limit(cost.key()))
                 .sum();
         return USABLE * heapMax - IDLE_HEAP - routeCacheMax(heapMax) - bodyPoolMax(heapMax) - others;
-    }
-
-    private static List<Cost> outsideOfPool() {
-        return HEAP_COSTS.stream()
-                .filter(cost -> !cost.equals(CONNECTIONS) && !cost.equals(TABLES))
-                .toList();
     }
 
     private double guaranteedConnections() {
