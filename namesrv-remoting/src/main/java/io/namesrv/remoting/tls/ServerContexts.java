@@ -29,8 +29,10 @@ final class ServerContexts {
 
     private static final Logger log = LoggerFactory.getLogger(ReloadingSslContexts.class);
 
-    /** Releases the last context of a server that runs inside another program. */
-    private static final Cleaner CLEANER = Cleaner.create();
+    /** Releases the last context of a server inside another program. Its thread starts only if BoringSSL is used. */
+    private static final class NativeMemory {
+        static final Cleaner CLEANER = Cleaner.create();
+    }
 
     private static final int JDK_CLIENTS_MAX = 10_000;
 
@@ -58,7 +60,7 @@ final class ServerContexts {
         if (preferred == null) {
             try {
                 ReferenceCountedOpenSslContext context = boringSsl.newContext(jdk);
-                nativeMemory = CLEANER.register(this, context::release);
+                nativeMemory = NativeMemory.CLEANER.register(this, context::release);
                 preferred = context;
                 log.info("TLS ready provider={}", OpenSsl.versionString());
             } catch (SSLException | RuntimeException | LinkageError e) {

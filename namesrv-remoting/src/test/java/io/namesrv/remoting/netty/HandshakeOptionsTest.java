@@ -25,6 +25,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -181,8 +182,19 @@ class HandshakeOptionsTest {
     }
 
     @Test
-    void client_of_tls_1_2_can_repeat_the_handshake() throws IOException {
-        try (TestServer server = server(tls(TlsMode.PERMISSIVE));
+    void client_of_tls_1_2_can_repeat_the_handshake_with_the_jdk() throws IOException {
+        List<String> onlyForTheJdk = List.of("TLS_AES_128_GCM_SHA256", "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256");
+        TlsOptions options = new TlsOptions(
+                TlsMode.PERMISSIVE,
+                true,
+                TlsOptions.ClientAuth.NONE,
+                TlsOptions.Identity.NONE,
+                false,
+                TlsOptions.Identity.NONE,
+                TlsOptions.PROTOCOLS,
+                onlyForTheJdk);
+        try (TestServer server = new TestServer(TestOptions.handshake(
+                        Optional.of(new ReloadingSslContexts(options)), CidrSet.NONE, Duration.ZERO));
                 SSLSocket secure = connectTls(server, connect(server))) {
             secure.setEnabledProtocols(new String[] {"TLSv1.2"});
             assertThat(getsResponse(secure)).isTrue();
