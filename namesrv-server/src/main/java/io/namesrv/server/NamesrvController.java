@@ -263,8 +263,8 @@ public final class NamesrvController implements AutoCloseable {
         timers.scheduleWithFixedDelay(RATES_INTERVAL, "throughput sampler", admin.throughputSampler());
         timers.scheduleWithFixedDelay(TICK_INTERVAL, "topic usage", routeModule.usage()::tick);
         timers.scheduleWithFixedDelay(TICK_INTERVAL, "surplus connections", remoting.server()::closeSurplusConnections);
-        context.schedulers()
-                .checks()
+        lifecycle
+                .add("checks thread", context.schedulers().checks())
                 .scheduleWithFixedDelay(USAGE_CLEANUP_INTERVAL, "topic usage cleanup", routeModule::cleanUpUsage);
         lifecycle
                 .add("expired broker scanner", remoting.scanner())

@@ -11,10 +11,12 @@ import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CommandResult;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.OlderPeer;
+import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
@@ -213,8 +215,12 @@ class DrainDaemonTest {
 
     @Test
     void impact_is_shown_if_the_states_of_the_brokers_cannot_be_read() throws Exception {
-        first.with("connectionsPerIpMax", 2).restart(); // for the broker and the route queries
+        first.with("connectionsPerIpMax", 1).restart();
         first.register(master());
+        // Local operators have ten places above the limit. The last one remains for the route queries.
+        for (int i = 0; i < 9; i++) {
+            first.connect().request(Request.of(RequestCode.GET_BROKER_CLUSTER_INFO));
+        }
 
         assertThat(drainTyping("n\n", "b1").err())
                 .contains(
