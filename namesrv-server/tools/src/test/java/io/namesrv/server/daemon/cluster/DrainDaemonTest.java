@@ -215,7 +215,7 @@ class DrainDaemonTest {
 
     @Test
     void impact_is_shown_if_the_states_of_the_brokers_cannot_be_read() throws Exception {
-        first.with("connectionsPerIpMax", 1).restart();
+        first.with("connectionsMax", 1).restart();
         first.register(master());
         // Local operators have ten places above the limit. The last one remains for the route queries.
         for (int i = 0; i < 9; i++) {
