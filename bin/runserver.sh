@@ -58,11 +58,18 @@ class_path() (
     printf '%s' "${CLASSPATH-}"
 )
 
-# Checks whether the class data archive exists and has its full length. The JVM ignores an archive that was made by another
-# JDK or for other jars, but it crashes on a truncated one, for example after the disk was full.
-archive_is_complete() {
-    [ -f "$lib/namesrv.jsa" ] && read -r length <"$lib/namesrv.jsa.length" && [ "$(wc -c <"$lib/namesrv.jsa")" -eq "$length" ]
-} 2>/dev/null
+# Checks whether the class data archive is complete and was made for these jars. The JVM crashes on a truncated archive, for
+# example after the disk was full. JDK 25 also accepts the archive of other jars, and then runs their classes.
+archive_fits() (
+    # shellcheck disable=SC2030 # only this function needs the locale C
+    LC_ALL=C
+    set +f
+    [ "$(wc -c "$lib/namesrv.jsa" "$lib"/*.jar | sed 's/^ *//; $d')" = "$(cat "$lib/namesrv.jsa.length")" ] || return
+    for jar in "$lib"/*.jar; do
+        # shellcheck disable=SC3013 # dash and BusyBox support -nt
+        [ ! "$jar" -nt "$lib/namesrv.jsa" ] || return
+    done
+) 2>/dev/null
 
 # Deletes old GC logs: each start of the server creates gc-PID.log, and the JVM adds up to five numbered files when it is full.
 # The newest 10 files and those of running processes stay.
@@ -228,7 +235,7 @@ find_collector() {
 # Checks whether the JVM should use the class data archive. It cannot create an archive while it uses one. Collectors other
 # than G1 load the archive into the old generation, and do not start if the young generation leaves no space for it.
 uses_archive() {
-    [ -z "${NAMESRV_WITHOUT_ARCHIVE-}" ] && archive_is_complete || return
+    [ -z "${NAMESRV_WITHOUT_ARCHIVE-}" ] && archive_fits || return
     case $user_options in
         *-Xmn* | *NewSize=*) [ "$collector" = -XX:+UseG1GC ] ;;
     esac

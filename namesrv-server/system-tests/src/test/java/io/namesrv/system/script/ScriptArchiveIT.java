@@ -9,12 +9,14 @@ import io.namesrv.system.support.Scripts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,9 +39,7 @@ final class ScriptArchiveIT {
         assertThat(countArchivedClasses()).isGreaterThan(300);
     }
 
-    /**
-     * The JVM identifies jars by path and time, so an archive does not fit a distribution that was moved or changed.
-     */
+    /** An archive contains the paths of the jars, so it does not fit a distribution that was moved. */
     @Test
     void archive_of_other_jars_is_ignored_without_a_message() throws Exception {
         scripts.useCopyAt(home.resolve("copy"));
@@ -50,16 +50,23 @@ final class ScriptArchiveIT {
     /** Otherwise, the server would run its previous code after an upgrade in the same directory. */
     @Test
     void archive_is_ignored_after_a_jar_has_changed() throws Exception {
-        Path lib = scripts.useCopyAt(home.resolve("copy")).root().resolve("lib");
-        assertThat(scripts.run("sh", "mqnamesrv", "class-archive").exitCode()).isZero();
+        Path jar =
+                copyWithOwnArchive().resolveSibling("namesrv-server-" + System.getProperty("namesrv.version") + ".jar");
+        FileTime packaged = Files.getLastModifiedTime(jar);
         assertThat(countArchivedClasses()).isPositive();
 
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib, "namesrv-server-*.jar");
-                FileSystem jar = FileSystems.newFileSystem(jars.iterator().next())) {
-            Files.writeString(jar.getPath("added"), "content");
-        }
+        Files.setLastModifiedTime(jar, FileTime.from(Instant.now().plusSeconds(2)));
+        assertThat(countArchivedClasses())
+                .as("after a new build of the same size")
+                .isZero();
 
-        assertThat(countArchivedClasses()).isZero();
+        try (FileSystem content = FileSystems.newFileSystem(jar)) {
+            Files.writeString(content.getPath("added"), "content");
+        }
+        Files.setLastModifiedTime(jar, packaged);
+        assertThat(countArchivedClasses())
+                .as("after unpacking a release, whose files are old")
+                .isZero();
     }
 
     @Test
@@ -111,23 +118,23 @@ final class ScriptArchiveIT {
 
     /** A truncated archive would crash JDK 17 with a SIGBUS. */
     @Test
-    void truncated_archive_is_ignored_without_a_message() throws Exception {
-        Path archive = scripts.useCopyAt(home.resolve("copy")).root().resolve("lib/namesrv.jsa");
+    void truncated_or_invalid_archive_is_ignored_without_a_message() throws Exception {
+        Path archive = copyWithOwnArchive();
         byte[] content = Files.readAllBytes(archive);
-        Files.delete(archive);
-        Files.write(archive, Arrays.copyOf(content, 1_000_000));
 
-        assertThat(countArchivedClasses()).isZero();
+        for (byte[] damaged : List.of(Arrays.copyOf(content, 1_000_000), new byte[content.length])) {
+            Files.delete(archive);
+            Files.write(archive, damaged);
+
+            assertThat(countArchivedClasses()).isZero();
+        }
     }
 
-    @Test
-    void invalid_archive_is_ignored_without_a_message() throws Exception {
-        Path archive = scripts.useCopyAt(home.resolve("copy")).root().resolve("lib/namesrv.jsa");
-        Files.delete(archive);
-        Files.writeString(archive, "not an archive");
-        Files.writeString(Path.of(archive + ".length"), Files.size(archive) + "\n");
-
-        assertThat(countArchivedClasses()).isZero();
+    /** Copies the distribution, and returns the archive that it has created for the copy. */
+    private Path copyWithOwnArchive() throws IOException, InterruptedException {
+        Path root = scripts.useCopyAt(home.resolve("copy")).root();
+        assertThat(scripts.run("sh", "mqnamesrv", "class-archive").exitCode()).isZero();
+        return root.resolve("lib/namesrv.jsa");
     }
 
     /**

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Creates the class data archive {@code lib/namesrv.jsa} of a distribution. The archive contains the parsed classes of
@@ -60,7 +61,7 @@ public final class CdsArchiveBuilder {
                     .send(BROKER.registration(TOPICS, 0, false), TIMEOUT)
                     .join();
             try (TemporaryServer server = new TemporaryServer("namesrv-archive", "bootstrapPeers=" + peerAddress)) {
-                install(train(server, distribution), lib.resolve(ARCHIVE));
+                install(train(server, distribution), lib);
             }
         } catch (CompletionException e) {
             throw new IOException("the server did not respond: " + e.getMessage(), e);
@@ -125,18 +126,32 @@ public final class CdsArchiveBuilder {
     }
 
     /** Replaces the files by renames, because a running server may have mapped the previous archive into memory. */
-    private static void install(Path source, Path archive) throws IOException {
-        Path length = Path.of(archive + ".length"); // bin/runserver.sh ignores an archive with another number of bytes
+    private static void install(Path source, Path lib) throws IOException {
+        Path archive = lib.resolve(ARCHIVE);
+        Path length = Path.of(archive + ".length");
         Path newArchive = Path.of(archive + AtomicFile.TEMPORARY);
         Path newLength = Path.of(length + AtomicFile.TEMPORARY);
         try {
             Files.copy(source, newArchive, StandardCopyOption.REPLACE_EXISTING);
-            Files.writeString(newLength, Files.size(newArchive) + "\n");
+            Files.writeString(newLength, Files.size(newArchive) + " " + archive + "\n" + listJars(lib));
             Files.move(newArchive, archive, StandardCopyOption.ATOMIC_MOVE);
             Files.move(newLength, length, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(newArchive);
             Files.deleteIfExists(newLength);
         }
+    }
+
+    /** Lists the sizes and paths of the jars as {@code wc -c} does. {@code runserver.sh} ignores the archive if they change. */
+    private static String listJars(Path lib) throws IOException {
+        StringBuilder lines = new StringBuilder();
+        try (Stream<Path> files = Files.list(lib)) {
+            for (Path jar : files.filter(file -> file.toString().endsWith(".jar"))
+                    .sorted()
+                    .toList()) {
+                lines.append(Files.size(jar)).append(' ').append(jar).append('\n');
+            }
+        }
+        return lines.toString();
     }
 }
