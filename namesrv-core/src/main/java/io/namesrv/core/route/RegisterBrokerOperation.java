@@ -283,6 +283,11 @@ final class RegisterBrokerOperation {
         if (deleteMissing && registration.table().mappings().isEmpty()) {
             topics.missingTopics().forEach(entry -> transaction.removeTopic(entry.topic(), broker.brokerName()));
         }
+        if (holder == null || holder.isProvisional()) {
+            // The other parts of a split registration need time to confirm their topics.
+            tables.restoredQueueDeadlines.computeIfPresent(
+                    broker.brokerName(), (group, deadline) -> Math.max(deadline, now + Lease.RECONNECT_MILLIS));
+        }
         if (mayHaveRestarted() && !tables.witnessedDrains.contains(broker.brokerName())) {
             TopicOperations.resetPerm(tables, transaction, broker.brokerName());
         }

@@ -136,6 +136,18 @@ class BorrowedTopicsTest {
     }
 
     @Test
+    void scan_between_the_parts_of_the_first_registration_removes_no_topic() {
+        peer.register(master().topics(ORDERS, TBW102, topic("second-part")));
+        borrow();
+        scanAfter(120_000);
+
+        own.register(master());
+        scanAfter(1);
+
+        assertThat(own.topics()).containsExactly("TBW102", "orders", "second-part");
+    }
+
+    @Test
     void heartbeat_makes_a_borrowed_master_visible_to_its_group_again() {
         String syncTopic = "rmq_sys_SYNC_BROKER_MEMBER_" + BROKER;
         own.register(master().topics(ORDERS, topic(syncTopic)));

@@ -243,6 +243,9 @@ final class RouteTableModel {
             } else if (!preceding.isEmpty() || registered.id() < 0) {
                 writeTopics(r, false, true, false, false);
             } else {
+                if (holder.isEmpty()) {
+                    confirmBy.computeIfPresent(name, (group, time) -> Math.max(time, now + 30_000));
+                }
                 if (mayHaveRestarted) {
                     topics.values()
                             .forEach(rows -> rows.computeIfPresent(

@@ -65,10 +65,6 @@ final class SimulatedCluster implements AutoCloseable {
             apply(new Step.RepairNetwork());
         }
         apply(new Step.Wait(SimulatedBroker.PERIOD_SECONDS));
-        if (settings.has(Feature.REPAIR) && settings.limit() != ClusterSettings.Limit.NONE) {
-            // An outdated borrowed topic frees its place only after the first registration.
-            apply(new Step.Wait(SimulatedBroker.PERIOD_SECONDS));
-        }
         check.verify(ServerCheck::verifySettled);
         if (settings.has(Feature.WRITE_STOP)) {
             verifyWriteStop();
