@@ -119,13 +119,23 @@ public final class ClusterLayout {
         Set<String> reliable =
                 groups.groups().keySet().stream().filter(groups::isReliable).collect(Collectors.toSet());
         for (Placement placement : placements) {
-            List<String> writers = placement.queues().stream()
-                    .filter(queue -> groups.writeQueues(queue) > 0)
-                    .map(TopicQueueEntry::brokerName)
-                    .toList();
-            if (writers.stream().noneMatch(reliable::contains)) {
-                writers.forEach(group -> Objects.requireNonNull(groups.queues().get(group)).lastWriter = true);
+            markIfIrreplaceable(
+                    placement.queues().stream()
+                            .filter(queue -> groups.writeQueues(queue) > 0)
+                            .toList(),
+                    reliable,
+                    groups);
+            if (!orderConfs.getOrDefault(placement.topics().get(0), "").isEmpty()) {
+                // Producers that use an order configuration ignore the permission.
+                markIfIrreplaceable(placement.queues(), reliable, groups);
             }
+        }
+    }
+
+    private static void markIfIrreplaceable(List<TopicQueueEntry> queues, Set<String> reliable, GroupStates groups) {
+        List<String> writers = queues.stream().map(TopicQueueEntry::brokerName).toList();
+        if (writers.stream().noneMatch(reliable::contains)) {
+            writers.forEach(group -> Objects.requireNonNull(groups.queues().get(group)).lastWriter = true);
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests how a layout groups topics and what it retains of them. */
@@ -78,6 +79,29 @@ class ClusterLayoutTest {
                 .run(10);
 
         assertThat(impact.unwritable().items()).containsExactly("both");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b1:4, true", "'', false"})
+    void only_group_of_a_read_only_topic_is_its_last_writer_if_the_topic_is_ordered(
+            String orderConf, boolean expected) {
+        TopicQueueEntry readOnly = new TopicQueueEntry(new QueueData("b1", 4, 4, 4, 0), PermOverride.NONE);
+        Outage silent = new Outage(
+                "b1",
+                0,
+                "10.0.0.1:10911",
+                Outage.Kind.SILENT,
+                Instant.EPOCH,
+                Outage.Evidence.DOWN,
+                List.of(),
+                "",
+                null);
+        GroupStates groups = new GroupStates(new TreeMap<>(Map.of("b1", GROUP)), Set.of(), List.of(silent), Map.of());
+
+        ClusterLayout layout = new ClusterLayout(
+                groups, List.of(new Topic("t1", List.of(readOnly))), Set.of(), Map.of("t1", orderConf));
+
+        assertThat(layout.states().isLastWriter("b1")).isEqualTo(expected);
     }
 
     @Test
