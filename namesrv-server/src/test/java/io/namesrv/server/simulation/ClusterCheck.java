@@ -62,7 +62,7 @@ final class ClusterCheck {
     void starts(SimulatedServer server, boolean withDisk) {
         keys.forEach((key, history) -> {
             if (!withDisk || !isStored(key)) {
-                history.forgottenBy(server);
+                history.forgottenBy(server, withDisk);
             }
         });
     }

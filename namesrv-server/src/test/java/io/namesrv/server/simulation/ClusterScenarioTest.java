@@ -85,6 +85,16 @@ final class ClusterScenarioTest {
     }
 
     @Test
+    void undone_drain_stays_undone_after_a_crash_beside_peers_that_missed_the_undo() throws Exception {
+        run(
+                ClusterSettings.of(Peers.NAMESRV),
+                new Drain(VERSION_4, ALL_SERVERS),
+                new UndoDrain(VERSION_4, List.of(0)),
+                new CrashServer(0),
+                new StartServer(0, true));
+    }
+
+    @Test
     void restored_dead_master_gives_way_to_the_acting_master_after_its_own_timeout() throws Exception {
         run(
                 ClusterSettings.of(Peers.NAMESRV, REPAIR),

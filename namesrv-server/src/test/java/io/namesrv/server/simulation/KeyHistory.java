@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The changes that operators have made to one key or drain, in their order. For each server, it derives from the steps
@@ -22,32 +21,36 @@ final class KeyHistory {
     /** The index of the latest change that can have reached each server. */
     private final Map<SimulatedServer, Integer> possible = new HashMap<>();
 
-    /** The servers that have confirmed the latest change, if it is a deletion. */
-    private Set<SimulatedServer> deletedAt = Set.of();
-
-    synchronized boolean wasDeletedAt(SimulatedServer server) {
-        return deletedAt.contains(server);
-    }
+    /** The index of the latest deletion that each server has confirmed. Its time is stored even if values are not. */
+    private final Map<SimulatedServer, Integer> deletions = new HashMap<>();
 
     /** Returns the values that a server may have. */
     synchronized List<Optional<String>> valuesAt(SimulatedServer server) {
-        return List.copyOf(changes.subList(required.getOrDefault(server, 0), possible.getOrDefault(server, 0) + 1));
+        int deletion = deletions.getOrDefault(server, 0);
+        int first = Math.max(deletion, required.getOrDefault(server, 0));
+        int last = Math.max(deletion, possible.getOrDefault(server, 0));
+        return List.copyOf(changes.subList(first, last + 1));
     }
 
     /** Records a change that these servers have confirmed. */
     synchronized void confirmed(Optional<String> value, Collection<SimulatedServer> servers) {
         changes.add(value);
-        deletedAt = value.isEmpty() ? Set.copyOf(servers) : Set.of();
         for (SimulatedServer server : servers) {
             required.put(server, changes.size() - 1);
             possible.put(server, changes.size() - 1);
+            if (value.isEmpty()) {
+                deletions.put(server, changes.size() - 1);
+            }
         }
     }
 
     /** Records that a server has lost its disk, or its memory if the changes are not stored. */
-    synchronized void forgottenBy(SimulatedServer server) {
+    synchronized void forgottenBy(SimulatedServer server, boolean hasDisk) {
         required.remove(server);
         possible.remove(server);
+        if (!hasDisk) {
+            deletions.remove(server);
+        }
     }
 
     /** Records that a server must now have the change of a peer, unless its own is later. */

@@ -111,8 +111,7 @@ final class ServerCheck {
         } else if (!isSticky || server.settings().has(Feature.REPAIR)) {
             drains.mayMerge(server, peer);
         }
-        // A restarted server remembers an undo that is later than the drain of its peers.
-        hasMissedDrain = (hasMissedDrain || mustMerge) && isDrainedElsewhere && !drains.wasDeletedAt(server);
+        hasMissedDrain = (hasMissedDrain || mustMerge) && isDrainedElsewhere;
         mustHaveCopiedDrain = hasMissedDrain && server.settings().limit() == Limit.NONE;
         // The first registration must not end the drain. Later ones can, for example after a lost connection.
         hasMissedDrain &= group.members().stream()
