@@ -133,7 +133,7 @@ public final class ConfigLoader {
         }
         NamesrvConfig config = new NamesrvConfig(settings, unknown);
         ConfigChecks.check(config, problems);
-        Restrictions.checkReplaced(content.entries(), source, variables, config, problems);
+        Restrictions.checkReplaced(content.entries(), source, defaults, variables, config, problems);
         ignoredFiles.forEach((path, entries) -> Restrictions.checkIgnored(path, entries, config, problems));
         Stream.concat(file.stream(), Stream.of(savedFile, config.get(ConfigKeys.KV_CONFIG_PATH)))
                 .map(Path::toAbsolutePath)

@@ -4,11 +4,11 @@ import io.namesrv.remoting.UserText;
 import io.namesrv.server.config.PropertiesEditor.Entry;
 import io.namesrv.server.config.RawSettings.RawValue;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Ensures that a restriction of access either takes effect or prevents the start. These settings admit everybody by
@@ -121,16 +121,19 @@ final class Restrictions {
     static void checkReplaced(
             List<Entry> entries,
             ConfigSource file,
+            RawSettings defaults,
             RawSettings variables,
             NamesrvConfig config,
             ConfigProblems problems) {
         for (ConfigKey<?> key : ConfigKeys.ALL) {
             if (contains(key)) {
-                Stream<RawValue> ofFile = entries.stream()
+                List<RawValue> values = new ArrayList<>(defaults.all(key));
+                entries.stream()
                         .filter(entry -> entry.key().equals(key.name()))
-                        .map(entry -> new RawValue(valueOf(key, entry), file.atLine(entry.lineNumber())));
-                checkLastValue(
-                        key, Stream.concat(ofFile, variables.all(key).stream()).toList(), config, problems);
+                        .map(entry -> new RawValue(valueOf(key, entry), file.atLine(entry.lineNumber())))
+                        .forEach(values::add);
+                values.addAll(variables.all(key));
+                checkLastValue(key, values, config, problems);
             }
         }
     }

@@ -106,6 +106,17 @@ final class RestrictionsTest {
                 .isEmpty();
     }
 
+    @Test
+    void empty_list_that_replaces_the_default_of_a_deployment_is_rejected() throws Exception {
+        Path file = file(home, "given.properties", "adminAllowCidrs=");
+
+        assertThatThrownBy(() -> withVariable("NAMESRV_DEFAULT_ADMIN_ALLOW_CIDRS", "10.0.0.0/8")
+                        .load(file))
+                .hasMessageStartingWith("adminAllowCidrs: an empty value replaces the restriction")
+                .hasMessageContaining("NAMESRV_DEFAULT_ADMIN_ALLOW_CIDRS")
+                .hasMessageEndingWith("given.properties:1");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"namesrv/namesrv.properties", "installation/conf/namesrv.properties"})
     void restriction_in_an_ignored_file_is_rejected(String name) throws Exception {
