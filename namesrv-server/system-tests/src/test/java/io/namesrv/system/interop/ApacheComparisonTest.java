@@ -17,6 +17,7 @@ import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 
+import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
@@ -122,12 +123,12 @@ final class ApacheComparisonTest {
                 }
             }
             case DELETE_TOPIC -> {
+                boolean everywhere = random.nextBoolean();
                 groups.stream()
-                        .filter(other -> other.cluster().equals(group.cluster()))
+                        .filter(other -> everywhere || other.cluster().equals(group.cluster()))
                         .forEach(other -> other.removeTopic(topic.name()));
-                client.change(Request.of(DELETE_TOPIC_IN_NAMESRV)
-                        .with("topic", topic.name())
-                        .with("clusterName", group.cluster()));
+                Request deletion = Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", topic.name());
+                client.change(everywhere ? deletion : deletion.with("clusterName", group.cluster()));
             }
             case DRAIN -> client.change(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", group.name()));
             case UNDO_DRAIN -> {
@@ -174,6 +175,7 @@ final class ApacheComparisonTest {
     private void compareRoutes(String topic, ComparedConnection client) throws IOException {
         Request oldQuery = route(topic).version(OLD_CLIENT);
         client.compare(route(topic));
+        client.compare(route(topic).encodedAs(SerializeType.ROCKETMQ));
         client.compare(oldQuery);
         client.compare(oldQuery.with("acceptStandardJsonOnly", true));
         // Apache's zone filter always writes the format for old clients (bug 13).

@@ -53,6 +53,7 @@ final class ComparedConnection implements Closeable {
             int flag,
             String remark,
             Map<String, String> fields,
+            int bodyLength,
             String body) {
         static Response of(Request request, Frame frame) {
             boolean sort = UNORDERED.contains(request.code()) && !frame.body().isEmpty();
@@ -65,6 +66,7 @@ final class ComparedConnection implements Closeable {
                             ? ""
                             : frame.remark().replace("/faq/", "/bestPractice/06FAQ"),
                     frame.fields(),
+                    frame.body().length(),
                     sort ? Json.sorted(frame.body()) : frame.body());
         }
     }
