@@ -35,8 +35,11 @@ final class SystemdIT {
         Path installed = Files.writeString(
                 home.resolve(name), unit.replace("/opt/namesrv", scripts.root().toString()));
 
-        assertThat(scripts.run("systemd-analyze", "verify", installed.toString()))
-                .isEqualTo(new ExitResult(0, "", ""));
+        ExitResult result = scripts.run("systemd-analyze", "verify", installed.toString());
+
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        // The command also warns about other units of this machine.
+        assertThat(result.out() + result.err()).doesNotContain(name);
     }
 
     /** Before you add a directive here, find it in {@code src/core/load-fragment-gperf.gperf.m4} of systemd 219. */
