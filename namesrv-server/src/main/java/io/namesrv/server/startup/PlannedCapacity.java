@@ -45,9 +45,9 @@ public record PlannedCapacity(
 
     public String describe() {
         return "capacity with a heap of " + (heapMax >> 20) + " MiB: up to "
-                + plain.connections() + " connections (limit: " + plain.bound().key() + "), "
+                + plain.connections() + " connections (limit: " + plain.bound().key() + "), or "
                 + tls.connections() + " with TLS (limit: " + tls.bound().key() + "; without BoringSSL "
-                + jdkTls.connections() + "), about "
+                + jdkTls.connections() + "), or about "
                 + topics + " topics (limit: " + topicsBound + ")";
     }
 
