@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Connects thousands of TLS clients at once to a new server with an RSA certificate, and then to Apache NameServer. */
 @Tag("chaos")
 final class TlsBurstChaosIT {
-    private static final int CLIENTS = 10_000;
+    private static final int CLIENTS = Integer.getInteger("chaos.clients", 10_000);
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration QUERY_INTERVAL = Duration.ofMillis(20);
 
