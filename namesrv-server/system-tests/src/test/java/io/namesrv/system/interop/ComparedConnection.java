@@ -47,7 +47,6 @@ final class ComparedConnection implements Closeable {
 
     /** The parts of a response that must be equal. */
     private record Response(
-            SerializeType format,
             int code,
             String language,
             int flag,
@@ -58,7 +57,6 @@ final class ComparedConnection implements Closeable {
         static Response of(Request request, Frame frame) {
             boolean sort = UNORDERED.contains(request.code()) && !frame.body().isEmpty();
             return new Response(
-                    frame.serializeType(),
                     frame.code(),
                     frame.language(),
                     frame.flag(),
@@ -100,9 +98,11 @@ final class ComparedConnection implements Closeable {
         }
     }
 
-    private static Response exchange(Socket socket, Request request) throws IOException {
+    private Response exchange(Socket socket, Request request) throws IOException {
         socket.getOutputStream().write(request.frame());
-        return Response.of(request, Frame.read(new DataInputStream(socket.getInputStream())));
+        Frame frame = Frame.read(new DataInputStream(socket.getInputStream()));
+        assertThat(frame.serializeType()).isEqualTo(socket.equals(ours) ? request.serializeType() : SerializeType.JSON);
+        return Response.of(request, frame);
     }
 
     @Override
