@@ -66,7 +66,7 @@ uninstall() {
     kill_broker
     systemctl disable --now namesrv
     userdel namesrv
-    rm -rf /opt/namesrv* /usr/local/bin/mqnamesrv /etc/namesrv /var/{lib,log}/namesrv /etc/systemd/system/namesrv.service
+    rm -rf /opt/namesrv* /usr/local/bin/mqnamesrv /etc/namesrv /var/{lib,log}/namesrv /etc/systemd/system/namesrv.service{,.d}
     systemctl daemon-reload
 }
 
