@@ -31,6 +31,9 @@ final class CapacityChaosIT {
     private static final List<String> QUERIED =
             IntStream.range(0, 20).mapToObj(number -> topic(0, number)).toList();
 
+    /** Unlike real clients, these do not poll. On a slow machine, their connections would be closed as idle. */
+    private static final Map<String, String> SETTINGS = Map.of("serverChannelMaxIdleTimeSeconds", "3600");
+
     private final List<Socket> brokers = new ArrayList<>();
 
     @TempDir
@@ -50,7 +53,7 @@ final class CapacityChaosIT {
             throws Exception {
         String options = "-Xmx" + heapMib + "m " + String.join(" ", ClientCrowd.writeServerCertificate(directory));
         int port = FreePorts.forServer();
-        try (NamesrvProcess namesrv = NamesrvProcess.start(directory, port, Map.of(), options, tls)) {
+        try (NamesrvProcess namesrv = NamesrvProcess.start(directory, port, SETTINGS, options, tls)) {
             while (brokers.size() < groups) {
                 assertThat(addGroup(namesrv)).isTrue();
             }
@@ -81,7 +84,7 @@ final class CapacityChaosIT {
             assertThat(namesrv.output()).doesNotContain("OutOfMemoryError");
             assertThat(namesrv.stop()).isZero();
         }
-        try (NamesrvProcess restarted = NamesrvProcess.start(directory, port, Map.of(), options, tls)) {
+        try (NamesrvProcess restarted = NamesrvProcess.start(directory, port, SETTINGS, options, tls)) {
             assertThat(restarted
                             .send(RawQuery.route(topic(brokers.size() - 2, 0)))
                             .code())
