@@ -76,6 +76,7 @@ final class ChecksChaosIT {
             List<Long> checksMillis = new ArrayList<>();
             long analysisMillis = 0;
             for (int round = 0; round < ROUNDS; round++) {
+                sendHeartbeats(brokers);
                 List<Long> idleQueries = queryRoutes(port);
                 Future<List<Long>> queries = thread.submit(() -> queryRoutes(port));
                 deleteTopic(brokers, 2 * round);
@@ -128,6 +129,13 @@ final class ChecksChaosIT {
             TestDaemon.register(
                     connection,
                     numbered(i).with("__ZONE_NAME", i < 40 ? "z1" : "z2").topics(topics));
+        }
+    }
+
+    /** Without heartbeats, the brokers would become late on a slow machine, and the checks would report that instead. */
+    private static void sendHeartbeats(DaemonConnection connection) throws IOException {
+        for (int i = 0; i < BROKERS; i++) {
+            assertThat(connection.requestCode(numbered(i).heartbeat())).isZero();
         }
     }
 
