@@ -7,11 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
@@ -86,8 +84,9 @@ final class YamlSyntax {
         String text = String.join("\n", lines) + "\n";
         try {
             Node root = null;
-            for (Node document : new Compose(SETTINGS).composeAllFromString(text)) {
-                root = select(root, document);
+            YamlComposer documents = new YamlComposer(SETTINGS, text);
+            while (documents.hasNext()) {
+                root = select(root, documents.next());
             }
             if (root instanceof ScalarNode) {
                 rejectWrongPunctuation(lines.size());
@@ -107,7 +106,10 @@ final class YamlSyntax {
             throw new BadYamlException(
                     "line %d: invalid YAML (control character U+%04X)".formatted(line, e.getCodePoint()));
 
-        } catch (YamlEngineException ignored) {
+        } catch (YamlComposer.RecursiveMergeException e) {
+            throw new BadYamlException(String.valueOf(e.getMessage()));
+        } catch (RuntimeException ignored) {
+            // Invalid tags and escape sequences also cause exceptions that are not a YamlEngineException.
             if (ALIAS.matcher(text).results().count() > ALIASES_MAX) {
                 throw new BadYamlException("more than " + ALIASES_MAX + " aliases of lists and maps");
             }

@@ -39,6 +39,7 @@ class YamlMapTest {
     static Stream<Arguments> mistakes() {
         String indentation = "wrong indentation: entries of one list or map must start in the same column";
         String quotes = "a text with special characters needs quotes";
+        String recursive = "this map includes itself with <<";
         return Stream.of(
                 arguments("l:\n  - a: 1\n     b: 2\n    c: 3\n", 3, indentation),
                 arguments("l:\n  - a: 1\n   b: 2\n", 3, indentation),
@@ -65,6 +66,9 @@ class YamlMapTest {
                 arguments("a: 1\nb: *common\n", 2, "unknown alias: define it with & first, or put the text in quotes"),
                 arguments("a: 1\nb: a.example.com: 30911\n", 2, "remove the blank between host and port"),
                 arguments("a: 1\nb: x: y\n", 2, quotes),
+                arguments("l:\n  - &first\n    a: 1\n    <<: *first\n", 2, recursive),
+                arguments("a: &a {x: 1}\nb: &b {<<: [*a, *b]}\n", 2, recursive),
+                arguments("a: &a {x: 1}\nb: &b\n  <<: *b\n  c: {<<: *b}\n", 2, recursive),
                 arguments("a: 1\nb: x\0\n", 2, "control character U+0000"));
     }
 
@@ -72,6 +76,21 @@ class YamlMapTest {
     @MethodSource("mistakes")
     void syntax_error_names_the_mistake_and_its_line(String text, int line, String cause) {
         assertThatThrownBy(() -> parse(text)).hasMessage("line " + line + ": invalid YAML (" + cause + ")");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"secretKey: \"\\UFFFFFFFF\"", "secretKey: !%20 x"})
+    void invalid_escape_or_tag_is_rejected_without_quoting_it(String text) {
+        assertThatThrownBy(() -> parse(text))
+                .isInstanceOf(YamlMap.BadYamlException.class)
+                .hasMessage("invalid YAML");
+    }
+
+    @Test
+    void merged_map_can_itself_merge_another_map() throws Exception {
+        YamlMap file = parse("a: &a {x: 1}\nb: &b {<<: *a, y: 2}\nc: {<<: *b, z: 3}\n");
+
+        assertThat(file.map("c").keys()).containsExactlyInAnyOrder("x", "y", "z");
     }
 
     @ParameterizedTest
