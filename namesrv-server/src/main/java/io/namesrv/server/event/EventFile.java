@@ -129,7 +129,8 @@ public final class EventFile {
         }
     }
 
-    private Optional<Event> parse(String text) {
+    /** Returns the event of a line; empty if the line is damaged, of an unknown kind, or from another server. */
+    Optional<Event> parse(String text) {
         // After a power failure, the next event continues a torn line, which can consist of zeros.
         int start = text.startsWith("{") || text.startsWith("\0") ? text.lastIndexOf(LINE_START) : -1;
         if (start < 0) {
