@@ -74,9 +74,7 @@ final class ProductionPeersFieldTest {
             for (int index = 0; index < 3; index++) {
                 assertThat(permissionsAt(servers.host(index))).isEqualTo(Map.of("broker-0", 6, "broker-1", 4));
             }
-            assertThat(operator.mqadmin("checkMsgSendRT", "-t", Clusters.TOPIC, "-a", "40"))
-                    .contains("broker-0")
-                    .doesNotContain("broker-1", "false");
+            assertSendsOnlyTo("broker-0", operator);
         }
     }
 
@@ -124,9 +122,7 @@ final class ProductionPeersFieldTest {
         servers.awaitAlive(MASTERS);
         ApachePeers producer =
                 ApachePeers.of(Clusters.NEWEST, root, "10.0.0.3:9876").on(servers.addHost("application", "10.3.0.1"));
-        assertThat(producer.mqadmin("checkMsgSendRT", "-t", Clusters.TOPIC, "-a", "40"))
-                .contains("broker-1")
-                .doesNotContain("broker-0", "false");
+        assertSendsOnlyTo("broker-1", producer);
         servers.command("drain broker-0 --undo");
     }
 
@@ -187,6 +183,14 @@ final class ProductionPeersFieldTest {
                 default -> servers.runAsRoot(line.replace(" /", " '" + servers.diskOf(index) + "'/"));
             }
         }
+    }
+
+    private static void assertSendsOnlyTo(String group, ApachePeers producer) throws Exception {
+        String output = producer.mqadmin("checkMsgSendRT", "-t", Clusters.TOPIC, "-a", "40");
+        // Only the rows of the table count, because a warning about a heartbeat can name any broker.
+        assertThat(output.lines().filter(line -> line.matches(group + " +\\d+ +true .*")))
+                .as(output)
+                .hasSize(40);
     }
 
     private static String keysAt(NetworkNamespace host) throws InterruptedException {
