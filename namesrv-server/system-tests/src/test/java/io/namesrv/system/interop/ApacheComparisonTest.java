@@ -64,6 +64,8 @@ final class ApacheComparisonTest {
         STOP,
         FAIL_OVER,
         UPDATE_TOPIC,
+        UPDATE_SINGLE_TOPIC,
+
         DELETE_TOPIC,
         DRAIN,
         UNDO_DRAIN,
@@ -122,6 +124,7 @@ final class ApacheComparisonTest {
                     target.updateTopic(topic);
                 }
             }
+            case UPDATE_SINGLE_TOPIC -> group.updateSingleTopic(topic);
             case DELETE_TOPIC -> {
                 boolean everywhere = random.nextBoolean();
                 groups.stream()

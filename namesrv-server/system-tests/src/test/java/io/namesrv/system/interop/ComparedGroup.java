@@ -1,13 +1,17 @@
 package io.namesrv.system.interop;
 
 import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_MEMBER_GROUP;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_TOPIC_IN_NAMESRV;
 
 import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.QueueData;
+import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -80,6 +84,17 @@ final class ComparedGroup implements Closeable {
         putTopic(topic);
         if (hasMaster()) {
             member(MASTER).connection().change(broker(MASTER).topics(topic).register());
+        }
+    }
+
+    /** Like {@link #updateTopic}, for a master with {@code enableSingleTopicRegister}. */
+    void updateSingleTopic(Topic topic) throws IOException {
+        putTopic(topic);
+        if (hasMaster()) {
+            QueueData queues = new QueueData(name(), topic.read(), topic.write(), topic.perm(), topic.sysFlag());
+            String route = RecordJson.toText(Map.of("queueDatas", List.of(queues)));
+            Request request = Request.of(REGISTER_TOPIC_IN_NAMESRV).with("topic", topic.name());
+            member(MASTER).connection().change(request.body(route));
         }
     }
 
