@@ -65,7 +65,6 @@ final class ApacheComparisonTest {
         FAIL_OVER,
         UPDATE_TOPIC,
         UPDATE_SINGLE_TOPIC,
-
         DELETE_TOPIC,
         DRAIN,
         UNDO_DRAIN,
