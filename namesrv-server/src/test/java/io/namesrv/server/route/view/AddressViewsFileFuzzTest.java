@@ -16,7 +16,6 @@ class AddressViewsFileFuzzTest {
 
     @FuzzTest
     void files(byte[] bytes) {
-
         assertThat(problems(bytes)).allMatch(problem -> problem.startsWith("addressViewsFile: fuzzed.yml: "));
     }
 
