@@ -21,8 +21,9 @@ if [ "${1-}" = org.apache.rocketmq.namesrv.NamesrvStartup ]; then
     exec sh "$bin/mqnamesrv" "$@"
 fi
 
-# Sets java. The runtime of the distribution has priority, because JAVA_HOME often selects Java 8 for a broker.
+# Sets java and java_version. The runtime of the distribution has priority, because JAVA_HOME often selects Java 8 for a broker.
 find_java() {
+    java_version=
     java=${lib%/lib}/runtime/bin/java
     [ ! -x "$java" ] || return 0
     or_runtime="or use the archive that contains a Java runtime"
@@ -37,6 +38,7 @@ find_java() {
     [ -r "$release" ] || return 0
     while IFS='="' read -r key _ version _; do
         [ "$key" = JAVA_VERSION ] || continue
+        java_version=$version
         case ${version%%[!0-9]*} in
             [1-9] | 1[0-6]) warn "Java 17 or later is needed, but $java is $version (set JAVA_HOME, $or_runtime)" && exit 1 ;;
         esac
@@ -122,21 +124,33 @@ warn_of_apache_logback_files() {
     done
 }
 
-# Prints the memory of the machine or its container limit in MiB, whichever is smaller. A systemd service has its limit in
-# the cgroup of this process, and a container sees it at the root of the cgroup tree.
-memory_mib() {
-    cgroup=
+# Prints the memory limits of this process's cgroup and of its parents. A systemd service has its limit in its own cgroup or
+# in its slice, and a container sees it at the root of the tree.
+cgroup_limits() {
     while IFS=: read -r _ controllers path; do
-        [ -n "$controllers" ] || cgroup=/sys/fs/cgroup$path
-    done 2>/dev/null </proc/self/cgroup
+        case ,$controllers, in
+            ,,) tree=/sys/fs/cgroup file=memory.max ;;
+            *,memory,*) tree=/sys/fs/cgroup/memory file=memory.limit_in_bytes ;;
+            *) continue ;;
+        esac
+        while [ "$path" != "${path%/*}" ]; do
+            cat "$tree$path/$file"
+            path=${path%/*}
+        done
+    done </proc/self/cgroup
+    cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes
+} 2>/dev/null
+
+# Prints the memory of the machine or its container limit in MiB, whichever is smaller.
+memory_mib() {
     available=$((1 << 40))
     while read -r key kib _; do
         [ "$key" = MemTotal: ] || continue
         available=$((kib / 1024))
         break
     done 2>/dev/null </proc/meminfo
-    for limit in "$cgroup/memory.max" /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
-        { [ -r "$limit" ] && read -r bytes <"$limit" && [ "$bytes" != max ]; } || continue
+    for bytes in $(cgroup_limits); do
+        [ "$bytes" != max ] || continue
         [ $((bytes / 1048576)) -ge "$available" ] || available=$((bytes / 1048576))
     done
     echo "$available"
@@ -208,8 +222,9 @@ heap_options() {
         echo "-Xms$JAVA_HEAP_SIZE" "-Xmx$JAVA_HEAP_SIZE"
     elif sets_heap_size "$user_options"; then
         :
-    elif [ "$(memory_mib)" -lt 2048 ]; then
-        echo -XX:InitialRAMPercentage=25 -XX:MaxRAMPercentage=50
+    elif memory=$(memory_mib) && [ "$memory" -lt 2048 ]; then
+        # A percentage would depend on the JVM, and many JDKs see no limit on kernels such as Linux 6.12.
+        echo "-Xms$((memory / 4))m" "-Xmx$((memory / 2))m"
     else
         # G1 would otherwise enlarge the heap during the first registrations, and keep it. With 200 brokers, these options lower
         # the resident memory from 350 to 230 MiB.
@@ -348,6 +363,10 @@ set -- -Xlog:disable -Xlog:all=warning:stderr:uptime,level,tags "$@"
 set -- -XX:Tier3InvocationThreshold=600 -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=1000000 "$@"
 set -- -XX:+IgnoreUnrecognizedVMOptions -XX:MaxDirectMemorySize=512m "$@"
 set -- -XX:+ExitOnOutOfMemoryError -XX:-OmitStackTraceInFastThrow "$@"
+# If the kernel does not list the memory controller, these JDKs see no limits, and fail to report open files and other metrics.
+case $java_version in
+    17 | 17.0.[1-4] | 17.0.4.* | 18*) grep -qs '^memory' /proc/cgroups || set -- -XX:-UseContainerSupport "$@" ;;
+esac
 # For short runs the optimizing compiler (C2) does not pay off.
 [ -z "${NAMESRV_ONE_SHOT-}" ] || set -- -XX:TieredStopAtLevel=1 "$@"
 # shellcheck disable=SC2046

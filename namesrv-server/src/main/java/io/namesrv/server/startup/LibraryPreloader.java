@@ -1,13 +1,13 @@
 package io.namesrv.server.startup;
 
 import io.namesrv.core.data.DataVersion;
+import io.namesrv.remoting.netty.internal.FileDescriptorLimit;
 import io.namesrv.server.config.ConfigKeys;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.DefaultChannelId;
 import io.netty.channel.epoll.Epoll;
 import io.prometheus.metrics.core.metrics.Counter;
-import java.lang.management.ManagementFactory;
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -28,7 +28,7 @@ public final class LibraryPreloader implements AutoCloseable {
     public LibraryPreloader() {
         preload(() -> ConfigKeys.LISTEN_PORT);
         preload(() -> new SecureRandom().nextLong()); // names the temporary file of Netty's native library
-        preload(ManagementFactory::getOperatingSystemMXBean);
+        preload(FileDescriptorLimit::maxConnections);
         preload(() -> Counter.builder().withoutExemplars().name("preload").build());
         preload(() -> DataVersion.NONE.hashCode()); // links the generated methods of records
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.server.support.DaemonProcess.ExitResult;
 import io.namesrv.system.support.Scripts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,22 +121,51 @@ final class HeapOptionsIT {
         }
     }
 
-    @Test
-    void heap_fits_the_memory_limit_of_a_service() throws Exception {
+    @ParameterizedTest
+    @CsvSource({
+        "0::/slice/service, slice/service/memory.max",
+        "0::/slice/service, slice/memory.max",
+        "0::/, memory.max",
+        "4:memory:/slice/service, memory/slice/service/memory.limit_in_bytes",
+        "4:memory:/docker/id, memory/memory.limit_in_bytes"
+    })
+    void heap_is_half_of_the_limit_of_a_service_or_container(String cgroup, String limitFile) throws Exception {
+        String files = """
+                mkdir -p /sys/fs/cgroup/slice/service /sys/fs/cgroup/memory/slice/service /proc/self
+                echo max >/sys/fs/cgroup/slice/service/memory.max
+                echo 9223372036854771712 >/sys/fs/cgroup/memory/memory.limit_in_bytes
+                echo 536870912 >/sys/fs/cgroup/%s
+                echo %s >/proc/self/cgroup
+                """.formatted(limitFile, cgroup);
+
+        assertThat(optionsWithKernelFiles(files)).containsSequence("-Xms128m", "-Xmx256m");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"17.0.3, cpu, true", "17.0.3, memory, false", "17.0.15, cpu, false"})
+    void container_support_is_disabled_only_where_it_fails(String version, String controller, boolean disabled)
+            throws Exception {
+        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"" + version + "\"\n");
+
+        assertThat(optionsWithKernelFiles("echo " + controller + " 0 1 1 >/proc/cgroups")
+                        .contains("-XX:-UseContainerSupport"))
+                .isEqualTo(disabled);
+    }
+
+    /** Returns the server's options after these commands have filled an empty /proc and an empty cgroup tree. */
+    private List<String> optionsWithKernelFiles(String commands) throws Exception {
         scripts.assumeCommandWorks("unshare", "--user", "--map-root-user", "--mount", "true");
-        String script = """
-                mount -t tmpfs none /sys/fs/cgroup
-                mkdir /sys/fs/cgroup/service
-                echo 536870912 >/sys/fs/cgroup/service/memory.max
-                mount -t tmpfs none /proc
-                mkdir /proc/self
-                echo 0::/service >/proc/self/cgroup
-                exec sh mqnamesrv
-                """;
-
+        String script = String.join(
+                "\n", "mount -t tmpfs none /sys/fs/cgroup", "mount -t tmpfs none /proc", commands, "exec sh mqnamesrv");
         ExitResult result = scripts.run("unshare", "--user", "--map-root-user", "--mount", "sh", "-ec", script);
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        return result.out().lines().toList();
+    }
 
-        assertThat(result.out().lines()).as(result.err()).contains("-XX:MaxRAMPercentage=50");
+    @Test
+    void process_list_shows_the_script_for_the_server_but_not_for_commands() throws Exception {
+        assertThat(scripts.run("sh", "mqnamesrv").out()).contains("bin/mqnamesrv");
+        assertThat(scripts.run("sh", "mqnamesrv", "status").out()).doesNotContain("mqnamesrv");
     }
 
     @Test
