@@ -1,6 +1,7 @@
 package io.namesrv.server.startup;
 
 import ch.qos.logback.classic.LoggerContext;
+import io.namesrv.server.logging.LogFormat;
 import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.process.SystemdNotifier;
 import java.time.Duration;
@@ -51,6 +52,9 @@ public final class ProcessExit {
     public static void halt(String component) {
         haltAfter(FATAL_ERROR_DEADLINE, FATAL_ERROR);
         log.error("critical component terminated, exiting component=\"{}\"", component);
+        if (LogFormat.of(System.getenv()) == LogFormat.FILE) { // the other formats write the log to the terminal
+            System.err.println("critical component terminated, exiting component=\"" + component + "\"");
+        }
         flushLogs();
         Runtime.getRuntime().halt(FATAL_ERROR);
     }

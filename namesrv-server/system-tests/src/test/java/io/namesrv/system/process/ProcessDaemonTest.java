@@ -174,16 +174,19 @@ final class ProcessDaemonTest {
     }
 
     @Test
-    void fatal_error_exits_with_70() throws Exception {
-        assertThat(runExitProcess()).isEqualTo(70);
+    void fatal_error_exits_with_70_and_names_the_component() throws Exception {
+        ExitResult result = runExitProcess();
+
+        assertThat(result.exitCode()).isEqualTo(70);
+        assertThat(result.err().lines()).contains("critical component terminated, exiting component=\"test thread\"");
     }
 
     @Test
     void stop_that_hangs_is_aborted_and_exits_with_0() throws Exception {
-        assertThat(runExitProcess("hanging")).isZero();
+        assertThat(runExitProcess("hanging").exitCode()).isZero();
     }
 
-    private int runExitProcess(String... arguments) throws Exception {
+    private ExitResult runExitProcess(String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
@@ -191,7 +194,7 @@ final class ProcessDaemonTest {
                 "io.namesrv.server.startup.ExitProcess"));
         command.addAll(List.of(arguments));
         try (DaemonProcess process = new DaemonProcess(home, home, Map.of(), command)) {
-            return process.awaitExit().exitCode();
+            return process.awaitExit();
         }
     }
 
