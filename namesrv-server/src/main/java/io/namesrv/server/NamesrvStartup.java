@@ -5,6 +5,7 @@ import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
+import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.config.ConfigException;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigLoader;
@@ -150,16 +151,18 @@ public final class NamesrvStartup {
             LoadedConfig loaded = file.isPresent() ? loader.load(file.get()) : loader.load();
             loaded.file().ifPresent(path -> console.print("load config properties file OK, " + path));
             LoadedConfig fitted;
+            TlsOptions tlsOptions;
             ReloadingSslContexts tls;
             try {
                 fitted = loaded.fittedToMemory();
-                tls = new ReloadingSslContexts(TlsOptionsLoader.ofProcess());
+                tlsOptions = TlsOptionsLoader.ofProcess();
+                tls = new ReloadingSslContexts(tlsOptions);
             } catch (ConfigException | IOException e) {
                 // The TLS files are unusable, or the configured limits need more memory than the JVM has.
                 fail(e, NOT_INITIALIZED, PreflightCheck.errors(file));
                 return;
             }
-            run(fitted, tls, SerializeType.configured(ConfigLoader.systemProperties(), System.getenv()));
+            run(fitted, tlsOptions, tls, SerializeType.configured(ConfigLoader.systemProperties(), System.getenv()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ConfigException e) {
@@ -195,7 +198,7 @@ public final class NamesrvStartup {
         System.exit(exitCode);
     }
 
-    private void run(LoadedConfig loaded, ReloadingSslContexts tls, SerializeType serializeType)
+    private void run(LoadedConfig loaded, TlsOptions tlsOptions, ReloadingSslContexts tls, SerializeType serializeType)
             throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         log.info("{} home={}", BuildInfo.describe(), loaded.config().get(ConfigKeys.ROCKETMQ_HOME));
@@ -221,7 +224,7 @@ public final class NamesrvStartup {
         log.info(
                 "started in {} ms",
                 Duration.ofNanos(System.nanoTime() - startNanos).toMillis());
-        PlannedCapacity capacity = PlannedCapacity.of(loaded.config());
+        PlannedCapacity capacity = PlannedCapacity.of(loaded.config(), tlsOptions);
         capacity.warning(loaded.config()).ifPresent(log::warn);
         log.info(capacity.describe());
         String listening = loaded.config().get(ConfigKeys.BIND_ADDRESS) + ":" + address.getPort();

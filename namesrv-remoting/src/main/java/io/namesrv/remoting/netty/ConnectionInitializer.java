@@ -98,7 +98,7 @@ final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
 
             @Override
             public void onStart(SslHandler handler) {
-                limits.onTls(connection, handler.engine());
+                limits.onTls(connection, handler);
             }
         };
     }

@@ -13,6 +13,7 @@ import io.namesrv.remoting.netty.internal.ConnectionPolicy;
 import io.namesrv.remoting.netty.internal.FileDescriptorLimit;
 import io.namesrv.remoting.netty.internal.RejectedConnection;
 import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
+import io.namesrv.remoting.netty.internal.TlsCost;
 import io.namesrv.remoting.protocol.RequestHeader;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -20,15 +21,16 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
-import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +38,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Applies the decisions of the {@link ConnectionLimiter} to connections. As the handler of the listening ports, it closes
  * a rejected connection before resources are allocated for it. The limits are checked again when a PROXY header gives the
- * client's address, and when TLS raises the cost. Thread-safe.
+ * client's address, and when TLS or a client certificate raises the cost. Thread-safe.
  */
 @ChannelHandler.Sharable
 final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
@@ -96,10 +98,20 @@ final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
         limiter.setAddress(permit(connection), client).ifPresent(excess -> addGate(connection, excess));
     }
 
-    void onTls(NettyConnection connection, SSLEngine engine) {
-        int bytes = engine instanceof ReferenceCountedOpenSslEngine
-                ? ConnectionPolicy.BORINGSSL_BYTES
-                : ConnectionPolicy.JDK_TLS_BYTES;
+    void onTls(NettyConnection connection, SslHandler tls) {
+        TlsCost cost = tls.engine() instanceof ReferenceCountedOpenSslEngine ? TlsCost.BORINGSSL : TlsCost.JDK;
+        setCost(connection, cost.bytes(List.of()));
+        tls.handshakeFuture().addListener(handshake -> {
+            List<byte[]> chain = handshake.isSuccess() ? connection.encodedChain() : List.of();
+            if (!chain.isEmpty()) {
+                setCost(
+                        connection,
+                        cost.bytes(chain.stream().map(encoded -> encoded.length).toList()));
+            }
+        });
+    }
+
+    private void setCost(NettyConnection connection, int bytes) {
         limiter.setCost(permit(connection), bytes).ifPresent(excess -> addGate(connection, excess));
     }
 

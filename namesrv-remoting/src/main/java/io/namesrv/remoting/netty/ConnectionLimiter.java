@@ -141,7 +141,7 @@ final class ConnectionLimiter {
         return update(permit, () -> permit.address = address);
     }
 
-    /** Sets the cost when TLS begins. The result is empty unless the connection now exceeds a limit. */
+    /** Sets the cost of a TLS connection. The result is empty unless the connection now exceeds a limit. */
     synchronized Optional<Excess> setCost(Permit permit, int bytes) {
         return update(permit, () -> permit.bytes = bytes);
     }

@@ -14,11 +14,16 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.util.LazyX509Certificate;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
@@ -119,15 +124,24 @@ final class NettyConnection implements Connection {
 
     @Override
     public Optional<X509Certificate> certificate() {
+        // Netty's certificate would keep its parsed form, about 8 KiB, until the connection closes.
+        return encodedChain().stream().findFirst().map(LazyX509Certificate::new);
+    }
+
+    /** Returns the certificates that the client has presented, beginning with its own. */
+    List<byte[]> encodedChain() {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
+        if (tls == null || !(tls.engine().getNeedClientAuth() || tls.engine().getWantClientAuth())) {
+            return List.of();
+        }
         try {
-            return tls == null
-                    ? Optional.empty()
-                    : Optional.of(tls.engine().getSession().getPeerCertificates()[0])
-                            .filter(X509Certificate.class::isInstance)
-                            .map(X509Certificate.class::cast);
-        } catch (SSLPeerUnverifiedException ignored) {
-            return Optional.empty();
+            List<byte[]> chain = new ArrayList<>();
+            for (Certificate certificate : tls.engine().getSession().getPeerCertificates()) {
+                chain.add(certificate.getEncoded());
+            }
+            return chain;
+        } catch (SSLPeerUnverifiedException | CertificateEncodingException ignored) {
+            return List.of();
         }
     }
 

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 
 final class ConnectionLimiterTest {
 
+    private static final int TLS_BYTES = 8 << 10;
+
     /** The memory for 1,000 connections without TLS. */
     private final AtomicLong memory = new AtomicLong(1101L * ConnectionPolicy.PLAIN_BYTES);
 
@@ -74,7 +76,7 @@ final class ConnectionLimiterTest {
 
     @Test
     void tls_lowers_the_capacity_until_its_connections_close() {
-        assertThat(fill(client -> client, ConnectionPolicy.BORINGSSL_BYTES)).isEqualTo(437);
+        assertThat(fill(client -> client, TLS_BYTES)).isEqualTo(437);
 
         permits.forEach(limiter::release);
 
@@ -86,7 +88,7 @@ final class ConnectionLimiterTest {
     void burst_that_is_accepted_before_tls_begins_does_not_exceed_the_memory() {
         fill(client -> client);
 
-        permits.forEach(permit -> limiter.setCost(permit, ConnectionPolicy.BORINGSSL_BYTES));
+        permits.forEach(permit -> limiter.setCost(permit, TLS_BYTES));
 
         assertThat(limiter.open()).isEqualTo(437);
     }
@@ -124,7 +126,7 @@ final class ConnectionLimiterTest {
         List<Excess> silent = IntStream.range(0, 50)
                 .mapToObj(host -> limiter.acquire(permit(host)).orElseThrow())
                 .toList();
-        limiter.setCost(permits.get(permits.size() - 50), ConnectionPolicy.BORINGSSL_BYTES); // the oldest begins TLS
+        limiter.setCost(permits.get(permits.size() - 50), TLS_BYTES); // the oldest begins TLS
         Permit broker = permit(-1);
 
         assertThat(limiter.acquire(broker)).map(Excess::limit).contains("heap");

@@ -49,6 +49,12 @@ final class EntryChecker {
         checkRepetition(Optional.ofNullable(previous.put(entry.key(), entry)), entry);
         checkBackslashes(key, entry);
         checkComments(key, entry);
+        if (key.isSecret() && entry.value().equals(ConfigKey.SECRET_PLACEHOLDER)) {
+            problems.warning(
+                    key.name()
+                            + ": the secret is the placeholder that mqnamesrv -p prints; replace it or remove the line",
+                    file.atLine(entry.lineNumber()));
+        }
     }
 
     /** Warns of a comment that may hide a value. */

@@ -54,7 +54,7 @@ public final class LimitKeys {
     public static final ConfigKey<Integer> CONNECTIONS_MAX = key("connectionsMax", LIMIT, 1_000_000)
             .doc("Maximum number of open connections. Further connections are closed, but brokers, peers and operators "
                     + "can exceed the limit by 5 %. If the limit is not set, it follows the heap that the route tables leave. The "
-                    + "system's limit of open files can lower it in any case.");
+                    + "system's limit of open files and the memory for TLS can lower it in any case.");
     public static final ConfigKey<Integer> CONNECTIONS_PER_IP_MAX = key("connectionsPerIpMax", LIMIT, 1_000_000)
             .doc("Maximum number of open connections from one IP address, with the same reserve as connectionsMax. If "
                     + "the limit is not set, an address must leave one place free for every 20 of its connections. If connectionsMax "

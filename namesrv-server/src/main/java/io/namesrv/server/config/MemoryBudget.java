@@ -5,21 +5,24 @@ import io.namesrv.remoting.netty.internal.Capacity;
 import io.namesrv.remoting.netty.internal.Capacity.Bound;
 import io.namesrv.remoting.netty.internal.ConnectionPolicy;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Ensures that the memory of the JVM is sufficient even if all limits are reached at the same time. If the limits that
- * the operator has set need too much memory, the server does not start. The defaults of the other limits are shares of
- * the memory, up to a maximum.
+ * Divides the memory of the JVM among the limits. If the limits that the operator has set need too much memory, the
+ * server does not start. The defaults of the other limits are shares of the memory, up to a maximum.
  *
  * <p>Connections and route tables have one <em>pool</em>: the heap that the other limits leave. Their shares are only a
- * guaranteed minimum. The tables can grow into the pool at any time, and the connections get what the tables do not use.
- * Routes have priority because a rejected client can use another name server, whereas a missing route makes sends fail.
+ * guaranteed minimum. The tables can grow into the pool at any time, and the connections get what the tables and the
+ * route watches do not use. Routes have priority because a rejected client can use another name server, whereas a missing
+ * route makes sends fail.
  *
- * <p>The memory use is estimated, by {@link ConnectionPolicy} and {@code RouteTableSizeEstimator}.
+ * <p>The memory use is estimated, by {@link ConnectionPolicy}, {@code TlsCost} and {@code RouteTableSizeEstimator}. Full
+ * tables, connections and watches fit together. With the connections at their minimum, the watches use the part of the
+ * heap that no limit has. The heap can therefore be too small if all other limits are reached at the same time too.
  */
 public final class MemoryBudget {
 
@@ -152,6 +155,24 @@ public final class MemoryBudget {
      * @throws ConfigException if the limits that the operator has set need too much memory
      */
     public NamesrvConfig fit() throws ConfigException {
+        return fits(heap) && fits(direct)
+                ? fitDefaults()
+                : withoutCopiedDefaults().fitDefaults();
+    }
+
+    /** Treats limits that repeat their default as not set. The output of {@code mqnamesrv -p} has these upper bounds. */
+    private MemoryBudget withoutCopiedDefaults() {
+        Map<String, ConfigValue<?>> defaults = new HashMap<>();
+        Stream.concat(
+                        HEAP_COSTS.stream().map(Cost::key),
+                        Stream.of(LimitKeys.BODY_MAX_DECOMPRESSED, LimitKeys.CONNECTIONS_PER_IP_MAX))
+                .filter(key -> config.text(key).equals(key.defaultText()))
+                .forEach(key ->
+                        defaults.put(key.name(), new ConfigValue<>(key, key.defaultText(), ConfigSource.DEFAULT)));
+        return new MemoryBudget(config.with(defaults), heapMax, (long) direct.max());
+    }
+
+    private NamesrvConfig fitDefaults() throws ConfigException {
         check(heap);
         check(direct);
         NamesrvConfig fitted = config;
@@ -161,12 +182,13 @@ public final class MemoryBudget {
         double bodyMax = MAX_BODY_SHARE * fitted.get(LimitKeys.REGISTRATION_IN_FLIGHT_MAX);
         fitted = reduceDefault(fitted, LimitKeys.BODY_MAX_DECOMPRESSED, bodyMax);
         fitted = reduceDefault(fitted, LimitKeys.ROUTE_TABLES_MAX, tablesMax());
-        Capacity withoutTopics = connectionPolicy(() -> 0).capacity(ConnectionPolicy.PLAIN_BYTES, Integer.MAX_VALUE);
+        Capacity withoutTopics =
+                connectionPolicy(() -> 0, () -> 0).capacity(ConnectionPolicy.PLAIN_BYTES, Integer.MAX_VALUE);
         return reduceDefault(fitted, LimitKeys.CONNECTIONS_MAX, withoutTopics.connections());
     }
 
-    /** Returns the limits for connections. {@code tableBytes} returns the size of the route tables, and must not block. */
-    public ConnectionPolicy connectionPolicy(LongSupplier tableBytes) {
+    /** Returns the limits for connections. The suppliers return the memory in use, and must not block. */
+    public ConnectionPolicy connectionPolicy(LongSupplier tableBytes, LongSupplier watchBytes) {
         boolean configured = config.isSet(LimitKeys.CONNECTIONS_MAX);
         Capacity fixed = configured
                 ? new Capacity(config.get(LimitKeys.CONNECTIONS_MAX), Bound.SETTING)
@@ -177,9 +199,10 @@ public final class MemoryBudget {
         int perAddressMax = config.get(LimitKeys.CONNECTIONS_PER_IP_MAX);
         int perAddressDefault = configured ? GUARANTEED_PER_ADDRESS : 0;
         long pool = (long) pool();
+        boolean watchesInPool = !config.isSet(LimitKeys.ROUTE_WATCH_MEMORY_MAX);
         return new ConnectionPolicy(
                 fixed,
-                () -> pool - tableBytes.getAsLong(),
+                () -> pool - tableBytes.getAsLong() - (watchesInPool ? watchBytes.getAsLong() : 0),
                 configured ? fixed.connections() : (int) Math.max(1, guaranteedConnections()),
                 perAddressMax,
                 config.isSet(LimitKeys.CONNECTIONS_PER_IP_MAX) ? perAddressMax : perAddressDefault,
@@ -255,9 +278,16 @@ public final class MemoryBudget {
                 .sum();
     }
 
+    private double allowedBytes(Area area) {
+        return area.available() * (1 - RESERVED_FOR_DEFAULTS * defaultShares(area));
+    }
+
+    private boolean fits(Area area) {
+        return configuredBytes(area) <= Math.max(0, allowedBytes(area));
+    }
+
     private void check(Area area) throws ConfigException {
-        double allowed = area.available() * (1 - RESERVED_FOR_DEFAULTS * defaultShares(area));
-        if (configuredBytes(area) <= Math.max(0, allowed)) {
+        if (fits(area)) {
             return;
         }
         Cost largest = configured(area)
@@ -265,7 +295,8 @@ public final class MemoryBudget {
                 .orElseThrow();
         throw new ConfigException(largest.key().name() + ": " + config.text(largest.key())
                 + " may need " + mib(largest.bytes(config)) + " MiB of " + area.name()
-                + ", but all limits that you have set can use only " + mib(allowed) + " of its " + mib(area.max())
+                + ", but all limits that you have set can use only " + mib(allowedBytes(area)) + " of its "
+                + mib(area.max())
                 + " MiB; lower the limit or give the name server more memory (" + area.option() + "), from "
                 + config.source(largest.key()).location());
     }

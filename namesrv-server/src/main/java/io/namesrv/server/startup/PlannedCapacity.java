@@ -4,9 +4,12 @@ import io.namesrv.remoting.netty.internal.Capacity;
 import io.namesrv.remoting.netty.internal.Capacity.Bound;
 import io.namesrv.remoting.netty.internal.ConnectionPolicy;
 import io.namesrv.remoting.netty.internal.FileDescriptorLimit;
+import io.namesrv.remoting.netty.internal.TlsCost;
+import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.MemoryBudget;
 import io.namesrv.server.config.NamesrvConfig;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,18 +18,30 @@ import java.util.Optional;
  * @param plain the capacity if no client uses TLS
  * @param tls the capacity if all clients use TLS with BoringSSL
  * @param jdkTls the capacity if the server uses the JDK for TLS
+ * @param clientCertificates whether the capacities with TLS include a certificate chain for each client
  * @param topics the approximate number of topics, if each is on four broker groups
  * @param topicsBound the heap, or the setting that limits the topics
  */
 public record PlannedCapacity(
-        long heapMax, Capacity plain, Capacity tls, Capacity jdkTls, long topics, String topicsBound) {
+        long heapMax,
+        Capacity plain,
+        Capacity tls,
+        Capacity jdkTls,
+        boolean clientCertificates,
+        long topics,
+        String topicsBound) {
 
     /** The estimate of the route tables for a name of 32 characters on four broker groups. */
     private static final int TOPIC_BYTES = 328;
 
+    /** The sizes of a client's certificate and of two authorities with RSA 4096 keys. */
+    private static final List<Integer> CHAIN_BYTES = List.of(1296, 1400, 1400);
+
     /** Returns the capacity with the memory and the limit of open files of this process. The settings must be fitted. */
-    public static PlannedCapacity of(NamesrvConfig config) {
-        ConnectionPolicy policy = MemoryBudget.of(config).connectionPolicy(() -> 0);
+    public static PlannedCapacity of(NamesrvConfig config, TlsOptions tls) {
+        boolean clientCertificates = !tls.testMode() && tls.clientAuth() != TlsOptions.ClientAuth.NONE;
+        List<Integer> chain = clientCertificates ? CHAIN_BYTES : List.of();
+        ConnectionPolicy policy = MemoryBudget.of(config).connectionPolicy(() -> 0, () -> 0);
         int maxByOpenFiles = FileDescriptorLimit.maxConnections();
         long topics = config.get(LimitKeys.ROUTE_TABLES_MAX) / TOPIC_BYTES;
         String topicsBound = MemoryBudget.tablesBound(config);
@@ -37,8 +52,9 @@ public record PlannedCapacity(
         return new PlannedCapacity(
                 Runtime.getRuntime().maxMemory(),
                 policy.capacity(ConnectionPolicy.PLAIN_BYTES, maxByOpenFiles),
-                policy.capacity(ConnectionPolicy.BORINGSSL_BYTES, maxByOpenFiles),
-                policy.capacity(ConnectionPolicy.JDK_TLS_BYTES, maxByOpenFiles),
+                policy.capacity(TlsCost.BORINGSSL.bytes(chain), maxByOpenFiles),
+                policy.capacity(TlsCost.JDK.bytes(chain), maxByOpenFiles),
+                clientCertificates,
                 topics,
                 topicsBound);
     }
@@ -46,7 +62,8 @@ public record PlannedCapacity(
     public String describe() {
         return "capacity with a heap of " + (heapMax >> 20) + " MiB: up to "
                 + plain.connections() + " connections (limit: " + plain.bound().key() + "), or "
-                + tls.connections() + " with TLS (limit: " + tls.bound().key() + "; without BoringSSL "
+                + tls.connections() + " with TLS" + (clientCertificates ? " and certificate chains of 4 KiB" : "")
+                + " (limit: " + tls.bound().key() + "; without BoringSSL "
                 + jdkTls.connections() + "), or about "
                 + topics + " topics (limit: " + topicsBound + ")";
     }

@@ -3,6 +3,7 @@ package io.namesrv.server.startup;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
+import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.admin.AdminService;
 import io.namesrv.server.config.ConfigException;
 import io.namesrv.server.config.ConfigKey;
@@ -82,14 +83,26 @@ public final class PreflightCheck {
         var check = new PreflightCheck(
                 properties, environment, checked.loaded().get().config());
         check.findings.addAll(checked.findings());
-        Optional<PlannedCapacity> capacity = check.checkCapacity();
+        Optional<PlannedCapacity> capacity = check.checkCapacity(check.checkTls());
         return new Report(check.findings(), capacity);
     }
 
-    private Optional<PlannedCapacity> checkCapacity() {
+    /** Returns the TLS options, or the defaults if the options are invalid. */
+    private TlsOptions checkTls() {
+        try {
+            TlsOptions options = TlsOptionsLoader.load(properties, environment, this::warning);
+            attempt(() -> new ReloadingSslContexts(options));
+            return options;
+        } catch (IOException | IllegalArgumentException e) {
+            String.valueOf(e.getMessage()).lines().forEach(this::error);
+            return TlsOptions.DEFAULT;
+        }
+    }
+
+    private Optional<PlannedCapacity> checkCapacity(TlsOptions tls) {
         try {
             PlannedCapacity capacity =
-                    PlannedCapacity.of(MemoryBudget.of(config).fit());
+                    PlannedCapacity.of(MemoryBudget.of(config).fit(), tls);
             capacity.warning(config).ifPresent(this::warning);
             return Optional.of(capacity);
         } catch (ConfigException e) {
@@ -100,7 +113,6 @@ public final class PreflightCheck {
 
     private List<Finding> findings() {
         attempt(() -> SerializeType.configured(properties, environment));
-        attempt(() -> new ReloadingSslContexts(TlsOptionsLoader.load(properties, environment, this::warning)));
         config.accountsFile().ifPresent(file -> attempt(() -> checkAccounts(file)));
         config.get(ConfigKeys.NSADDR_FILE).ifPresent(file -> attempt(() -> NameServerList.open(file)));
         checkFiles();

@@ -91,7 +91,7 @@ public record RemotingModule(
                                 access.lockouts(), context.eventLog(), processors.anomalies()::recordDenial),
                         new ConnectionLimitEventListener(context.eventLog())),
                 inboundQuota,
-                MemoryBudget.of(config).connectionPolicy(state.routes()::bytes));
+                MemoryBudget.of(config).connectionPolicy(state.routes()::bytes, routeModule.watchers()::watchMemory));
         var scanner = new ExpiredBrokerScanner(
                 state.routes(),
                 routeModule.changePublisher(),

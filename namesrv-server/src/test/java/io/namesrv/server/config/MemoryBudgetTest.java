@@ -1,6 +1,5 @@
 package io.namesrv.server.config;
 
-import static io.namesrv.remoting.netty.internal.ConnectionPolicy.JDK_TLS_BYTES;
 import static io.namesrv.remoting.netty.internal.ConnectionPolicy.PLAIN_BYTES;
 import static io.namesrv.server.config.ConfigFixtures.loaded;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,7 +26,7 @@ class MemoryBudgetTest {
     }
 
     private static Capacity capacity(MemoryBudget budget, long tableBytes, int bytesPerConnection) {
-        return budget.connectionPolicy(() -> tableBytes).capacity(bytesPerConnection, Integer.MAX_VALUE);
+        return budget.connectionPolicy(() -> tableBytes, () -> 0).capacity(bytesPerConnection, Integer.MAX_VALUE);
     }
 
     /** The figures are the limits of release 1.1.0, rounded down. */
@@ -46,7 +45,7 @@ class MemoryBudgetTest {
         long tablesMax = budget.fit().routeTableLimits().bytes();
 
         assertThat(tablesMax).isGreaterThanOrEqualTo(tablesMib * MIB);
-        assertThat(capacity(budget, tablesMax, JDK_TLS_BYTES).connections()).isGreaterThanOrEqualTo(connections);
+        assertThat(capacity(budget, tablesMax, PLAIN_BYTES).connections()).isGreaterThanOrEqualTo(connections);
     }
 
     @Test
@@ -59,7 +58,7 @@ class MemoryBudgetTest {
     void capacity_names_its_bound() throws Exception {
         assertThat(capacity(budget(256), 0, PLAIN_BYTES).bound()).isEqualTo(Bound.HEAP);
         assertThat(capacity(budget(4096), 0, PLAIN_BYTES)).isEqualTo(new Capacity(196_608, Bound.DIRECT_MEMORY));
-        assertThat(capacity(budget(256, "connectionsMax=40000"), 50 * MIB, JDK_TLS_BYTES))
+        assertThat(capacity(budget(256, "connectionsMax=40000"), 50 * MIB, PLAIN_BYTES))
                 .isEqualTo(new Capacity(40_000, Bound.SETTING));
     }
 
@@ -136,5 +135,42 @@ class MemoryBudgetTest {
 
         assertThat(budget.fit().routeTableLimits().bytes()).isEqualTo(Long.MAX_VALUE);
         assertThat(capacity(budget, 0, PLAIN_BYTES).connections()).isEqualTo(Integer.MAX_VALUE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"listenPort=9876", "connectionsMax=20000"})
+    void expensive_connections_get_no_more_memory_than_plain_ones(String setting) throws Exception {
+        MemoryBudget budget = budget(256, setting);
+        long tables = budget.fit().routeTableLimits().bytes();
+
+        assertThat(capacity(budget, tables, 6 * PLAIN_BYTES))
+                .isEqualTo(new Capacity(capacity(budget, tables, PLAIN_BYTES).connections() / 6, Bound.HEAP));
+    }
+
+    @Test
+    void watches_use_the_memory_of_connections_unless_their_limit_is_set() throws Exception {
+        MemoryBudget shared = budget(256);
+        MemoryBudget reserved = budget(256, "routeWatchMemoryMax=30000000");
+
+        assertThat(shared.connectionPolicy(() -> 0, () -> 20 * MIB).capacity(PLAIN_BYTES, Integer.MAX_VALUE))
+                .isEqualTo(capacity(shared, 20 * MIB, PLAIN_BYTES));
+        assertThat(reserved.connectionPolicy(() -> 0, () -> 20 * MIB).capacity(PLAIN_BYTES, Integer.MAX_VALUE))
+                .isEqualTo(capacity(reserved, 0, PLAIN_BYTES));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {64, 1024, 65_536})
+    void printed_settings_give_the_same_limits_as_the_defaults(int heapMib) throws Exception {
+        String printed = loaded(home).configValues().textWithSources();
+        assertThat(loaded(home, printed).warnings())
+                .anyMatch(warning -> warning.startsWith("adminToken: the secret is the placeholder"));
+
+        assertThat(new ConfigFormatter(budget(heapMib, printed).fit()).text(0))
+                .isEqualTo(new ConfigFormatter(budget(heapMib).fit()).text(0));
+    }
+
+    @Test
+    void explicit_limit_that_equals_its_default_is_kept_if_it_fits() throws Exception {
+        assertThat(budget(512, "kvTotalMax=67108864").fit().kvLimits().bytes()).isEqualTo(64 * MIB);
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  *
  * @param fixed the limit that does not depend on the heap
  * @param memory returns the bytes that connections can use at the moment; must not block
- * @param guaranteed the number of connections that {@code memory} does not limit
+ * @param guaranteed the number of connections without TLS whose memory is available even if {@code memory} is less
  * @param perAddressMax the maximum number of connections from one address
  * @param perAddressGuaranteed the number of connections up to which an address need not leave places for others
  * @param operators the networks from which operators can connect to a full server, in addition to its own machine
@@ -25,15 +25,6 @@ public record ConnectionPolicy(
     /** The cost of a connection without TLS. With the usage records of 20 topics, it uses 3.2 KiB of heap. */
     public static final int PLAIN_BYTES = 3584;
 
-    /**
-     * The cost of a connection with BoringSSL. With a client certificate, it uses 5.6 KiB of heap and 7 KiB of native
-     * memory. The cost covers the larger part, so the native memory also stays below {@link #memory}.
-     */
-    public static final int BORINGSSL_BYTES = 8 << 10;
-
-    /** The cost of a connection with the JDK's TLS. It uses 10 KiB of heap, and more during the handshake. */
-    public static final int JDK_TLS_BYTES = 12 << 10;
-
     /** The fraction by which brokers, peers and operators can exceed a limit. */
     public static final double RESERVE = 0.05;
 
@@ -43,7 +34,12 @@ public record ConnectionPolicy(
     /** Returns a policy with two fixed limits. */
     public static ConnectionPolicy of(int max, int perAddressMax) {
         return new ConnectionPolicy(
-                new Capacity(max, Bound.SETTING), () -> 0, max, perAddressMax, perAddressMax, CidrSet.NONE);
+                new Capacity(max, Bound.SETTING),
+                () -> Long.MAX_VALUE,
+                max,
+                perAddressMax,
+                perAddressMax,
+                CidrSet.NONE);
     }
 
     /**
@@ -57,6 +53,7 @@ public record ConnectionPolicy(
     }
 
     private long maxByMemory(long bytesPerConnection) {
-        return Math.max(guaranteed, (long) (memory.getAsLong() / MEMORY_MARGIN / bytesPerConnection));
+        long bytes = Math.max((long) guaranteed * PLAIN_BYTES, (long) (memory.getAsLong() / MEMORY_MARGIN));
+        return Math.max(1, bytes / bytesPerConnection);
     }
 }

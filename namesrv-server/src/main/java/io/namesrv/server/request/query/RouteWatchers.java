@@ -53,10 +53,10 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
             Supplier<RemotingCommand> responseBuilder,
             DeferredResponse response) {}
 
-    /** Guarded by the lock of the enclosing instance. */
+    /** Changed only under the lock of the enclosing instance. */
     private static final class Quota {
         final long limit;
-        long available;
+        volatile long available;
 
         Quota(long limit) {
             this.limit = limit;
@@ -235,8 +235,8 @@ public final class RouteWatchers implements ConnectionListener, AutoCloseable {
         return queryCount.limit - queryCount.available;
     }
 
-    /** Returns the used part of {@code routeWatchMemoryMax}, in bytes. */
-    public synchronized long watchMemory() {
+    /** Returns the used part of {@code routeWatchMemoryMax}, in bytes. Does not block. */
+    public long watchMemory() {
         return watchBytes.limit - watchBytes.available;
     }
 
