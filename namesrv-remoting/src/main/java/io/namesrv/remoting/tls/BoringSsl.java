@@ -82,7 +82,9 @@ final class BoringSsl {
                 .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, CHAIN_BYTES_MAX)
                 .build();
         if (!options.testMode()) {
-            testKey(context);
+            for (String protocol : protocols) {
+                testKey(context, protocol);
+            }
         }
         return context;
     }
@@ -92,6 +94,9 @@ final class BoringSsl {
         protocols.retainAll(permitted);
         if (Collections.disjoint(suites, TLS_13_SUITES)) {
             protocols.remove(SslProtocols.TLS_v1_3);
+        }
+        if (TLS_13_SUITES.containsAll(suites)) {
+            protocols.remove(SslProtocols.TLS_v1_2);
         }
         if (protocols.isEmpty() || !TlsOptions.PROTOCOLS.containsAll(protocols)) {
             throw new SSLException("tls.protocols has a version that needs the JDK");
@@ -117,20 +122,21 @@ final class BoringSsl {
         }
     }
 
-    private static boolean hasSupportedKey(X509Certificate certificate) {
+    static boolean hasSupportedKey(Certificate certificate) {
         return certificate.getPublicKey() instanceof ECPublicKey key
                 ? key.getParams().getCurve().getField().getFieldSize() <= 384
                 : certificate.getPublicKey().getAlgorithm().equals("RSA");
     }
 
     /** Netty reports an unsupported key only in a handshake. Releases the context if the handshake fails. */
-    private static void testKey(ReferenceCountedOpenSslContext context) throws SSLException {
+    private static void testKey(ReferenceCountedOpenSslContext context, String protocol) throws SSLException {
         SSLEngine engine = context.newEngine(UnpooledByteBufAllocator.DEFAULT);
         try {
+            engine.setEnabledProtocols(new String[] {protocol});
             List<Certificate> ignored = TestHandshake.run(engine);
         } catch (SSLException | RuntimeException e) {
             context.release();
-            throw new SSLException("BoringSSL cannot use the server's key", e);
+            throw new SSLException("BoringSSL cannot use the server's key with " + protocol, e);
         } finally {
             ReferenceCountUtil.release(engine);
         }

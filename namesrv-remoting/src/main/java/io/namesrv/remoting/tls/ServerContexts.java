@@ -4,14 +4,15 @@ import io.namesrv.remoting.LogRateLimiter;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.lang.ref.Cleaner;
 import java.net.InetAddress;
+import java.security.cert.CertificateException;
 import java.time.Duration;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import java.util.concurrent.Executor;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * need a fraction of the JDK's CPU time. Thread-safe.
  *
  * <p>The JDK supports more types of client keys, and a server cannot know the type before the handshake. If a handshake
- * that requires a client certificate fails with BoringSSL, later connections from that address therefore use the JDK.
+ * that requires a client certificate fails with BoringSSL, the address therefore joins the {@link JdkClients}.
  */
 final class ServerContexts {
 
@@ -34,14 +35,11 @@ final class ServerContexts {
         static final Cleaner CLEANER = Cleaner.create();
     }
 
-    private static final int JDK_CLIENTS_MAX = 10_000;
-
     private final SslContext jdk;
     private final BoringSsl boringSsl;
     private final LogRateLimiter logLimiter = new LogRateLimiter(10, Duration.ofMinutes(1));
 
-    /** The addresses whose handshakes use the JDK, oldest first. */
-    private final Set<InetAddress> jdkClients = new LinkedHashSet<>();
+    private JdkClients jdkClients = new JdkClients();
 
     private @Nullable SslContext preferred;
     private Cleaner.@Nullable Cleanable nativeMemory;
@@ -73,31 +71,31 @@ final class ServerContexts {
 
     synchronized SslHandler newHandler(InetAddress client, ByteBufAllocator allocator, Executor tasks) {
         SslHandler handler = (jdkClients.contains(client) ? jdk : prepare()).newHandler(allocator, tasks);
-        if (handler.engine().getNeedClientAuth()) {
-            handler.handshakeFuture().addListener(handshake -> {
-                if (handshake.cause() instanceof SSLHandshakeException) {
-                    useJdkFor(client);
-                }
-            });
+        SSLEngine engine = handler.engine();
+        if (engine.getNeedClientAuth()) {
+            handler.handshakeFuture().addListener(handshake -> onHandshake(client, engine, handshake.cause()));
         }
         return handler;
     }
 
-    private synchronized void useJdkFor(InetAddress client) {
-        if (jdkClients.add(client) && nativeMemory != null) {
-            logLimiter.warn(
-                    log, "TLS handshake failed, using the JDK for this address from={}", client.getHostAddress());
-        }
-        if (jdkClients.size() > JDK_CLIENTS_MAX) {
-            jdkClients.remove(jdkClients.iterator().next());
+    private void onHandshake(InetAddress client, SSLEngine engine, @Nullable Throwable failure) throws SSLException {
+        if (engine instanceof ReferenceCountedOpenSslEngine) {
+            // The JDK would reject an invalid certificate too.
+            boolean mayNeedJdk =
+                    failure instanceof SSLHandshakeException && !(failure.getCause() instanceof CertificateException);
+            if (mayNeedJdk && jdkClients.recordFailure(client)) {
+                logLimiter.warn(
+                        log, "TLS handshake failed, using the JDK for this address from={}", client.getHostAddress());
+            }
+        } else if (failure == null) {
+            jdkClients.recordSuccess(
+                    client, !BoringSsl.hasSupportedKey(engine.getSession().getPeerCertificates()[0]));
         }
     }
 
     /** Keeps the addresses that use the JDK across a reload. Must be called before this object is shared. */
     void inheritJdkClients(ServerContexts previous) {
-        synchronized (previous) {
-            jdkClients.addAll(previous.jdkClients);
-        }
+        jdkClients = previous.jdkClients;
     }
 
     /** Frees the native memory when the last connection has closed. A handler that is created later uses the JDK. */

@@ -3,7 +3,6 @@ package io.namesrv.remoting.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.namesrv.remoting.tls.SelfSignedCertificate.KeyType;
 import io.namesrv.remoting.tls.TlsOptions.Identity;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class ReloadingSslContextsTest {
     @TempDir
@@ -31,21 +30,28 @@ class ReloadingSslContextsTest {
         return new TlsOptions(TlsMode.PERMISSIVE, false, TlsOptions.ClientAuth.NONE, server, false, Identity.NONE);
     }
 
+    /** The handshake succeeds only if the key matches the certificate. */
     @ParameterizedTest
-    @EnumSource(KeyType.class)
-    void test_certificate_is_self_signed_and_valid_for_a_year(KeyType keyType) throws GeneralSecurityException {
-        Instant now = Instant.now();
+    @CsvSource({
+        "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, RSA",
+        "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256, EC",
+        "TLS_AES_128_GCM_SHA256, EC"
+    })
+    void test_certificate_fits_the_cipher_suite_is_self_signed_and_valid_for_a_year(String suite, String keyType)
+            throws IOException, GeneralSecurityException {
+        SslContext server =
+                new ReloadingSslContexts(restricted(TlsOptions.DEFAULT, TlsOptions.PROTOCOLS, suite)).server();
 
-        SelfSignedCertificate generated = SelfSignedCertificate.generate(keyType, now);
+        var certificate = (X509Certificate) TestHandshake.run(server.newEngine(UnpooledByteBufAllocator.DEFAULT))
+                .get(0);
 
-        generated.certificate().checkValidity();
-        generated.certificate().verify(generated.certificate().getPublicKey());
-        assertThat(generated.certificate().getSubjectX500Principal().getName()).isEqualTo("CN=localhost");
-        assertThat(Duration.between(now, generated.certificate().getNotAfter().toInstant()))
+        assertThat(server.cipherSuites()).containsExactly(suite);
+        certificate.checkValidity();
+        certificate.verify(certificate.getPublicKey());
+        assertThat(certificate.getPublicKey().getAlgorithm()).isEqualTo(keyType);
+        assertThat(certificate.getSubjectX500Principal().getName()).isEqualTo("CN=localhost");
+        assertThat(Duration.between(Instant.now(), certificate.getNotAfter().toInstant()))
                 .isBetween(Duration.ofDays(364), Duration.ofDays(365));
-        assertThat(PrivateKeyReader.matches(
-                        generated.key(), generated.certificate().getPublicKey()))
-                .isTrue();
     }
 
     @Test
@@ -146,19 +152,6 @@ class ReloadingSslContextsTest {
                 options.client(),
                 protocols,
                 List.of(cipherSuites));
-    }
-
-    @Test
-    void generated_key_fits_the_cipher_suites() throws IOException {
-        for (String suite : List.of(
-                "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
-                "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
-                "TLS_AES_128_GCM_SHA256")) {
-            ReloadingSslContexts contexts =
-                    new ReloadingSslContexts(restricted(TlsOptions.DEFAULT, TlsOptions.PROTOCOLS, suite));
-
-            assertThat(contexts.server().cipherSuites()).containsExactly(suite);
-        }
     }
 
     @Test

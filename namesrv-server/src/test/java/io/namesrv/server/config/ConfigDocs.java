@@ -170,7 +170,7 @@ final class ConfigDocs {
 
             **The defaults of memory limits and of `connectionsMax` are upper bounds.** namesrv lowers them to
             [fit its heap](install.md#sizing). If the limits that you set need more memory than the JVM has, the server does not
-            start.
+            start, unless they only repeat these defaults.
 
             """;
 
@@ -178,13 +178,13 @@ final class ConfigDocs {
 
             ### TLS
 
-            TLS connections use the same port as connections without TLS. The settings are the system properties of
+            TLS needs no separate port. The settings are the system properties of
             Apache's programs, for example `JAVA_OPT_EXT=-Dtls.server.mode=enforcing`. Values in the file that
             `tls.config.file` names override these properties, except `tls.server.mode` and `tls.enable`. An invalid
             value or an unknown key that begins with `tls.` stops the startup.
 
             The server checks twice a second whether the key and certificate files have changed. New connections use the
-            new files if the key matches the certificate. If it does not match, the previous files stay in use. If the
+            new files once the key matches the certificate. If the
             files or settings are unusable at startup, the server exits with code 253. [Security](security.md) shows a complete
             example.
 
@@ -195,8 +195,8 @@ final class ConfigDocs {
             - BoringSSL does not support the server's key, a protocol or a cipher suite, or `tls.ciphers` has only some of the
               three suites of TLS 1.3.
             - Client certificates are `optional`, or a trusted authority has a key other than RSA, P-256 or P-384.
-            - Client certificates are required, and a handshake from the same address has failed since the start. A
-              client with another type of key therefore gets in at its second attempt.
+            - Client certificates are required, and a handshake from the same address has failed. A client with
+              another type of key therefore gets in when it retries. Without such clients, the address returns to BoringSSL.
 
             | key | default | meaning |
             | --- | --- | --- |
