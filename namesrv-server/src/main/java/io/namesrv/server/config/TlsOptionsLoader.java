@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,13 +36,25 @@ public final class TlsOptionsLoader {
     private final RawSettings values;
     private final ConfigProblems problems = new ConfigProblems();
 
-    private TlsOptionsLoader(PathVariables pathVariables) {
+    private final Predicate<String> isSkipped;
+
+    private TlsOptionsLoader(PathVariables pathVariables, Predicate<String> isSkipped) {
+        this.isSkipped = isSkipped;
         this.values = new RawSettings(pathVariables, problems);
     }
 
     /** Loads the TLS options of this process, and logs probable mistakes. */
     public static TlsOptions ofProcess() throws IOException {
         return load(ConfigLoader.systemProperties(), System.getenv(), log::warn);
+    }
+
+    /** Loads the TLS options of a command. Skips the server's keys, because a command has only some of its options. */
+    public static TlsOptions loadForCommand(Map<String, String> systemProperties, Map<String, String> environment)
+            throws IOException {
+        return new TlsOptionsLoader(
+                        new PathVariables(systemProperties, environment),
+                        name -> name.startsWith("tls.server.") || name.startsWith("-Dtls.server."))
+                .load(systemProperties, log::warn);
     }
 
     /**
@@ -53,23 +66,29 @@ public final class TlsOptionsLoader {
     public static TlsOptions load(
             Map<String, String> systemProperties, Map<String, String> environment, Consumer<String> warnings)
             throws IOException {
-        TlsOptionsLoader loader = new TlsOptionsLoader(new PathVariables(systemProperties, environment));
+        return new TlsOptionsLoader(new PathVariables(systemProperties, environment), name -> false)
+                .load(systemProperties, warnings);
+    }
+
+    private TlsOptions load(Map<String, String> systemProperties, Consumer<String> warnings) throws IOException {
         try {
-            TlsOptions options = loader.load(systemProperties);
-            loader.problems.warnings().forEach(warnings);
+            TlsOptions options = read(systemProperties);
+            problems.warnings().forEach(warnings);
             return options;
         } catch (ConfigException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    private TlsOptions load(Map<String, String> systemProperties) throws ConfigException {
-        new TreeMap<>(systemProperties)
-                .forEach((name, value) -> add(name, value, new ConfigSource(ConfigSource.Kind.SYSTEM_PROPERTY, name)));
+    private TlsOptions read(Map<String, String> systemProperties) throws ConfigException {
+        Map<String, String> sorted = new TreeMap<>(systemProperties);
+        sorted.keySet().removeIf(isSkipped);
+        sorted.forEach((name, value) -> add(name, value, new ConfigSource(ConfigSource.Kind.SYSTEM_PROPERTY, name)));
         readFile(values.get(TlsKeys.CONFIG_FILE));
         TlsOptions options = options();
         reportIneffective(options);
         problems.throwErrors();
+        reportIgnoredByApache();
         return options;
     }
 
@@ -79,7 +98,9 @@ public final class TlsOptionsLoader {
         }
         List<PropertiesEditor.Entry> entries;
         try {
-            entries = PropertiesFile.read(file).entries();
+            entries = PropertiesFile.read(file).entries().stream()
+                    .filter(entry -> !isSkipped.test(entry.key()))
+                    .toList();
         } catch (ConfigException e) {
             throw new ConfigException(TlsKeys.CONFIG_FILE.name() + ": " + e.getMessage(), e);
         }
@@ -152,6 +173,24 @@ public final class TlsOptionsLoader {
                         values.get(TlsKeys.CLIENT_TRUST)),
                 values.get(TlsKeys.PROTOCOLS),
                 values.get(TlsKeys.CIPHERS));
+    }
+
+    /** Apache NameServer removes no blanks, quotes or comments, and reads the mode only in lower case. */
+    private void reportIgnoredByApache() throws ConfigException {
+        for (ConfigKey<?> key : List.of(
+                TlsKeys.MODE, TlsKeys.ENABLE, TlsKeys.CLIENT_AUTH, TlsKeys.VERIFY_CLIENT, TlsKeys.VERIFY_SERVER)) {
+            RawSettings.RawValue raw = values.raw(key);
+            String value = values.parse(key).text();
+            boolean understood =
+                    key.equals(TlsKeys.MODE) ? value.equals(raw.text()) : value.equalsIgnoreCase(raw.text());
+            if (!understood && !value.equals(key.defaultText())) {
+                problems.warning(
+                        key.name() + ": namesrv reads \"" + UntrustedText.sanitizeForLog(raw.text()) + "\" as " + value
+                                + ", but Apache NameServer ignores it and uses " + key.defaultText()
+                                + "; write exactly " + value + " or " + key.defaultText(),
+                        raw.source());
+            }
+        }
     }
 
     /** Reports restrictions that other settings make ineffective. */

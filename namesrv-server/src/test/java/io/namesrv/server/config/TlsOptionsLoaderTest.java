@@ -207,4 +207,46 @@ class TlsOptionsLoaderTest {
 
         assertThat(message(() -> load("tls.server.mode=" + mode))).contains(cause, ", from file " + file + ":");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tls.server.need.client.auth, 'require  ', require, none",
+        "tls.server.authClient, true # verify, true, false",
+        "tls.client.authServer, 'true ', true, false"
+    })
+    void value_that_apache_ignores_is_a_warning(String key, String text, String ours, String theirs)
+            throws IOException {
+        loadFile(key + "=" + text + "\n");
+
+        assertThat(warnings)
+                .contains(key + ": namesrv reads \"" + text + "\" as " + ours
+                        + ", but Apache NameServer ignores it and uses " + theirs + "; write exactly " + ours + " or "
+                        + theirs + ", from file " + file + ":1");
+    }
+
+    @Test
+    void upper_case_differs_from_apache_only_for_the_mode() throws IOException {
+        loadFile(
+                "tls.server.need.client.auth=OPTIONAL\ntls.server.authClient=false \ntls.test.mode.enable=false",
+                "tls.server.mode=ENFORCING",
+                "tls.enable=TRUE");
+
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .startsWith("tls.server.mode: namesrv reads \"ENFORCING\" as enforcing");
+    }
+
+    @Test
+    void command_skips_the_keys_of_the_server() throws IOException {
+        Files.writeString(
+                file,
+                "tls.server.mode=enforcing\ntls.server.keyPath=${ONLY_FOR_THE_SERVICE}/key\ntls.client.authServer=true");
+
+        TlsOptions options = TlsOptionsLoader.loadForCommand(
+                Map.of("tls.config.file", file.toString(), "tls.server.authClient", "yes"), Map.of());
+
+        assertThat(options.server()).isEqualTo(Identity.NONE);
+        assertThat(options.client().verifiesPeer()).isTrue();
+    }
 }

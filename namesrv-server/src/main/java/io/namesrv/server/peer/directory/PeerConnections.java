@@ -65,6 +65,10 @@ final class PeerConnections implements AutoCloseable {
         return client;
     }
 
+    boolean usesTls() {
+        return tls.get().isPresent();
+    }
+
     synchronized PeerClient to(String address) throws IOException {
         RemotingClient open = open();
         return peers.computeIfAbsent(address, key -> new PeerClient(open.connection(address)));

@@ -270,10 +270,17 @@ public final class PeerDirectory implements AutoCloseable {
                 thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
         String reason = UntrustedText.sanitizeForLog(
                 cause instanceof NoResponseException failure
-                        ? "no response: " + failure.detail()
+                        ? "no response: " + failure.detail() + tlsHint(failure)
                         : Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
         boolean denied = cause instanceof PeerClient.DeniedException;
         update(address, view -> view.withFailure(reason, denied, clocks.wall().instant()));
+    }
+
+    /** A peer that enforces TLS closes a plain connection without a response. */
+    private String tlsHint(NoResponseException failure) {
+        return failure.reason() == NoResponseException.Reason.ENDED && !connections.usesTls()
+                ? "; if it requires TLS, start this server with -Dtls.enable=true"
+                : "";
     }
 
     @Override

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.remoting.tls.TlsMode;
+import io.namesrv.remoting.tls.TlsOptions;
+import io.namesrv.remoting.tls.TlsOptions.ClientAuth;
+import io.namesrv.remoting.tls.TlsOptions.Identity;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.process.ServerClocks;
@@ -97,6 +102,26 @@ final class PeerDirectoryTest {
 
             assertThat(first.checkAdmission()).isCompletedExceptionally();
             assertThat(directory.responding()).extracting(PeerView::ip).containsExactly("127.0.0.3");
+        }
+    }
+
+    @Test
+    void failure_names_tls_only_if_the_peer_closes_the_connection() throws Exception {
+        peer.with(new TlsOptions(TlsMode.ENFORCING, true, ClientAuth.NONE, Identity.NONE, false, Identity.NONE))
+                .restart();
+        String enforcing = "127.0.0.1:" + peer.port();
+        NamesrvConfig config = TestConfig.of("bootstrapPeers=" + enforcing + ";127.0.0.1:" + FreePorts.forServer());
+        PeerAddresses peers = new PeerAddresses(config, () -> 0, InetAddress::getAllByName);
+        try (PeerDirectory directory = new PeerDirectory(
+                config, peers, Optional::empty, ServerClocks.withSystemTime(MonotonicClock.system()))) {
+            await().untilAsserted(() -> {
+                directory.poll().all().join();
+                assertThat(directory.views(name -> true))
+                        .hasSize(2)
+                        .filteredOn(view -> view.reason().endsWith("start this server with -Dtls.enable=true"))
+                        .extracting(PeerView::address)
+                        .containsExactly(enforcing);
+            });
         }
     }
 }

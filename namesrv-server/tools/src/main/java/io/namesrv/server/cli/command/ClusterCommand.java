@@ -4,6 +4,7 @@ import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.protocol.Credentials;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
+import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.TlsOptionsLoader;
@@ -136,7 +137,8 @@ abstract class ClusterCommand extends ConfiguredCommand {
         if (!tls) {
             return Optional::empty;
         }
-        Optional<SslContext> context = Optional.of(ReloadingSslContexts.newClientContext(TlsOptionsLoader.ofProcess()));
+        TlsOptions options = TlsOptionsLoader.loadForCommand(cliContext.properties(), cliContext.environment());
+        Optional<SslContext> context = Optional.of(ReloadingSslContexts.newClientContext(options));
         return () -> context;
     }
 

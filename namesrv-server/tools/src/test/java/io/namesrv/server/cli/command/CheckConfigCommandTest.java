@@ -19,6 +19,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -264,6 +265,7 @@ final class CheckConfigCommandTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void invalid_accounts_file_is_an_error_and_world_readable_one_a_warning() throws Exception {
         Path accounts =
                 Files.writeString(home.resolve("accounts.yml"), "accounts: [{accessKey: a, secretKey: made-up}]");
