@@ -1,6 +1,8 @@
 package io.namesrv.system.field;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.system.peers.ApachePeers;
@@ -10,10 +12,13 @@ import io.namesrv.system.peers.BuildPaths;
 import io.namesrv.system.peers.ChildProcess;
 import io.namesrv.system.peers.Clusters;
 import io.namesrv.system.peers.Controllers;
+import io.namesrv.system.peers.KeyFiles;
+import io.namesrv.system.peers.NamesrvAddress;
 import io.namesrv.system.peers.NamesrvHome;
 import io.namesrv.system.peers.NamesrvProcess;
-import io.namesrv.system.peers.NamesrvUnderTest;
 import io.namesrv.system.peers.Processes;
+import io.namesrv.system.peers.RawQuery;
+import io.namesrv.system.peers.Traffic;
 import io.namesrv.system.support.Distribution;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +48,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class MigrateDocFieldTest {
     private static final Duration SECTION_LIMIT = Duration.ofMinutes(5);
     private static final Pattern VARIABLE = Pattern.compile("^(\\w+)=.*$", Pattern.MULTILINE);
-    private static final NamesrvUnderTest APACHES = new NamesrvUnderTest(Clusters.NEWEST);
 
     /**
      * Replaces the programs that affect the whole machine. {@code pgrep} finds only the processes of this test, and
@@ -51,7 +55,7 @@ final class MigrateDocFieldTest {
      */
     private static final String STAND_INS = """
             sudo() { [ "$1" != -u ] || shift 2; "$@"; }
-            pgrep() { command pgrep -a "$@" | grep -oF "$FILE"; }
+            pgrep() { command pgrep -a "$@" | grep -F "$FILE" | grep -o '^[0-9]*'; }
             systemctl() { [ "$1" != enable ] || eval "$(sed -n 's/^ExecStart=//p' "$3.service") &"; }
             """;
 
@@ -61,20 +65,31 @@ final class MigrateDocFieldTest {
     private final Processes processes = new Processes();
     private final Map<String, String> values = new HashMap<>();
     private final int controllerPort = FreePorts.forServer();
+    private final BrokerSetup broker = Clusters.master("field-a").with("registerNameServerPeriod", "10000");
     private NamesrvHome home;
     private int sections;
 
+    /** The exports of earlier sections, because each section runs in a new shell. */
+    private String exports = "";
+
     @BeforeEach
-    void start_a_broker_and_the_second_name_server() throws Exception {
+    void create_the_home() throws Exception {
         Map<String, String> settings =
                 new HashMap<>(Controllers.settings(List.of(controllerPort), 0, directory.resolve("controller")));
         settings.put("enableControllerInNamesrv", "false");
         settings.put("adminPort", Integer.toString(FreePorts.forServer()));
         home = NamesrvHome.create(directory, settings);
-        NamesrvProcess other = processes.add(APACHES.start(directory.resolve("other"), Map.of()));
+    }
+
+    /** Starts a broker and two of Apache's servers, with the TLS options in the start script. Returns their clients. */
+    private ApachePeers startCluster(String... tlsOptions) throws Exception {
+        boolean tls = tlsOptions.length > 0;
+        NamesrvProcess other = processes.add(NamesrvProcess.startApache(
+                Clusters.NEWEST, directory.resolve("other"), FreePorts.forServer(), Map.of(), tlsOptions));
         String list = home.address() + ";" + other.address();
         Path theirs = directory.resolve("theirs");
-        ApacheScripts.write(theirs, ApachePeers.allPrograms(Clusters.NEWEST, directory, ""), "namesrv");
+        ApacheScripts.write(
+                theirs, ApachePeers.allPrograms(Clusters.NEWEST, directory, "").withJvmOptions(tlsOptions), "namesrv");
         values.putAll(Map.of(
                 "THEIRS",
                 theirs.toString(),
@@ -88,11 +103,26 @@ final class MigrateDocFieldTest {
                 home.settings().toString(),
                 "LIST",
                 list,
+                "TLS",
+                tls ? "--tls" : "",
                 "CONTROLLER",
                 "127.0.0.1:" + controllerPort));
-        BrokerSetup broker = Clusters.master("field-a").with("registerNameServerPeriod", "10000");
-        processes.add(ApachePeers.of(Clusters.NEWEST, directory, list).startBroker(broker));
-        Clusters.awaitRegistered(other, broker);
+
+        ApachePeers clients = ApachePeers.of(Clusters.NEWEST, directory, list)
+                .withJvmOptions(tlsOptions)
+                .withJvmOptions("-Dtls.enable=" + tls);
+        run("nohup sh \"$THEIRS/bin/mqnamesrv\" -c \"$FILE\" >/dev/null 2>&1 &");
+        processes.add(clients.startBroker(broker));
+        for (int port : List.of(home.port(), other.endpoint().port())) {
+            await().atMost(SECTION_LIMIT)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .ignoreExceptions()
+                    .until(() -> RawQuery.clusters()
+                            .send(new NamesrvAddress(port, tls))
+                            .body()
+                            .contains(broker.address()));
+        }
+        return clients;
     }
 
     @AfterEach
@@ -108,7 +138,8 @@ final class MigrateDocFieldTest {
 
     @Test
     void name_server_is_replaced_upgraded_and_restored() throws Exception {
-        startApache();
+        startCluster();
+        run(section("migrate.md", "Copy the JVM options"));
 
         assertThat(run(section("migrate.md", "Before the migration")))
                 .contains("warning: listenPort: cannot listen on", "equal: ");
@@ -122,7 +153,7 @@ final class MigrateDocFieldTest {
 
     @Test
     void production_file_keeps_the_settings_of_apaches_file_but_not_its_paths() throws Exception {
-        startApache();
+        startCluster();
         run(section("migrate.md", "Before the migration"));
         run(section("migrate.md", "Replace a name server"));
         home.changeSetting("orderMessageEnable", "true");
@@ -146,7 +177,7 @@ final class MigrateDocFieldTest {
     @Test
     void name_server_with_a_controller_is_replaced() throws Exception {
         home.changeSetting("enableControllerInNamesrv", "true");
-        startApache();
+        startCluster();
 
         assertThat(run(section("migrate.md", "With a controller"))).contains("equal: ", "#ControllerLeaderId\tn0");
 
@@ -157,9 +188,48 @@ final class MigrateDocFieldTest {
         assertThat(pidFile).content().isNotEqualTo(previousPid);
     }
 
-    private void startApache() throws Exception {
-        run("nohup sh \"$THEIRS/bin/mqnamesrv\" -c \"$FILE\" >/dev/null 2>&1 &\n"
-                + "\"$OURS/bin/mqnamesrv\" compare \"$LIST\" --watch 1 --timeout 60");
+    @Test
+    void tls_in_apaches_start_script_stays_enforced_at_every_step() throws Exception {
+        KeyFiles keys = KeyFiles.create(directory, "server");
+        keys.writeKey(directory.resolve("server.key"));
+        keys.writeCertificate(directory.resolve("server.pem"));
+        Path file = Files.writeString(directory.resolve("tls.properties"), """
+                tls.test.mode.enable=false
+                tls.server.keyPath=%1$s/server.key
+                tls.server.certPath=%1$s/server.pem
+                tls.client.authServer=true
+                tls.client.trustCertPath=%1$s/server.pem
+                """.formatted(directory));
+        ApachePeers clients = startCluster("-Dtls.config.file=" + file, "-Dtls.server.mode=enforcing");
+        Clusters.createTopic(clients, broker);
+
+        try (Traffic traffic = Traffic.start(clients, "traffic")) {
+            assertThat(runWithTls("Copy the JVM options", traffic)).contains("\n-Dtls.server.mode=enforcing\n");
+            assertThat(runWithTls("Before the migration", traffic)).contains("equal: ");
+            assertThat(runWithTls("Check the capacity", traffic)).doesNotContain("Exception");
+            assertThat(runWithTls("Replace a name server", traffic))
+                    .contains("equal: ", "brokers      1 (ALIVE 1)")
+                    .doesNotContain("cannot be queried");
+            assertThat(clients.withJvmOptions(ApachePeers.QUICK_REBALANCE)
+                            .run("new-client", "PeerClient", home.address(), Clusters.TOPIC, "1"))
+                    .contains("received 1 of 1");
+            assertThat(runWithTls("Go back", traffic)).contains("equal: ");
+            assertThat(traffic.finish().lost()).isZero();
+        }
+    }
+
+    /** Runs a section, and asserts that messages still flow and that the server rejects a client without TLS. */
+    private String runWithTls(String heading, Traffic traffic) throws Exception {
+        String output = run(section("migrate.md", heading));
+        traffic.awaitFlow();
+        assertThat(RawQuery.clusters()
+                        .send(new NamesrvAddress(home.port(), true))
+                        .code())
+                .isZero();
+        assertThatIOException()
+                .as(heading)
+                .isThrownBy(() -> RawQuery.clusters().send(new NamesrvAddress(home.port(), false)));
+        return output;
     }
 
     /** Returns the commands of a section, which are its indented lines. */
@@ -182,6 +252,8 @@ final class MigrateDocFieldTest {
         StringBuilder script = new StringBuilder(STAND_INS);
         values.forEach(
                 (name, value) -> script.append(name).append("='").append(value).append("'\n"));
+        script.append(exports);
+        commands.lines().filter(line -> line.startsWith("export ")).forEach(line -> exports += line + "\n");
         script.append(VARIABLE.matcher(commands).replaceAll(variable -> {
             assertThat(values).containsKey(variable.group(1));
             return "";

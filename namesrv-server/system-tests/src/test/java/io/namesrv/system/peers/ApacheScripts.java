@@ -35,7 +35,8 @@ public final class ApacheScripts {
 
     private static void writeStartScript(Path bin, String name, ApachePeers programs, String home, String mainClass)
             throws IOException {
-        String command = String.join(" ", programs.command(programs.createHome(home), "-Xmx256m", mainClass));
+        String command = String.join(
+                " ", programs.withJvmOptions("$JAVA_OPT").command(programs.createHome(home), "-Xmx256m", mainClass));
         Files.writeString(
                 bin.resolve("mq" + name),
                 SERVER.formatted(bin.resolve(name + ".pid"), command),
