@@ -1,5 +1,6 @@
 package io.namesrv.server.observe.layout;
 
+import io.namesrv.core.data.MasterAddress;
 import io.namesrv.remoting.RequestProcessor;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.json.RecordJson;
@@ -20,8 +21,10 @@ public final class UnreliableBrokersQuery {
      *
      * @param brokers names such as {@code broker-a/0}
      * @param lostGroups the groups whose brokers were all removed; empty in responses of release 1.0
+     * @param awaitedGroups the groups whose provisional master is registered at no peer, so that its next registration
+     *     ends a drain; empty in responses of releases up to 1.2
      */
-    public record Body(List<String> brokers, List<String> lostGroups) {}
+    public record Body(List<String> brokers, List<String> lostGroups, List<String> awaitedGroups) {}
 
     private UnreliableBrokersQuery() {}
 
@@ -37,7 +40,13 @@ public final class UnreliableBrokersQuery {
                     .distinct()
                     .filter(group -> current.of(group) == GroupState.LOST)
                     .toList();
-            Body body = new Body(List.copyOf(current.unreliableBrokers()), lostGroups);
+            List<String> awaitedGroups = current.outages().stream()
+                    .filter(outage -> outage.kind() == Outage.Kind.UNCONFIRMED
+                            && outage.id() == MasterAddress.ID
+                            && outage.witnesses().isEmpty())
+                    .map(Outage::group)
+                    .toList();
+            Body body = new Body(List.copyOf(current.unreliableBrokers()), lostGroups, awaitedGroups);
             return RemotingCommand.success(RecordJson.encode(body)).withExtField(PeerQuery.TABLE_FIELD, QUERY.value());
         };
     }

@@ -42,7 +42,7 @@ public final class ProbeFailure {
      * Returns whether no response arrived. A cause other than an {@link IOException} also counts, because the client
      * reports a cancelled request with an unchecked exception.
      */
-    boolean isTimeout() {
+    public boolean isTimeout() {
         return cause instanceof NoResponseException || !(cause instanceof IOException);
     }
 

@@ -49,7 +49,8 @@ public record ServerInventories(
         return queryWithoutTopics(servers).withTopicLists();
     }
 
-    static ServerInventories queryWithoutTopics(List<ServerProbe> servers) {
+    /** Like {@link #query}, but omits the topic lists. */
+    public static ServerInventories queryWithoutTopics(List<ServerProbe> servers) {
         Map<String, ProbeFailure> unreachable = new LinkedHashMap<>();
         Map<String, ClusterInfo> clusters = queryAll(servers, ServerProbe::clusterInfo, unreachable);
         List<ServerProbe> responding = new ArrayList<>(servers);
@@ -80,7 +81,7 @@ public record ServerInventories(
     }
 
     /** Queries the topic lists, and returns a copy with them. */
-    ServerInventories withTopicLists() {
+    public ServerInventories withTopicLists() {
         List<Difference> missing = new ArrayList<>(missingData);
         Map<String, List<String>> topics = queryPart(
                 responding, ServerProbe::topicList, DifferenceKind.UNANSWERED, "its topic list", missing::add);

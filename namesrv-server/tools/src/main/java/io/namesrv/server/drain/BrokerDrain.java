@@ -1,10 +1,7 @@
 package io.namesrv.server.drain;
 
 import io.namesrv.core.Plurals;
-import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.ClusterInfo;
-import io.namesrv.core.data.MasterAddress;
-import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.json.TruncatedNames;
@@ -23,6 +20,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,15 +29,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Removes or restores the write permission of a broker at all name servers. Then queries the routes of each server to
- * check whether the broker is still writable.
+ * Removes or restores the write permission of broker groups at all name servers. Then queries the routes of each
+ * server to check whether the groups are still writable.
  */
 public final class BrokerDrain implements AutoCloseable {
     /**
@@ -50,17 +47,25 @@ public final class BrokerDrain implements AutoCloseable {
      */
     public record Preview(Impact impact, TruncatedNames unreliable, Map<String, ProbeFailure> failures) {}
 
-    /** The separators of lists, typographic dashes, and quotes. */
-    private static final Pattern PASTED_CHARACTER =
-            Pattern.compile("[,;\\uFF0C\\uFF1B\\u3001\\u2010-\\u2015\\u2212\"'\\p{Pi}\\p{Pf}]");
+    private static final ProbeFailure AWAITED = ProbeFailure.of(
+            new IOException(
+                    "the master has not registered since the start or a pause of this name server, and its registration will end the drain"));
 
     private final CompareOptions options;
     private final Supplier<Optional<SslContext>> tls;
     private final Clock clock;
     private final List<ServerProbe> servers;
 
+    /** The result of the first query. */
+    private final ServerInventories initial;
+
+    /** The servers that have not responded to the first query. They get no other, so that each costs one timeout. */
+    private final Map<String, ProbeFailure> unreachable;
+
+    private final List<ServerProbe> reachable;
+
     /**
-     * Prepares the change without connecting to the servers.
+     * Connects to the servers, and reads their brokers.
      *
      * @param addresses {@code host:port} of each server
      * @param tls supplies the TLS context for each new connection; empty for a connection without TLS
@@ -72,71 +77,89 @@ public final class BrokerDrain implements AutoCloseable {
         this.tls = tls;
         this.clock = clock;
         this.servers = ServerProbe.of(addresses, 1, options, tls);
-    }
-
-    /**
-     * Returns the group that a typed text names: as it is registered, without blanks, or by its master.
-     *
-     * @throws IllegalArgumentException if the text of a drain names no group and looks pasted, because a sticky drain
-     *     would store it. An undo accepts every name, so that it can remove such a drain.
-     */
-    public String groupOf(String typed, boolean undo) {
-        if (typed.matches("[\\w.-]+")) {
-            return typed;
-        }
-        String text = UserText.strip(typed);
-        List<BrokerData> groups = ServerInventories.query(servers).clusters().values().stream()
-                .flatMap(clusters -> clusters.brokerAddrTable().values().stream())
+        this.initial = ServerInventories.queryWithoutTopics(servers);
+        this.unreachable = new LinkedHashMap<>(initial.unreachable());
+        unreachable.values().removeIf(failure -> !failure.isTimeout());
+        this.reachable = servers.stream()
+                .filter(server -> !unreachable.containsKey(server.address()))
                 .toList();
-        Optional<String> known = Stream.concat(
-                        groups.stream().filter(group -> group.brokerName().equals(typed)),
-                        groups.stream()
-                                .filter(group -> text.equals(group.brokerName() + "/" + MasterAddress.ID)
-                                        || text.equals(group.brokerAddrs().get(MasterAddress.ID))))
-                .map(BrokerData::brokerName)
-                .findFirst();
-        Matcher pasted = PASTED_CHARACTER.matcher(text);
-        if (known.isEmpty() && !undo && pasted.find()) {
-            throw new IllegalArgumentException("no name server lists a broker " + UntrustedText.sanitizeForLog(text)
-                    + ", which contains the character " + pasted.group()
-                    + " (expected: one broker group, without quotes or typographic dashes)");
-        }
-        return known.orElse(text);
+    }
+
+    /** Returns why each server has failed to list its brokers; empty if at least one has listed them. */
+    public Map<String, ProbeFailure> failuresIfNoneLists() {
+        return initial.responding().isEmpty() ? initial.unreachable() : Map.of();
+    }
+
+    /** Returns whether at least one server has responded, even if only with an error. */
+    public boolean reached() {
+        return !reachable.isEmpty();
     }
 
     /**
-     * Calculates what clients lose without a broker group, from the routes of the first server that knows the group.
-     * Returns an empty value if no server knows the group.
+     * Returns the sorted groups that typed names and zones select.
+     *
+     * @throws IllegalArgumentException if a zone has no master, or if one of several groups to drain is unknown
+     */
+    public List<String> select(List<String> names, List<String> zones, boolean undo) {
+        GroupSelector selector = new GroupSelector(initial);
+        Set<String> groups = new TreeSet<>();
+        names.forEach(name -> groups.add(selector.groupOf(name, undo)));
+        zones.forEach(zone -> groups.addAll(selector.groupsIn(zone)));
+        if (!undo && groups.size() > 1) {
+            Set<String> lost = unreliableBrokers(initial).lostGroups();
+            TruncatedNames unknown =
+                    sample(groups.stream().filter(group -> !selector.isListed(group) && !lost.contains(group)));
+            if (unknown.total() > 0) {
+                throw new IllegalArgumentException(
+                        "no name server knows a broker " + unknown.examples() + ", nothing was changed");
+            }
+        }
+        return List.copyOf(groups);
+    }
+
+    /**
+     * Calculates what clients lose without all these groups, from the routes of the first server that knows most of
+     * them. Returns an empty value if no server knows any.
      *
      * @throws IOException if the topics or some routes cannot be read
      */
-    public Optional<Preview> preview(String broker, ProgressListener progress)
+    public Optional<Preview> preview(List<String> groups, ProgressListener progress)
             throws IOException, InterruptedException {
-        ServerInventories inventories = ServerInventories.query(servers);
-        for (ServerProbe server : inventories.responding()) {
-            ClusterInfo clusters = inventories.clusters().get(server.address());
-            if (clusters != null && clusters.brokerAddrTable().containsKey(broker)) {
-                FetchedRoutes routes = new FetchedRoutes();
-                Set<String> withoutRoute = RouteFetcher.fetch(
-                        List.of(server),
-                        inventories.topics(options),
-                        options.concurrency(),
-                        progress,
-                        (topic, responses) -> responses.values().forEach(response -> routes.add(topic, response)));
-                Optional<ProbeFailure> failure = DrainState.whyUnverified(server, inventories, options, withoutRoute);
-                if (failure.isPresent()) {
-                    throw new IOException(failure.get().toString());
-                }
-                SortedMap<String, String> orderConfs =
-                        inventories.orderConfs().getOrDefault(server.address(), Collections.emptySortedMap());
-                UnreliableBrokers unreliable = unreliableBrokers(inventories);
-                TruncatedNames others =
-                        sample(unreliable.names().stream().filter(name -> !name.startsWith(broker + "/")));
-                Impact impact = routes.impact(broker, clusters, orderConfs, unreliable.names());
-                return Optional.of(new Preview(impact, others, unreliable.failures()));
-            }
+        ServerProbe server = initial.responding().stream()
+                .filter(candidate -> countListed(groups, candidate) > 0)
+                .max(Comparator.comparingLong(candidate -> countListed(groups, candidate)))
+                .orElse(null);
+        if (server == null) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        ServerInventories inventories = initial.withTopicLists();
+        FetchedRoutes routes = new FetchedRoutes();
+        Set<String> withoutRoute = RouteFetcher.fetch(
+                List.of(server),
+                inventories.topics(options),
+                options.concurrency(),
+                progress,
+                (topic, responses) -> responses.values().forEach(response -> routes.add(topic, response)));
+        Optional<ProbeFailure> failure = DrainState.whyUnverified(server, inventories, options, withoutRoute);
+        if (failure.isPresent()) {
+            throw new IOException(failure.get().toString());
+        }
+        SortedMap<String, String> orderConfs =
+                inventories.orderConfs().getOrDefault(server.address(), Collections.emptySortedMap());
+        UnreliableBrokers unreliable = unreliableBrokers(inventories);
+        TruncatedNames others = sample(unreliable.names().stream()
+                .filter(name -> groups.stream().noneMatch(group -> name.startsWith(group + "/"))));
+        Impact impact = routes.impact(Set.copyOf(groups), clustersOf(server), orderConfs, unreliable.names());
+        return Optional.of(new Preview(impact, others, unreliable.failures()));
+    }
+
+    private ClusterInfo clustersOf(ServerProbe server) {
+        return Objects.requireNonNull(initial.clusters().get(server.address()));
+    }
+
+    private long countListed(List<String> groups, ServerProbe server) {
+        Set<String> listed = clustersOf(server).brokerAddrTable().keySet();
+        return groups.stream().filter(listed::contains).count();
     }
 
     private UnreliableBrokers unreliableBrokers(ServerInventories inventories) {
@@ -151,41 +174,62 @@ public final class BrokerDrain implements AutoCloseable {
      *
      * @param undo whether to restore the write permission instead of removing it
      */
-    public DrainResult run(String broker, boolean undo, ProgressListener progress) throws InterruptedException {
+    public List<DrainResult> run(List<String> groups, boolean undo, ProgressListener progress)
+            throws InterruptedException {
         servers.forEach(ServerProbe::reset);
-        DrainRequests requests = new DrainRequests(broker, servers);
-        if (undo) {
-            requests.restore();
-            if (!requests.remaining().isEmpty()) {
-                // Request 327 changes all topics, so all of them decide whether it is needed.
-                requests.addWhereDrained(DrainState.query(servers, options.withTopics(List.of()), broker, progress));
-            }
-        } else {
-            requests.drain();
+        // A master can register at any time, so only a query before the change shows that the drain will last.
+        UnreliableBrokers before = unreliableBrokers(initial);
+        Map<String, ProbeFailure> unresponsive = new HashMap<>(unreachable);
+        List<DrainRequests> all = groups.stream()
+                .map(group -> new DrainRequests(group, servers, unresponsive))
+                .toList();
+        all.forEach(undo ? DrainRequests::restore : DrainRequests::drain);
+        if (undo && all.stream().anyMatch(requests -> !requests.remaining().isEmpty())) {
+            // Request 327 changes all topics, so all of them decide whether it is needed.
+            var states = DrainState.query(reachable, options.withTopics(List.of()), groups, progress);
+            all.forEach(requests -> requests.addWhereDrained(Objects.requireNonNull(states.get(requests.broker()))));
         }
-        Optional<Instant> lastSuccess = requests.anySucceeded() ? Optional.of(clock.instant()) : Optional.empty();
-        Map<String, DrainState> states = DrainState.query(servers, options, broker, progress);
-        Set<String> declaredReadOnly =
-                requests.declared(states).map(BrokerPermissions::readOnly).orElse(Set.of());
+        Instant end = clock.instant();
+        var states = DrainState.query(reachable, options, groups, progress);
+        return all.stream()
+                .map(requests ->
+                        resultOf(requests, undo, Objects.requireNonNull(states.get(requests.broker())), before, end))
+                .toList();
+    }
+
+    private DrainResult resultOf(
+            DrainRequests requests,
+            boolean undo,
+            Map<String, DrainState> states,
+            UnreliableBrokers before,
+            Instant end) {
+        String broker = requests.broker();
+        BrokerPermissions declared = requests.declared(states).orElseGet(() -> new BrokerPermissions(List.of()));
         Map<String, DrainResult.Outcome> outcomes = new LinkedHashMap<>();
         Map<String, String> aliases = new LinkedHashMap<>();
         for (ServerProbe server : servers) {
             String address = server.address();
-            DrainState state = Objects.requireNonNull(states.get(address));
+            DrainState state =
+                    states.getOrDefault(address, DrainState.ofUnreachable(address, requests.failure(address)));
             if (!address.equals(state.firstAddress())) {
                 aliases.put(address, state.firstAddress());
             }
-            Set<String> writable = state.permissions().writable();
+            TruncatedNames writable = sample(state.permissions().writable());
+            boolean endsEarly = !undo
+                    && !state.stored()
+                    && before.awaitedGroups()
+                            .getOrDefault(state.firstAddress(), List.of())
+                            .contains(broker);
             DrainResult.Outcome outcome = new DrainResult.Outcome(
                     state.firstAddress(),
                     requests.touched(address),
-                    requests.failure(address),
+                    requests.failure(address).or(() -> endsEarly ? Optional.of(AWAITED) : Optional.empty()),
                     !state.members().isEmpty(),
                     state.stored(),
-                    writable.size(),
-                    sample(writable.stream()).items(),
+                    writable.total(),
+                    writable.items(),
                     requests.change(address),
-                    sample(writable.stream().filter(declaredReadOnly::contains)),
+                    sample(state.permissions().writable().filter(declared::isReadOnly)),
                     state.unverified(),
                     server.reached());
             // Of several requests to one server, only the first to arrive changes something.
@@ -197,31 +241,43 @@ public final class BrokerDrain implements AutoCloseable {
         }
         boolean lost = undo
                 && outcomes.values().stream().noneMatch(DrainResult.Outcome::registered)
-                && unreliableBrokers(ServerInventories.query(servers))
-                        .lostGroups()
-                        .contains(broker);
+                && before.lostGroups().contains(broker);
+        Optional<Instant> lastSuccess = requests.anySucceeded() ? Optional.of(end) : Optional.empty();
         return new DrainResult(broker, undo, lost, List.copyOf(outcomes.values()), aliases, lastSuccess);
     }
 
+    /** Returns whether a result lasts only until a master registers. */
+    public static boolean awaitsMaster(DrainResult result) {
+        return result.servers().stream().anyMatch(server -> server.failure().equals(Optional.of(AWAITED)));
+    }
+
+    /** Returns whether a server still expects the master of a group. It does so until the master registers or is late. */
+    public boolean awaitsMasters(List<String> groups) {
+        return unreliableBrokers(initial).awaitedGroups().values().stream()
+                .anyMatch(awaited -> !Collections.disjoint(awaited, groups));
+    }
+
     /** Reads the routes again after a drain. Returns why the drain is not confirmed, by server address. */
-    public Map<String, String> checkAgain(String broker, ProgressListener progress) throws InterruptedException {
+    public Map<String, String> checkAgain(List<String> groups, ProgressListener progress) throws InterruptedException {
         servers.forEach(ServerProbe::reset);
         Map<String, String> problems = new TreeMap<>();
-        for (DrainState state :
-                DrainState.query(servers, options, broker, progress).values()) {
-            TruncatedNames writable = sample(state.permissions().writable().stream());
-            if (writable.total() > 0) {
-                problems.put(
-                        state.firstAddress(),
-                        "the drain has ended early for " + Plurals.count(writable.total(), "topic") + ": "
-                                + writable.examples());
-            } else if (state.unverified().isPresent()) {
-                problems.put(
-                        state.firstAddress(),
-                        "cannot check that the drain has lasted: "
-                                + state.unverified().get().summary());
+        DrainState.query(reachable, options, groups, progress).forEach((group, states) -> {
+            for (DrainState state : states.values()) {
+                TruncatedNames writable = sample(state.permissions().writable());
+                if (writable.total() > 0) {
+                    problems.put(
+                            state.firstAddress(),
+                            "the drain" + (groups.size() > 1 ? " of " + UntrustedText.sanitizeForLog(group) : "")
+                                    + " has ended early for " + Plurals.count(writable.total(), "topic") + ": "
+                                    + writable.examples());
+                } else if (state.unverified().isPresent()) {
+                    problems.put(
+                            state.firstAddress(),
+                            "cannot check that the drain has lasted: "
+                                    + state.unverified().get().summary());
+                }
             }
-        }
+        });
         return problems;
     }
 

@@ -2,35 +2,44 @@ package io.namesrv.server.drain;
 
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
-import io.namesrv.server.client.RouteAnswer;
+import java.util.BitSet;
 import java.util.Collections;
-import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * The topics of one broker group in the routes of one server, by write permission. Thread-safe; the sets are sorted.
+ * The topics of one broker group in the routes of one server, by write permission. Stores one bit per topic, because a
+ * zone can have hundreds of groups. Thread-safe until all routes are added; read it only afterwards.
  */
-record BrokerPermissions(Set<String> writable, Set<String> readOnly) {
+final class BrokerPermissions {
     /** A topic that every broker creates with write permission. */
     static final String SELF_TEST_TOPIC = "SELF_TEST_TOPIC";
 
-    BrokerPermissions() {
-        this(new ConcurrentSkipListSet<>(), new ConcurrentSkipListSet<>());
+    private final List<String> topics;
+    private final BitSet writable = new BitSet();
+    private final BitSet readOnly = new BitSet();
+
+    /** @param topics all queried topics, sorted. Only instances with the same list can be compared. */
+    BrokerPermissions(List<String> topics) {
+        this.topics = topics;
     }
 
-    void add(String topic, RouteAnswer response, String broker) {
-        if (response instanceof RouteAnswer.Found found) {
-            for (QueueData queue : found.route().data().queueDatas()) {
-                if (queue.brokerName().equals(broker)) {
-                    ((queue.perm() & PermName.WRITE) == 0 ? readOnly : writable).add(topic);
-                }
-            }
-        }
+    synchronized void add(String topic, QueueData queues) {
+        ((queues.perm() & PermName.WRITE) == 0 ? readOnly : writable).set(Collections.binarySearch(topics, topic));
+    }
+
+    Stream<String> writable() {
+        return writable.stream().mapToObj(topics::get);
+    }
+
+    boolean isReadOnly(String topic) {
+        int index = Collections.binarySearch(topics, topic);
+        return index >= 0 && readOnly.get(index);
     }
 
     /** Returns whether a topic is read-only although the broker declares it writable. */
     boolean isDrained(BrokerPermissions declared) {
-        return !Collections.disjoint(readOnly, declared.writable);
+        return readOnly.intersects(declared.writable);
     }
 
     /**
@@ -38,6 +47,6 @@ record BrokerPermissions(Set<String> writable, Set<String> readOnly) {
      * not exclude a drain, because a topic that is created or changed during a drain becomes writable.
      */
     boolean looksDrained() {
-        return writable.isEmpty() || readOnly.contains(SELF_TEST_TOPIC);
+        return writable.isEmpty() || isReadOnly(SELF_TEST_TOPIC);
     }
 }

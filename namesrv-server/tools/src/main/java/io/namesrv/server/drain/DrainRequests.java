@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Sends the requests of one drain or undo, and records their results by server address. Not thread-safe.
@@ -29,19 +31,45 @@ final class DrainRequests {
     /** The servers whose routes show the permissions that the broker declared. */
     private final List<String> references = new ArrayList<>();
 
-    DrainRequests(String broker, List<ServerProbe> servers) {
+    /** The servers that get no more requests. All groups of a command share this map, so a server costs one timeout. */
+    private final Map<String, ProbeFailure> unresponsive;
+
+    DrainRequests(String broker, List<ServerProbe> servers, Map<String, ProbeFailure> unresponsive) {
+        this.unresponsive = unresponsive;
         this.broker = broker;
         this.servers = servers;
     }
 
+    String broker() {
+        return broker;
+    }
+
+    private <T> Map<String, T> send(List<ServerProbe> targets, Function<ServerProbe, CompletableFuture<T>> request) {
+        List<ServerProbe> responsive = new ArrayList<>();
+        for (ServerProbe server : targets) {
+            ProbeFailure earlier = unresponsive.get(server.address());
+            if (earlier == null) {
+                responsive.add(server);
+            } else {
+                failures.put(server.address(), earlier);
+            }
+        }
+        Map<String, T> responses = ServerInventories.queryAll(responsive, request, failures);
+        failures.forEach((server, failure) -> {
+            if (failure.isTimeout()) {
+                unresponsive.put(server, failure);
+            }
+        });
+        return responses;
+    }
+
     void drain() {
-        touched.putAll(ServerInventories.queryAll(servers, server -> server.changeWritePerm(false, broker), failures));
+        touched.putAll(send(servers, server -> server.changeWritePerm(false, broker)));
     }
 
     /** Restores the declared permissions at the servers that support this. */
     void restore() {
-        Map<String, Optional<RestoredWritePerm>> responses =
-                ServerInventories.queryAll(servers, server -> server.restoreWritePerm(broker), failures);
+        Map<String, Optional<RestoredWritePerm>> responses = send(servers, server -> server.restoreWritePerm(broker));
         responses.forEach((server, response) -> response.ifPresent(restored -> {
             touched.put(server, restored.changed() ? restored.topics() : 0);
             changes.put(server, restored.changed() ? Change.AS_REQUESTED : Change.NOT_NEEDED);
@@ -76,16 +104,15 @@ final class DrainRequests {
                 changes.put(address, Change.NOT_NEEDED);
             }
         }
-        ServerInventories.queryAll(drained, server -> server.changeWritePerm(true, broker), failures)
-                .forEach((server, topics) -> {
-                    touched.put(server, topics);
-                    changes.put(server, Change.ALL_TOPICS_OPENED);
-                });
+        send(drained, server -> server.changeWritePerm(true, broker)).forEach((server, topics) -> {
+            touched.put(server, topics);
+            changes.put(server, Change.ALL_TOPICS_OPENED);
+        });
     }
 
     private static boolean isDrained(DrainState state, Optional<BrokerPermissions> declared) {
         BrokerPermissions shown = state.permissions();
-        if (state.stored() && shown.writable().isEmpty()) {
+        if (state.stored() && shown.writable().findAny().isEmpty()) {
             return true;
         }
         // The first registration of a returning master replaces all permissions.

@@ -46,7 +46,7 @@ public record DrainResult(
      * The result at one server.
      *
      * @param touched the number of changed topics; empty if the server rejected the request or did not respond
-     * @param failure why the request failed; empty if it was successful
+     * @param failure why the request failed, or why the drain will not last; empty if it was successful
      * @param reached whether the server responded to any request, even if only with an error
      * @param registered whether the broker is registered at the server
      * @param stored whether the server has stored the removal permanently, because {@code permWipeSticky} is true
@@ -93,11 +93,13 @@ public record DrainResult(
     /**
      * Returns whether all servers changed the permission and at least one server knows the broker. After a removal of
      * the write permission, the result is false if any route still shows the broker as writable or could not be
-     * checked.
+     * checked, or if the drain will not last.
      */
     public boolean isSuccessful() {
         boolean maybeWritable = servers.stream()
-                .anyMatch(server -> server.writable() > 0 || server.unverified().isPresent());
+                .anyMatch(server -> server.writable() > 0
+                        || server.failure().isPresent()
+                        || server.unverified().isPresent());
         return everywhere() && known() && (undo || !maybeWritable);
     }
 }

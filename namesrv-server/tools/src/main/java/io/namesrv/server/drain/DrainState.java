@@ -1,7 +1,9 @@
 package io.namesrv.server.drain;
 
 import io.namesrv.core.data.MasterAddress;
+import io.namesrv.core.data.QueueData;
 import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.server.client.RouteAnswer;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.peer.compare.BrokerComparator;
 import io.namesrv.server.peer.compare.CompareOptions;
@@ -12,7 +14,7 @@ import io.namesrv.server.peer.compare.RouteFetcher;
 import io.namesrv.server.peer.compare.ServerInventories;
 import io.namesrv.server.peer.compare.ServerProbe;
 import java.io.IOException;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,51 +40,73 @@ record DrainState(
         Optional<ProbeFailure> failure,
         Optional<ProbeFailure> unverified) {
 
-    /** Reads all routes of all servers. Returns the state of each server, by address. */
-    static Map<String, DrainState> query(
-            List<ServerProbe> servers, CompareOptions options, String broker, ProgressListener progress)
+    /** Reads all routes of all servers once. Returns the states by group, and then by server address. */
+    static Map<String, Map<String, DrainState>> query(
+            List<ServerProbe> servers, CompareOptions options, List<String> groups, ProgressListener progress)
             throws InterruptedException {
         ServerInventories inventories = ServerInventories.query(servers);
-        Map<String, BrokerPermissions> permissions = new HashMap<>();
-        servers.forEach(server -> permissions.put(server.address(), new BrokerPermissions()));
-        Collection<String> topics = hasTopics(inventories, options)
-                ? inventories.topics(options)
+        List<String> topics = hasTopics(inventories, options)
+                ? inventories.topics(options).stream().sorted().toList()
                 : List.of(BrokerPermissions.SELF_TEST_TOPIC);
+        Map<List<String>, BrokerPermissions> permissions = new HashMap<>();
+        for (ServerProbe server : servers) {
+            groups.forEach(group -> permissions.put(List.of(server.address(), group), new BrokerPermissions(topics)));
+        }
         Set<String> withoutRoute = RouteFetcher.fetch(
                 inventories.responding(),
                 topics,
                 options.concurrency(),
                 progress,
-                (topic, responses) -> responses.forEach((server, response) ->
-                        Objects.requireNonNull(permissions.get(server)).add(topic, response, broker)));
+                (topic, responses) ->
+                        responses.forEach((server, response) -> add(server, topic, response, permissions)));
+        Map<String, Map<String, String>> stored = new HashMap<>(ServerInventories.queryAll(
+                servers.stream().filter(ServerProbe::reached).toList(),
+                server -> server.keyValues(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED),
+                new HashMap<>()));
         BrokerComparator brokers = new BrokerComparator(inventories.clusters());
-        Map<String, DrainState> states = new HashMap<>();
-        for (ServerProbe server : servers) {
-            String address = server.address();
-            String first = inventories.aliases().get(address);
-            states.put(
-                    address,
-                    first != null
-                            ? Objects.requireNonNull(states.get(first))
-                            : new DrainState(
-                                    address,
-                                    brokers.members(address, broker),
-                                    Objects.requireNonNull(permissions.get(address)),
-                                    isStored(server, broker),
-                                    failure(server, inventories),
-                                    whyUnverified(server, inventories, options, withoutRoute)));
+        Map<String, Map<String, DrainState>> byGroup = new HashMap<>();
+        for (String group : groups) {
+            Map<String, DrainState> states = new HashMap<>();
+            for (ServerProbe server : servers) {
+                String address = server.address();
+                String first = inventories.aliases().get(address);
+                states.put(
+                        address,
+                        first != null
+                                ? Objects.requireNonNull(states.get(first))
+                                : new DrainState(
+                                        address,
+                                        brokers.members(address, group),
+                                        Objects.requireNonNull(permissions.get(List.of(address, group))),
+                                        stored.getOrDefault(address, Map.of()).containsKey(group),
+                                        failure(server, inventories),
+                                        whyUnverified(server, inventories, options, withoutRoute)));
+            }
+            byGroup.put(group, states);
         }
-        return states;
+        return byGroup;
+    }
+
+    /** @param permissions the permissions of the selected groups, by server address and group */
+    private static void add(
+            String server, String topic, RouteAnswer response, Map<List<String>, BrokerPermissions> permissions) {
+        if (response instanceof RouteAnswer.Found found) {
+            for (QueueData queues : found.route().data().queueDatas()) {
+                BrokerPermissions ofGroup = permissions.get(List.of(server, queues.brokerName()));
+                if (ofGroup != null) {
+                    ofGroup.add(topic, queues);
+                }
+            }
+        }
+    }
+
+    static DrainState ofUnreachable(String address, Optional<ProbeFailure> failure) {
+        return new DrainState(
+                address, Collections.emptySortedMap(), new BrokerPermissions(List.of()), false, failure, failure);
     }
 
     boolean hasMaster() {
         return members.containsKey(MasterAddress.ID);
-    }
-
-    private static boolean isStored(ServerProbe server, String broker) {
-        return server.keyValues(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED)
-                .handle((brokers, thrown) -> brokers != null && brokers.containsKey(broker))
-                .join();
     }
 
     private static boolean hasTopics(ServerInventories inventories, CompareOptions options) {

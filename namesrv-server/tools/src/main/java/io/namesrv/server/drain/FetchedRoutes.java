@@ -36,13 +36,13 @@ final class FetchedRoutes {
         }
     }
 
-    /** Calculates what clients lose if all brokers of a group stop. */
+    /** Calculates what clients lose if all brokers of some groups stop. */
     synchronized Impact impact(
-            String group, ClusterInfo clusters, Map<String, String> orderConfs, Set<String> unreliable) {
+            Set<String> stopped, ClusterInfo clusters, Map<String, String> orderConfs, Set<String> unreliable) {
         // The permissions in routes already include the changes of operators.
         GroupStates groups = new GroupStates(clusters.brokerAddrTable(), Set.of(), List.of(), Map.of());
         ClusterLayout layout = new ClusterLayout(groups, topics, Set.of(), orderConfs);
-        return new ImpactAnalysis(layout, (name, id) -> name.equals(group), unreliable, orderConfsApply)
+        return new ImpactAnalysis(layout, (name, id) -> stopped.contains(name), unreliable, orderConfsApply)
                 .run(Impact.DEFAULT_LIMIT);
     }
 }

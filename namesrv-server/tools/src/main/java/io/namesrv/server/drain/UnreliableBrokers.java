@@ -7,8 +7,10 @@ import io.namesrv.server.peer.compare.ProbeFailure;
 import io.namesrv.server.peer.compare.ServerInventories;
 import io.namesrv.server.peer.directory.PeerClient;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,9 +22,14 @@ import java.util.Set;
  *
  * @param names names such as {@code broker-a/0}
  * @param lostGroups the groups that at least one server reports as lost
+ * @param awaitedGroups the groups whose next registration ends a drain, by server address
  * @param failures the failed queries, by server address
  */
-record UnreliableBrokers(Set<String> names, Set<String> lostGroups, Map<String, ProbeFailure> failures) {
+record UnreliableBrokers(
+        Set<String> names,
+        Set<String> lostGroups,
+        Map<String, List<String>> awaitedGroups,
+        Map<String, ProbeFailure> failures) {
 
     /** Queries all responding servers. Servers that report no outages, such as Apache's, do not count. */
     static UnreliableBrokers query(ServerInventories inventories, RemotingClient client, Duration timeout) {
@@ -34,6 +41,7 @@ record UnreliableBrokers(Set<String> names, Set<String> lostGroups, Map<String, 
         Set<String> unreliable = new HashSet<>();
         Set<String> working = new HashSet<>();
         Set<String> lostGroups = new HashSet<>();
+        Map<String, List<String>> awaitedGroups = new HashMap<>();
         responses.forEach((server, response) -> response.ifPresent(reported -> {
             Set<String> members =
                     membersOf(Objects.requireNonNull(inventories.clusters().get(server)));
@@ -41,9 +49,10 @@ record UnreliableBrokers(Set<String> names, Set<String> lostGroups, Map<String, 
             working.addAll(members);
             unreliable.addAll(reported.brokers());
             lostGroups.addAll(reported.lostGroups());
+            awaitedGroups.put(server, reported.awaitedGroups());
         }));
         unreliable.removeAll(working);
-        return new UnreliableBrokers(unreliable, lostGroups, failures);
+        return new UnreliableBrokers(unreliable, lostGroups, awaitedGroups, failures);
     }
 
     private static Set<String> membersOf(ClusterInfo clusters) {

@@ -22,6 +22,7 @@ public final class CliInvocation {
     private final Map<String, String> environment = new HashMap<>();
     private Clock clock = Clock.systemUTC();
     private String input = "";
+    private Runnable pauseTask = () -> {};
     private int maxPauses = 100;
     private Optional<ByteArrayOutputStream> reader = Optional.empty();
 
@@ -53,6 +54,12 @@ public final class CliInvocation {
         return this;
     }
 
+    /** Runs a task in each pause of the command. */
+    public CliInvocation duringPauses(Runnable task) {
+        pauseTask = task;
+        return this;
+    }
+
     /** Simulates an operator who types this text at a terminal. */
     public CliInvocation typing(String text) {
         input = text;
@@ -79,8 +86,10 @@ public final class CliInvocation {
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 environment);
-        CliContext cliContext =
-                new CliContext(terminal, properties, environment, clock, length -> left.getAndDecrement() > 0);
+        CliContext cliContext = new CliContext(terminal, properties, environment, clock, length -> {
+            pauseTask.run();
+            return left.getAndDecrement() > 0;
+        });
         int exitCode = NamesrvCli.run(cliContext, args);
         return new Result(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }

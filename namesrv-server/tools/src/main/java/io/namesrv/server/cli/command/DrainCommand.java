@@ -7,6 +7,7 @@ import io.namesrv.server.drain.BrokerDrain;
 import io.namesrv.server.drain.DrainResult;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.layout.Impact;
+import io.namesrv.server.peer.compare.Difference;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The command {@code drain}: removes the write permission of a broker at all name servers and reports when all
+ * The command {@code drain}: removes the write permission of broker groups at all name servers and reports when all
  * producers have refreshed their routes.
  */
 @Command(
@@ -26,11 +27,19 @@ import picocli.CommandLine.Parameters;
 public final class DrainCommand extends ClusterCommand {
     private static final Duration COUNTDOWN_INTERVAL = Duration.ofSeconds(10);
 
+    /** A master registers, or is reported as late, within 70 seconds. */
+    private static final int REGISTRATION_WAIT_SECONDS = 75;
+
     @Parameters(
             paramLabel = "BROKER",
             description = "a broker group (broker-a), or its master (broker-a/0, 10.0.0.1:10911)")
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private String broker;
+    private List<String> brokers = List.of();
+
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description = "the groups whose master is in a zone; can be repeated")
+    private List<String> zones = List.of();
 
     @Option(
             names = {"-n", "--on"},
@@ -55,30 +64,74 @@ public final class DrainCommand extends ClusterCommand {
 
     @Override
     int run() throws CliException, IOException, InterruptedException {
+        if (brokers.isEmpty() && zones.isEmpty()) {
+            throw new CliException("expected a BROKER or --zone, see mqnamesrv drain --help");
+        }
         List<String> addresses = servers.isEmpty() ? findServers("name all of them with -n") : servers;
         try (BrokerDrain drain =
                 new BrokerDrain(parseAddresses(addresses), compareOptions(), tls(), cliContext.clock())) {
-            broker = drain.groupOf(broker, undo);
+            if (!namesOneGroup() && !drain.failuresIfNoneLists().isEmpty()) {
+                drain.failuresIfNoneLists()
+                        .forEach((server, failure) -> terminal().error(server + ": " + failure.summary()));
+                return ExitCode.of(drain.reached(), false);
+            }
+            List<String> groups = drain.select(brokers, zones, undo);
             if (!undo && !noImpact) {
-                reviewImpact(drain);
+                reviewImpact(drain, groups);
             }
-            DrainResult result = drain.run(broker, undo, progress());
-            if (json) {
-                terminal().json(DrainResultPrinter.json(result));
-            } else {
-                DrainResultPrinter.lines(
-                                result, connectionOptions(), cliContext.clock().instant())
-                        .forEach(terminal()::line);
+            List<DrainResult> results = drain.run(groups, undo, progress());
+            if (results.stream().anyMatch(BrokerDrain::awaitsMaster)) {
+                waitForMasters(drain, groups);
+                results = drain.run(groups, undo, progress());
             }
-            terminal().flush();
-            if (wait && result.known() && result.lastSuccess().isPresent()) {
-                waitUntil(result.lastSuccess().get().plus(DrainResultPrinter.ROUTE_REFRESH_TIME));
-                if (!undo && result.isSuccessful()) {
-                    return checkAgain(drain);
+            print(results);
+            boolean successful = results.stream().allMatch(DrainResult::isSuccessful);
+            if (wait) {
+                DrainResultPrinter.refreshTime(results).ifPresent(this::waitUntil);
+                if (!undo && successful) {
+                    return checkAgain(drain, groups);
                 }
             }
-            return ExitCode.of(result.reached(), result.isSuccessful());
+            return ExitCode.of(results.stream().anyMatch(DrainResult::reached), successful);
         }
+    }
+
+    private void waitForMasters(BrokerDrain drain, List<String> groups) {
+        terminal()
+                .error(
+                        "waiting for a master to register at a name server that has just started or was paused, because that ends the drain");
+        for (int second = 0; second < REGISTRATION_WAIT_SECONDS; second++) {
+            if (!drain.awaitsMasters(groups) || !cliContext.sleeper().sleep(Duration.ofSeconds(1))) {
+                return;
+            }
+        }
+    }
+
+    /** The arguments decide the form of the output, so that a script gets the same form for a zone of any size. */
+    private boolean namesOneGroup() {
+        return brokers.size() == 1 && zones.isEmpty();
+    }
+
+    private void print(List<DrainResult> results) {
+        if (json) {
+            terminal()
+                    .json(
+                            namesOneGroup()
+                                    ? DrainResultPrinter.json(results.get(0))
+                                    : DrainResultPrinter.json(results, connectionOptions()));
+        } else if (namesOneGroup()) {
+            DrainResultPrinter.lines(
+                            results.get(0),
+                            connectionOptions(),
+                            cliContext.clock().instant())
+                    .forEach(terminal()::line);
+        } else {
+            DrainResultPrinter.lines(results, cliContext.clock().instant()).forEach(terminal()::line);
+            // Terminal.line would truncate a long command.
+            DrainResultPrinter.undoCommand(results, connectionOptions())
+                    .ifPresent(command -> terminal().printRaw("To undo: " + command + "\n"));
+        }
+        terminal().flush();
     }
 
     /**
@@ -86,14 +139,19 @@ public final class DrainCommand extends ClusterCommand {
      *
      * @throws CliException if the operator cancels the drain
      */
-    private void reviewImpact(BrokerDrain drain) throws CliException, InterruptedException {
+    private void reviewImpact(BrokerDrain drain, List<String> groups) throws CliException, InterruptedException {
+        String subject = groups.size() == 1
+                ? groups.get(0)
+                : groups.size() + " groups ("
+                        + TruncatedNames.of(groups.stream(), Difference.MAX_EXAMPLES)
+                                .examples() + ")";
         try {
-            BrokerDrain.Preview preview = drain.preview(broker, progress()).orElse(null);
+            BrokerDrain.Preview preview = drain.preview(groups, progress()).orElse(null);
             if (preview == null) {
                 return; // the result of the drain reports the unknown broker
             }
             Impact impact = preview.impact();
-            ImpactPrinter.lines("If you stop " + broker + " after the drain:", impact)
+            ImpactPrinter.lines("If you stop " + subject + " after the drain:", impact)
                     .forEach(line -> terminal().error(line.text()));
             preview.failures()
                     .forEach((server, failure) -> terminal()
@@ -107,27 +165,30 @@ public final class DrainCommand extends ClusterCommand {
             }
             if (impact.affectsOrderTopics()) {
                 terminal()
-                        .error("warning: producers of order topics ignore the drain and continue to send to " + broker);
+                        .error("warning: producers of order topics ignore the drain and continue to send to "
+                                + subject);
             }
             long unwritable = impact.unwritable().total();
             if (unwritable > 0) {
-                warnAndConfirm("producers cannot send to " + Plurals.count(unwritable, "topic") + " without " + broker);
+                warnAndConfirm(
+                        "producers cannot send to " + Plurals.count(unwritable, "topic") + " without " + subject,
+                        subject);
             }
         } catch (IOException e) {
-            warnAndConfirm("cannot calculate the impact: " + e.getMessage());
+            warnAndConfirm("cannot calculate the impact: " + e.getMessage(), subject);
         }
     }
 
     /** Checks that the drain has lasted while the command was waiting, and returns the exit code. */
-    private int checkAgain(BrokerDrain drain) throws InterruptedException {
-        Map<String, String> problems = drain.checkAgain(broker, progress());
+    private int checkAgain(BrokerDrain drain, List<String> groups) throws InterruptedException {
+        Map<String, String> problems = drain.checkAgain(groups, progress());
         problems.forEach((server, problem) -> terminal().error(server + ": " + problem + ". Repeat the command."));
         return problems.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }
 
-    private void warnAndConfirm(String warning) throws CliException {
+    private void warnAndConfirm(String warning, String subject) throws CliException {
         terminal().error("warning: " + warning);
-        if (!yes && terminal().isInteractive() && !terminal().confirm("Drain " + broker + " anyway?")) {
+        if (!yes && terminal().isInteractive() && !terminal().confirm("Drain " + subject + " anyway?")) {
             throw new CliException("cancelled, nothing was changed");
         }
     }

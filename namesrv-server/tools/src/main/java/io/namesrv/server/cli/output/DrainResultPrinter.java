@@ -7,6 +7,7 @@ import io.namesrv.server.drain.DrainResult.Change;
 import io.namesrv.server.drain.DrainResult.Outcome;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.json.TruncatedNames;
+import io.namesrv.server.peer.compare.Difference;
 import io.namesrv.server.peer.compare.ProbeFailure;
 import io.namesrv.server.process.ShellQuoting;
 import java.time.Duration;
@@ -15,6 +16,8 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,14 +31,12 @@ public final class DrainResultPrinter {
      * The time after which all producers have refreshed their routes. Producers refresh their routes every 30 s. The
      * time is twice this interval, so that a producer can miss one refresh.
      */
-    public static final Duration ROUTE_REFRESH_TIME = Duration.ofSeconds(60);
+    private static final Duration ROUTE_REFRESH_TIME = Duration.ofSeconds(60);
 
     private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     private static final String DRAIN_NOTE =
-            "Note: At Apache NameServer, and at namesrv without permWipeSticky, the broker becomes"
-                    + " writable again when it registers a new or changed topic, and when it registers after a restart"
-                    + " or a lost connection. A restarted name server keeps the drain only if a peer has it. In these cases, repeat the command.";
+            "Note: without permWipeSticky, a restart or a topic change of the broker can end the drain.";
     private static final String UNDO_NOTE =
             "Note: Apache NameServer makes all topics of a broker readable and writable (permission 6), even"
                     + " read-only topics. Restart the broker to correct this if one of these servers is Apache NameServer: ";
@@ -50,6 +51,8 @@ public final class DrainResultPrinter {
             List<Outcome> servers,
             Map<String, String> aliases) {}
 
+    private record SeveralJson(boolean undo, boolean well, Optional<String> undoCommand, List<Json> groups) {}
+
     private DrainResultPrinter() {}
 
     /** Describes a result. A suggested command gets the {@code connectionOptions}. */
@@ -61,53 +64,143 @@ public final class DrainResultPrinter {
         }
         result.aliases().forEach((alias, first) -> lines.add(alias + " is the same name server as " + first));
         for (Outcome server : result.servers()) {
-            describeRoutes(result, server).ifPresent(lines::add);
-            if (server.opened().total() > 0) {
-                lines.add(server.server() + ": read-only at the broker, but writable in the routes of "
-                        + describeTopics(server.opened()));
-            }
+            lines.addAll(describeDetails(result, server));
         }
         if (!result.everywhere()) {
-            long successful = result.servers().stream()
-                    .filter(server -> server.touched().isPresent())
-                    .count();
-            // A server that cannot save a sticky drain responds with an error, but changes its routes.
-            boolean isInEffect = result.servers().stream()
-                    .allMatch(server -> server.reached()
-                            && server.unverified().isEmpty()
-                            && (server.writable() > 0) == result.undo());
-            String consequence = isInEffect
-                    ? "the routes of the others are as requested, but a restart can revert them"
-                    : "clients of the others " + (result.undo() ? "do not write to " : "continue to write to ")
-                            + broker;
-            lines.add("PARTIAL: " + successful + " of " + result.servers().size() + " name servers; " + consequence
-                    + ". Repeat the command.");
+            lines.add(describePartial(List.of(result), broker));
         }
         if (result.reached() && !result.known()) {
             lines.add("No name server knows a broker " + broker + ", check the name.");
         }
-        String storing = addresses(result, server -> server.stored() && !server.registered());
+        String storing = addresses(List.of(result), server -> server.stored() && !server.registered());
         if (!storing.isEmpty()) {
             lines.add("The name " + broker
                     + " is stored (permWipeSticky): if a broker with this name registers, producers"
-                    + " cannot use it. To remove the name, run: " + undoCommand(broker, storing, connectionOptions));
+                    + " cannot use it. To remove the name, run: "
+                    + undoCommand(List.of(broker), storing, connectionOptions));
         }
-        if (!result.known()) {
-            return lines;
+        lines.addAll(describeNextSteps(List.of(result), now));
+        return lines;
+    }
+
+    /** Describes the results of several groups: a line for each server, and details only about groups that have a problem. */
+    public static List<String> lines(List<DrainResult> results, Instant now) {
+        DrainResult first = results.get(0);
+        List<String> lines = new ArrayList<>();
+        byServer(results)
+                .forEach((server, outcomes) -> lines.add(server + ": " + describeOutcomes(outcomes, first.undo())));
+        Map<String, List<String>> groupsByProblem = new LinkedHashMap<>();
+        for (DrainResult result : results) {
+            problemsOf(result)
+                    .forEach(problem -> groupsByProblem
+                            .computeIfAbsent(problem, key -> new ArrayList<>())
+                            .add(UntrustedText.sanitizeForLog(result.broker())));
         }
-        result.lastSuccess().ifPresent(last -> {
-            Instant refreshedAt = last.plus(ROUTE_REFRESH_TIME);
+        groupsByProblem.forEach((problem, groups) -> lines.add(
+                TruncatedNames.of(groups.stream(), Difference.MAX_EXAMPLES).examples() + ": " + problem));
+        if (!results.stream().allMatch(DrainResult::everywhere)) {
+            lines.add(describePartial(results, "these groups"));
+        }
+        lines.addAll(describeNextSteps(results, now));
+        return lines;
+    }
+
+    private static Map<String, List<Outcome>> byServer(List<DrainResult> results) {
+        return results.stream()
+                .flatMap(result -> result.servers().stream())
+                .collect(Collectors.groupingBy(Outcome::server, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    private static String describeOutcomes(List<Outcome> outcomes, boolean undo) {
+        List<Outcome> failed =
+                outcomes.stream().filter(outcome -> outcome.touched().isEmpty()).toList();
+        String reason = failed.stream()
+                .findFirst()
+                .flatMap(Outcome::failure)
+                .map(ProbeFailure::summary)
+                .orElse("");
+        if (failed.size() == outcomes.size()) {
+            return reason;
+        }
+        long unchanged = outcomes.stream()
+                .filter(outcome -> outcome.change() == Change.NOT_NEEDED)
+                .count();
+        return "write permission " + (undo ? "restored, " : "removed, ")
+                + Plurals.count(outcomes.size() - failed.size() - unchanged, "group")
+                + (unchanged == 0 ? "" : "; " + unchanged + " had nothing to restore")
+                + (failed.isEmpty() ? "" : "; " + failed.size() + " failed: " + reason);
+    }
+
+    private static Stream<String> problemsOf(DrainResult result) {
+        if (result.reached() && !result.known()) {
+            return Stream.of("not registered at any name server");
+        }
+        return result.servers().stream()
+                .filter(server -> server.touched().isPresent())
+                .filter(server -> !result.undo()
+                        || (server.registered() && server.writable() == 0)
+                        || server.opened().total() > 0)
+                .flatMap(server -> describeDetails(result, server).stream());
+    }
+
+    private static List<String> describeDetails(DrainResult result, Outcome server) {
+        List<String> lines = new ArrayList<>();
+        describeRoutes(result, server).ifPresent(lines::add);
+        if (server.opened().total() > 0) {
+            lines.add(server.server() + ": read-only at the broker, but writable in the routes of "
+                    + describeTopics(server.opened()));
+        }
+        if (server.touched().isPresent()) {
+            server.failure()
+                    .ifPresent(failure -> lines.add(
+                            server.server() + ": " + failure.summary() + ". Repeat the command in a minute."));
+        }
+        return lines;
+    }
+
+    private static String describePartial(List<DrainResult> results, String subject) {
+        boolean undo = results.get(0).undo();
+        Collection<List<Outcome>> servers = byServer(results).values();
+        long successful = servers.stream()
+                .filter(outcomes ->
+                        outcomes.stream().allMatch(outcome -> outcome.touched().isPresent()))
+                .count();
+        // A server that cannot save a sticky drain responds with an error, but changes its routes.
+        boolean isInEffect = servers.stream()
+                .flatMap(List::stream)
+                .allMatch(
+                        server -> server.reached() && server.unverified().isEmpty() && (server.writable() > 0) == undo);
+        String consequence = isInEffect
+                ? "the routes of the others are as requested, but a restart can revert them"
+                : "clients of the others " + (undo ? "do not write to " : "continue to write to ") + subject;
+        return "PARTIAL: " + successful + " of " + servers.size() + " name servers; " + consequence
+                + ". Repeat the command.";
+    }
+
+    /** Returns when all producers have the changed routes; empty if no known group was changed. */
+    public static Optional<Instant> refreshTime(List<DrainResult> results) {
+        return results.stream()
+                .filter(DrainResult::known)
+                .flatMap(result -> result.lastSuccess().stream())
+                .findFirst()
+                .map(last -> last.plus(ROUTE_REFRESH_TIME));
+    }
+
+    private static List<String> describeNextSteps(List<DrainResult> results, Instant now) {
+        List<String> lines = new ArrayList<>();
+        refreshTime(results).ifPresent(refreshedAt -> {
             long remainingSeconds = Math.max(
                     0, Duration.between(now, refreshedAt).plusMillis(999).toSeconds());
             lines.add("All producers will have refreshed their routes at "
                     + TIME_FORMAT.withZone(ZoneId.systemDefault()).format(refreshedAt) + ", in " + remainingSeconds
                     + " s.");
-            if (result.undo()) {
-                String opening = addresses(result, server -> server.change() == Change.ALL_TOPICS_OPENED);
+            if (results.get(0).undo()) {
+                String opening = addresses(results, server -> server.change() == Change.ALL_TOPICS_OPENED);
                 if (!opening.isEmpty()) {
                     lines.add(UNDO_NOTE + opening);
                 }
-            } else if (result.servers().stream()
+            } else if (results.stream()
+                    .flatMap(result -> result.servers().stream())
                     .anyMatch(server -> server.failure().isEmpty() && !server.stored())) {
                 lines.add(DRAIN_NOTE);
             }
@@ -115,16 +208,34 @@ public final class DrainResultPrinter {
         return lines;
     }
 
-    private static String undoCommand(String broker, String servers, List<String> connectionOptions) {
-        String name = ShellQuoting.quote(broker);
+    /** Returns the command that ends these drains. It names the groups, because masters can leave their zone. */
+    public static Optional<String> undoCommand(List<DrainResult> results, List<String> connectionOptions) {
+        List<String> groups = results.stream()
+                .map(result -> UntrustedText.sanitizeForLog(result.broker()))
+                .toList();
+        return results.get(0).undo()
+                ? Optional.empty()
+                : Optional.of(undoCommand(groups, addresses(results, server -> true), connectionOptions));
+    }
+
+    private static String undoCommand(List<String> groups, String servers, List<String> connectionOptions) {
+        String names = groups.stream().map(ShellQuoting::quote).collect(Collectors.joining(" "));
         String options = Stream.concat(Stream.of("--undo", "--on", servers), connectionOptions.stream())
                 .map(ShellQuoting::quote)
                 .collect(Collectors.joining(" "));
-        return "mqnamesrv drain " + (broker.startsWith("-") ? options + " -- " + name : name + " " + options);
+        return "mqnamesrv drain "
+                + (groups.stream().anyMatch(group -> group.startsWith("-"))
+                        ? options + " -- " + names
+                        : names + " " + options);
     }
 
-    private static String addresses(DrainResult result, Predicate<Outcome> condition) {
-        return result.servers().stream().filter(condition).map(Outcome::server).collect(Collectors.joining(";"));
+    private static String addresses(List<DrainResult> results, Predicate<Outcome> condition) {
+        return results.stream()
+                .flatMap(result -> result.servers().stream())
+                .filter(condition)
+                .map(Outcome::server)
+                .distinct()
+                .collect(Collectors.joining(";"));
     }
 
     private static String describeOutcome(DrainResult result, Outcome server) {
@@ -165,12 +276,24 @@ public final class DrainResultPrinter {
         return Plurals.count(topics.total(), "topic") + (topics.total() == 0 ? "" : ": " + topics.examples());
     }
 
+    public static String json(List<DrainResult> results, List<String> connectionOptions) {
+        return RecordJson.toText(new SeveralJson(
+                results.get(0).undo(),
+                results.stream().allMatch(DrainResult::isSuccessful),
+                undoCommand(results, connectionOptions),
+                results.stream().map(DrainResultPrinter::toJson).toList()));
+    }
+
     public static String json(DrainResult result) {
+        return RecordJson.toText(toJson(result));
+    }
+
+    private static Json toJson(DrainResult result) {
         Optional<String> noticedAt = result.lastSuccess()
                 .map(last -> last.plus(ROUTE_REFRESH_TIME)
                         .truncatedTo(ChronoUnit.MILLIS)
                         .toString());
-        return RecordJson.toText(new Json(
+        return new Json(
                 UntrustedText.sanitizeForLog(result.broker()),
                 result.undo(),
                 result.everywhere(),
@@ -178,6 +301,6 @@ public final class DrainResultPrinter {
                 result.isSuccessful(),
                 noticedAt,
                 result.servers(),
-                result.aliases()));
+                result.aliases());
     }
 }

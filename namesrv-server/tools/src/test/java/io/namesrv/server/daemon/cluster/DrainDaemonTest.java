@@ -3,6 +3,7 @@ package io.namesrv.server.daemon.cluster;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSON;
@@ -66,7 +67,7 @@ class DrainDaemonTest {
                         line -> assertThat(line)
                                 .matches(
                                         "All producers will have refreshed their routes at \\d\\d:\\d\\d:\\d\\d, in (60|59|58) s."))
-                .anySatisfy(line -> assertThat(line).startsWith("Note: ").contains("writable again when it registers"))
+                .anySatisfy(line -> assertThat(line).startsWith("Note: ").contains("can end the drain"))
                 .hasSize(4);
         assertThat(perms(first)).containsExactly(4);
         assertThat(perms(second)).containsExactly(4);
@@ -209,8 +210,25 @@ class DrainDaemonTest {
 
         assertThat(drainTyping("n\n", "b1").err())
                 .contains("rejected): b2/0\nwarning: producers cannot send to 2 topics");
-        first.register(other);
+        first.register(master(), other);
         assertThat(drainTyping("", "b1").exitCode()).isZero();
+    }
+
+    @Test
+    void drain_after_a_start_succeeds_only_if_it_outlasts_the_registration() throws Exception {
+        first.with("routeSnapshotEnable", true).restart();
+        first.register(master());
+        first.restart();
+        CliInvocation cli = new CliInvocation(first.home()).maxPauses(2);
+
+        CliInvocation.Result early = cli.run("drain", "b1", "-n", address(first));
+        assertThat(early.exitCode()).isOne();
+        assertThat(early.out()).contains("its registration will end the drain. Repeat the command in a minute.\n");
+
+        cli.duringPauses(() -> assertThatNoException().isThrownBy(() -> first.register(master())));
+        assertThat(cli.run("drain", "b1", "-n", address(first)).exitCode()).isZero();
+        first.register(master());
+        assertThat(perms(first)).containsExactly(4);
     }
 
     @Test
