@@ -32,7 +32,10 @@ groups:
         annotations:
           summary: 'Clients of {{ $labels.instance }} cannot use some topics'
           description: &problems |-
-            {{ with query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=%q}" $labels.instance $labels.check) | sortByLabel "object" -}}
+            {{ $found := query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=%q}" $labels.instance $labels.check) -}}
+            {{ if and (not $found) (match "^broker_(silent|late|cut_off|lost|borrowed)$" $labels.check) -}}
+            {{ $found = query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=~'broker_(lost|borrowed|rejected)'}" $labels.instance) -}}
+            {{ end }}{{ with $found | sortByLabel "object" -}}
             {{ range . }}{{ with .Labels.cause }}{{ . }} {{ end }}{{ end }}{{ (first .).Labels.meaning }} {{ (first .).Labels.advice }}
             {{- with (first .).Labels.command }} Command: `{{ . }}`.{{ end }} {{ end -}}
             Run mqnamesrv status on this server for all names and commands.
@@ -71,13 +74,14 @@ groups:
           description: 'Clients of this name server get no routes. The brokers are down, cannot reach it, or lack it in namesrvAddr.'
       # A failed broker moves from one check to another, for example from late to lost. Each of the next three alerts then
       # keeps firing for 5 minutes while a broker is missing, so that it overlaps with the alert that follows.
+      # The age of the oldest loss delays this alert. A "for" would add up the restarts of different brokers.
       - alert: NamesrvBrokersLost
         expr: |-
           rocketmq_namesrv_check_findings{check="broker_lost"} > 0
+            and on (instance, check) time() - rocketmq_namesrv_problem_since_seconds >= 120
           or max_over_time(rocketmq_namesrv_check_findings{check="broker_lost"}[5m]) > 0
             and ignoring (check) rocketmq_namesrv_check_findings{check=~"broker_(borrowed|rejected)"} > 0
             and on (instance, check) ALERTS{alertname="NamesrvBrokersLost",alertstate="firing"}
-        for: 2m
         labels:
           severity: warning
         annotations:
@@ -186,8 +190,9 @@ groups:
           summary: '{{ $labels.instance }} and {{ $labels.peer }} have different routes'
           description: 'Clients get different routes from these name servers. The setting comparePeers enables this check.'
       - alert: NamesrvMasterMissing
-        expr: rocketmq_namesrv_check_findings{check="group_without_master"} > 0
-        for: 5m
+        expr: |-
+          rocketmq_namesrv_check_findings{check="group_without_master"} > 0
+            and on (instance, check) time() - rocketmq_namesrv_problem_since_seconds >= 300
         labels:
           severity: critical
         annotations:
@@ -249,3 +254,29 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} has {{ $value }} findings of {{ $labels.check }}'
           description: *problems
+  # This group has its own interval, because Prometheus evaluates rules only once a minute by default.
+  - name: namesrv-outage
+    interval: 10s
+    rules:
+      # One alert for all servers with the same labels job, namespace and cluster. Size and place are no labels, because
+      # they change during an outage. A report counts if the peers confirm it, or if most scraped servers make one.
+      - alert: NamesrvOutage
+        expr: |-
+          max by (job, namespace, cluster) (rocketmq_namesrv_outage_brokers{state=~"down|shut_down"})
+          or max by (job, namespace, cluster) (rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"})
+            and count by (job, namespace, cluster) (rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"})
+              > count by (job, namespace, cluster) (rocketmq_namesrv_up) / 2
+        labels:
+          severity: critical
+        annotations:
+          summary: |-
+            {{ $reports := printf "rocketmq_namesrv_outage_brokers{job=%q,namespace=%q,cluster=%q" $labels.job $labels.namespace $labels.cluster -}}
+            {{ with query (printf "%s,state!='cut_off'} == %v" $reports $value) | sortByLabel "state" }}{{ with (first .).Labels -}}
+            Outage{{ if .place }} in {{ .scope }} {{ .place }}{{ else if .scope }} at {{ .scope }} level{{ end }}: {{ .headline }}
+            {{- end }}{{ end }}
+          description: |-
+            {{ $reports := printf "rocketmq_namesrv_outage_brokers{job=%q,namespace=%q,cluster=%q" $labels.job $labels.namespace $labels.cluster -}}
+            {{ with query (printf "%s,state!='cut_off'} == %v" $reports $value) | sortByLabel "state" }}{{ with (first .).Labels -}}
+            {{ with .cause }}{{ . }} {{ end }}{{ with .advice }}{{ . }} {{ end }}{{ with .command }}Command: `{{ . }}`. {{ end -}}
+            Run mqnamesrv status on {{ .instance }} for all names and commands.
+            {{- end }}{{ end }}

@@ -72,6 +72,8 @@ tests:
     input_series:
       - series: rocketmq_namesrv_check_findings{instance="a",check="broker_lost"}
         values: 0 1+0x2
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="broker_lost"}
+        values: _ 60+0x2
     alert_rule_test:
       - {eval_time: 2m, alertname: NamesrvBrokersLost, exp_alerts: []}
     promql_expr_test:
@@ -328,6 +330,8 @@ tests:
     input_series:
       - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="group_without_master"}
         values: 0 1+0x5
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="group_without_master"}
+        values: _ 60+0x5
     promql_expr_test:
       - eval_time: 6m
         expr: count(ALERTS{alertname="NamesrvMasterMissing",alertstate="firing"})
@@ -337,6 +341,8 @@ tests:
     input_series:
       - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="group_without_master"}
         values: 0 1+0x4
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="group_without_master"}
+        values: _ 60+0x4
     alert_rule_test:
       - {eval_time: 5m, alertname: NamesrvMasterMissing, exp_alerts: []}
 
@@ -724,6 +730,8 @@ tests:
         values: 0 1 1 0 0 0 0 0 0 0 0 0 0 0
       - series: rocketmq_namesrv_check_findings{instance="a",check="broker_lost"}
         values: 0 0 0 1 1 1 1 1 1 1 1 1 1 0
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="broker_lost"}
+        values: _x3 60+0x9 stale
     promql_expr_test: &without_gap
       - eval_time: 12m
         expr: count_over_time(count(ALERTS{alertname=~"NamesrvBroker.*",alertstate="firing"})[15m:1m])
@@ -750,6 +758,8 @@ tests:
         values: 0 0 1 1 1 1 1 1 1 0 0 0 0 0
       - series: rocketmq_namesrv_check_findings{instance="a",check="broker_lost"}
         values: 0 0 0 0 0 0 0 0 0 1 1 1 1 0
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="broker_lost"}
+        values: _x9 540+0x3 stale
     promql_expr_test: *without_gap
   - name: a lost broker returns only to the peers
     interval: 1m
@@ -758,6 +768,115 @@ tests:
         values: 0 1 0 0 0 0 0 0 0 0 0 0 0 0
       - series: rocketmq_namesrv_check_findings{instance="a",check="broker_lost"}
         values: 0 0 1 1 1 1 1 1 1 0 0 0 0 0
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="broker_lost"}
+        values: _x2 120+0x6 stale
       - series: rocketmq_namesrv_check_findings{instance="a",check="broker_borrowed"}
         values: 0 0 0 0 0 0 0 0 0 1 1 1 1 0
     promql_expr_test: *without_gap
+  - name: the alert on a silent broker has a description after the eviction
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_silent"}
+        values: 1 0
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_lost"}
+        values: 0 1
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="broker_lost",cause="Evicted.",meaning="Effect.",advice="Action."}
+        values: _ 0
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: NamesrvBrokerSilent
+        exp_alerts:
+          - exp_labels: {instance: a, check: broker_silent, severity: warning}
+            exp_annotations: {summary: "1 brokers are silent or late at a", description: "Evicted. Effect. Action. Run mqnamesrv status on this server for all names and commands."}
+  - name: masters restart back to back
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",check="broker_lost"}
+        values: 1+0x7
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="broker_lost"}
+        values: 0+60x7
+      - series: rocketmq_namesrv_check_findings{instance="a",check="group_without_master"}
+        values: 1+0x7
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="group_without_master"}
+        values: 0+60x7
+    alert_rule_test:
+      - {eval_time: 7m, alertname: NamesrvBrokersLost, exp_alerts: []}
+      - {eval_time: 7m, alertname: NamesrvMasterMissing, exp_alerts: []}
+
+  # NamesrvOutage
+  - name: a zone is lost, and its own server misses the other zones
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_up{instance="a",job="j"}
+        values: 1+0x4
+      - series: rocketmq_namesrv_up{instance="b",job="j"}
+        values: 1+0x4
+      - series: rocketmq_namesrv_up{instance="c",job="j"}
+        values: 1+0x4
+      - series: rocketmq_namesrv_outage_brokers{instance="a",job="j",state="down",scope="zone",place="z3",headline="40 silent",cause="Cause.",advice="Action.",command="drain"}
+        values: _ 40 stale
+      - series: rocketmq_namesrv_outage_brokers{instance="a",job="j",state="down",scope="zone",place="z3",headline="40 lost"}
+        values: _ _ 40 stale
+      - series: rocketmq_namesrv_outage_brokers{instance="b",job="j",state="down",headline="38 silent"}
+        values: _ 38 38 stale
+      - series: rocketmq_namesrv_outage_brokers{instance="c",job="j",state="unconfirmed",scope="zone",place="z1, z2"}
+        values: _ 80 80 stale
+    alert_rule_test:
+      - {eval_time: 0m, alertname: NamesrvOutage, exp_alerts: []}
+      - eval_time: 1m
+        alertname: NamesrvOutage
+        exp_alerts:
+          - exp_labels: {job: j, severity: critical}
+            exp_annotations: {summary: "Outage in zone z3: 40 silent", description: "Cause. Action. Command: `drain`. Run mqnamesrv status on a for all names and commands."}
+      - eval_time: 2m
+        alertname: NamesrvOutage
+        exp_alerts:
+          - exp_labels: {job: j, severity: critical}
+            exp_annotations: {summary: "Outage in zone z3: 40 lost", description: "Run mqnamesrv status on a for all names and commands."}
+      - {eval_time: 3m, alertname: NamesrvOutage, exp_alerts: []}
+  - name: only one server is cut off, with or without its peers
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_up{instance="a",job="j"}
+        values: 1+0x4
+      - series: rocketmq_namesrv_up{instance="b",job="j"}
+        values: 1+0x4
+      - series: rocketmq_namesrv_up{instance="c",job="j"}
+        values: 1+0x4
+      - series: rocketmq_namesrv_outage_brokers{instance="a",job="j",state="cut_off"}
+        values: 120 stale
+      - series: rocketmq_namesrv_outage_brokers{instance="a",job="j",state="unconfirmed"}
+        values: _ 120
+    alert_rule_test:
+      - {eval_time: 0m, alertname: NamesrvOutage, exp_alerts: []}
+      - {eval_time: 1m, alertname: NamesrvOutage, exp_alerts: []}
+  - name: most servers report an outage, without peers and without names
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_up{instance="a",job="j"}
+        values: 1+0x4
+      - series: rocketmq_namesrv_up{instance="b",job="j"}
+        values: 1+0x4
+      - series: rocketmq_namesrv_up{instance="c",job="j"}
+        values: 1+0x4
+      - series: rocketmq_namesrv_outage_brokers{instance="a",job="j",state="unconfirmed",scope="zone",headline="40 silent"}
+        values: 40
+      - series: rocketmq_namesrv_outage_brokers{instance="b",job="j",state="unconfirmed"}
+        values: 39
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: NamesrvOutage
+        exp_alerts:
+          - exp_labels: {job: j, severity: critical}
+            exp_annotations: {summary: "Outage at zone level: 40 silent", description: "Run mqnamesrv status on a for all names and commands."}
+  - name: two installations have an outage
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_outage_brokers{instance="a",job="j",namespace="one",state="down"}
+        values: 2 2
+      - series: rocketmq_namesrv_outage_brokers{instance="b",job="j",namespace="two",state="shut_down"}
+        values: 2 2
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count(ALERTS{alertname="NamesrvOutage",alertstate="firing"})
+        exp_samples: [{value: 2}]

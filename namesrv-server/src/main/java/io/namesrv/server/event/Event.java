@@ -27,7 +27,8 @@ public record Event(long seq, Instant at, EventDetails details) {
             String text,
             Optional<String> reason,
             Optional<QueueData> queues,
-            Optional<String> zone) {
+            Optional<String> zone,
+            Optional<Instant> lastSeen) {
 
         /** Returns the texts that a search examines: names, addresses and the description. */
         public Stream<String> searchableTexts() {
@@ -47,7 +48,8 @@ public record Event(long seq, Instant at, EventDetails details) {
                             type,
                             cluster.orElse(null),
                             broker.orElse(null),
-                            id.map(number -> new EventDetails.Member(number, addr.orElse(""), zone.orElse(null)))
+                            id.map(number -> new EventDetails.Member(
+                                            number, addr.orElse(""), zone.orElse(null), lastSeen.orElse(null)))
                                     .orElse(null),
                             topic.orElse(null),
                             peer.orElse(null),
@@ -72,6 +74,7 @@ public record Event(long seq, Instant at, EventDetails details) {
                 details.text(),
                 Optional.ofNullable(details.reason()),
                 Optional.ofNullable(details.queues()),
-                Optional.ofNullable(details.zone()));
+                Optional.ofNullable(details.zone()),
+                Optional.ofNullable(details.lastSeen()));
     }
 }

@@ -2,6 +2,7 @@ package io.namesrv.server.event;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.QueueData;
+import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +29,17 @@ public record EventDetails(
     /** The maximum length of each text field in characters. Longer texts are truncated. */
     private static final int TEXT_MAX = 512;
 
-    /** A member of a broker group. {@code zone} is null if the member has none, or if the event does not state it. */
-    public record Member(long id, String addr, @Nullable String zone) {
+    /**
+     * A member of a broker group.
+     *
+     * @param zone null if the member has none, or if the event does not state it
+     * @param lastSeen the last heartbeat of an evicted member; null in other events
+     */
+    public record Member(
+            long id,
+            String addr,
+            @Nullable String zone,
+            @Nullable Instant lastSeen) {
         public Member {
             addr = Objects.requireNonNull(truncate(addr));
             zone = truncate(zone);
@@ -66,16 +76,27 @@ public record EventDetails(
         return member == null ? null : member.zone();
     }
 
+    public @Nullable Instant lastSeen() {
+        return member == null ? null : member.lastSeen();
+    }
+
     /** Returns a copy with the given broker. */
     public EventDetails broker(BrokerLiveInfo broker) {
+        return broker(broker, null);
+    }
+
+    /** Returns a copy with the given broker and its last heartbeat. */
+    public EventDetails broker(BrokerLiveInfo broker, @Nullable Instant lastSeen) {
         String zone = broker.zoneName().isEmpty() ? null : broker.zoneName();
         return broker(
-                broker.clusterName(), broker.brokerName(), new Member(broker.brokerId(), broker.brokerAddr(), zone));
+                broker.clusterName(),
+                broker.brokerName(),
+                new Member(broker.brokerId(), broker.brokerAddr(), zone, lastSeen));
     }
 
     /** Returns a copy with the given broker. */
     public EventDetails broker(String clusterName, String name, long brokerId, String brokerAddr) {
-        return broker(clusterName, name, new Member(brokerId, brokerAddr, null));
+        return broker(clusterName, name, new Member(brokerId, brokerAddr, null, null));
     }
 
     private EventDetails broker(String clusterName, String name, Member affected) {

@@ -108,8 +108,20 @@ class EventLogTest {
         JSONObject json = JSON.parseObject(line);
         assertThat(json.keySet())
                 .containsExactly(
-                        "seq", "at", "kind", "cluster", "broker", "id", "addr", "topic", "peer", "text", "reason",
-                        "queues", "zone");
+                        "seq",
+                        "at",
+                        "kind",
+                        "cluster",
+                        "broker",
+                        "id",
+                        "addr",
+                        "topic",
+                        "peer",
+                        "text",
+                        "reason",
+                        "queues",
+                        "zone",
+                        "lastSeen");
         assertThat(json.getString("at")).isEqualTo("2023-11-14T22:13:20.123Z");
         assertThat(json.getString("kind")).isEqualTo("broker_registered");
         assertThat(json.getString("cluster")).isEqualTo("c\n1");
@@ -156,7 +168,7 @@ class EventLogTest {
 
     @Test
     void zone_of_a_broker_is_read_back_from_json() {
-        var member = new EventDetails.Member(1, "10.0.0.1:10911", "east-b");
+        var member = new EventDetails.Member(1, "10.0.0.1:10911", "east-b", Instant.parse("2026-01-01T00:00:00Z"));
         Event event = new Event(
                 1,
                 Instant.EPOCH,

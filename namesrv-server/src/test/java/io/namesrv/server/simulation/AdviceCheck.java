@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.server.observe.doctor.Inspector;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
+import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.simulation.ClusterSettings.Peers;
 import io.namesrv.server.simulation.SimulatedGroup.Kind;
 import java.io.IOException;
@@ -63,7 +64,7 @@ final class AdviceCheck {
         writers.forEach((topic, masters) -> {
             if (masters.values().stream().noneMatch(address -> now <= noticedBy(server, address))) {
                 assertThat(inspector
-                                .verdict(topic, server.daemon().orElseThrow().routeOf(topic))
+                                .verdict(topic, server.daemon().orElseThrow().routeOf(topic), AddressView.NONE, null)
                                 .join()
                                 .sentences()
                                 .get(0)

@@ -11,6 +11,8 @@ import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.FirstSeen;
 import io.namesrv.server.observe.doctor.finding.Phrase;
 import io.namesrv.server.observe.layout.GroupState;
+import io.namesrv.server.observe.layout.GroupStates;
+import io.namesrv.server.observe.layout.Outage;
 import io.netty.util.NetUtil;
 import java.time.Duration;
 import java.util.Collection;
@@ -29,21 +31,39 @@ final class BrokerChecks {
 
     private final FirstSeen withoutRole = new FirstSeen();
 
-    /** Finds broker groups that have only slaves. */
+    /** Finds broker groups that have only slaves, or that had only slaves until these failed too. */
     static void withoutMaster(Inspection inspection, Findings findings) {
         inspection.skipWithoutBrokers(findings);
-        inspection.states().groups().forEach((name, group) -> {
-            if (inspection.states().of(name) == GroupState.WITHOUT_MASTER) {
-                List<String> slaves = List.copyOf(group.brokerAddrs().values());
-                Finding finding = new Finding(name, Phrase.of("{} has no master.", name), slaves, List.of());
-                findings.add(inspection
-                        .states()
-                        .outageOf(name)
-                        .filter(outage -> !OutageChecks.isCertain(outage))
-                        .map(outage -> OutageChecks.advise(finding, outage, inspection))
-                        .orElse(finding));
+        GroupStates states = inspection.states();
+        states.groups().forEach((name, group) -> {
+            if (states.of(name) == GroupState.WITHOUT_MASTER) {
+                findings.add(describeWithoutMaster(
+                        name, List.copyOf(group.brokerAddrs().values()), inspection));
             }
         });
+        states.outages().stream()
+                .filter(outage -> hasOutlivedMaster(outage, states))
+                .map(Outage::group)
+                .distinct()
+                .forEach(group -> findings.add(describeWithoutMaster(group, List.of(), inspection)));
+    }
+
+    private static boolean hasOutlivedMaster(Outage member, GroupStates states) {
+        return member.kind() != Outage.Kind.SHUT_DOWN
+                && states.of(member.group()) == GroupState.LOST
+                && states.outageOf(member.group())
+                        .filter(master -> master.since().plus(ELECTION_TIME).isBefore(member.since()))
+                        .isPresent();
+    }
+
+    private static Finding describeWithoutMaster(String group, List<String> slaves, Inspection inspection) {
+        Finding finding = new Finding(group, Phrase.of("{} has no master.", group), slaves, List.of());
+        return inspection
+                .states()
+                .outageOf(group)
+                .filter(outage -> !OutageChecks.isSingleFailure(outage, inspection))
+                .map(outage -> OutageChecks.advise(finding, outage, inspection))
+                .orElse(finding);
     }
 
     /** Finds groups with a member that stays without a role. A DLedger node has none until its group has a leader. */

@@ -1,6 +1,7 @@
 package io.namesrv.server.observe.doctor;
 
 import io.namesrv.remoting.netty.HostPort;
+import io.namesrv.server.json.Labeled;
 import io.namesrv.server.observe.doctor.finding.Phrase;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,7 +29,7 @@ record CommonCause(Scope scope, List<String> names, int affected, int brokers) {
     private static final double CHANCE_MAX = 0.001;
 
     /** The kinds of places. If two explain an outage equally well, the first is named. */
-    enum Scope {
+    enum Scope implements Labeled {
         MACHINE,
         ZONE,
         CLUSTER

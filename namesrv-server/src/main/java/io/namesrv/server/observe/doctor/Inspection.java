@@ -10,17 +10,20 @@ import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The input that all checks of one run share.
  *
  * @param lostQueues the queues that the inspected topics had on lost groups, by topic
+ * @param failedTogether the names of the brokers for which the summary of the outage gives the advice
  */
 record Inspection(
         ClusterSources sources,
         ClusterLayout layout,
         List<ClusterBalance> clusters,
         Map<String, List<RemovedQueues>> lostQueues,
+        Set<String> failedTogether,
         NamesrvConfig config,
         CommandSuggester suggester,
         Instant now) {

@@ -5,6 +5,7 @@ import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.observe.doctor.finding.CheckReport;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
+import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.doctor.finding.Verdict;
@@ -16,6 +17,7 @@ import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,12 +75,11 @@ public final class Inspector implements AutoCloseable {
         return submit(() -> analysis.apply(checks.layout()));
     }
 
-    /** Returns the verdict on a topic for a client that gets {@code route}. Also works during the start. */
-    public CompletableFuture<Verdict> verdict(String topic, Optional<TopicRouteData> route) {
-        return verdict(topic, route, AddressView.NONE, null);
-    }
-
-    /** Like {@link #verdict(String, Optional)}, for the client at an address; null stands for any client of the view. */
+    /**
+     * Returns the verdict on a topic for a client that gets {@code route}. Also works during the start.
+     *
+     * @param client the address of the client; null stands for any client of the view
+     */
     public CompletableFuture<Verdict> verdict(
             String topic, Optional<TopicRouteData> route, AddressView view, @Nullable InetAddress client) {
         return submit(() ->
@@ -93,10 +94,16 @@ public final class Inspector implements AutoCloseable {
         return counts;
     }
 
-    /** Returns the first problems of each check in the latest run. Does not block. */
+    /** Returns the outage that the latest run has found. Does not block. */
+    public Optional<OutageSummary> latestOutage() {
+        return latest.flatMap(CheckReport::outage);
+    }
+
+    /** Returns the oldest problems of each check in the latest run. Does not block. */
     public List<ProblemList.Problem> latestProblems(int perCheck) {
         Map<String, Integer> counts = new HashMap<>();
         return latest.map(ProblemList::of).map(ProblemList::items).orElse(List.of()).stream()
+                .sorted(Comparator.comparing(ProblemList.Problem::since))
                 .filter(problem -> counts.merge(problem.check(), 1, Integer::sum) <= perCheck)
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Finding;
@@ -48,11 +49,11 @@ public final class OutageChecks {
     }
 
     /** Returns the outages that a check reports, without the silenced ones. */
-    static List<Outage> reported(Inspection inspection) {
+    static List<Outage> reported(GroupStates states, NamesrvConfig config) {
         List<Outage> reported = new ArrayList<>();
         for (CheckName check : NAMES) {
-            var silences = new SilencedFindings(check, inspection.config().get(ConfigKeys.CHECKS_SILENCED));
-            inspection.states().outages().stream()
+            var silences = new SilencedFindings(check, config.get(ConfigKeys.CHECKS_SILENCED));
+            states.outages().stream()
                     .filter(outage -> checkOf(outage) == check && !silences.apply(outage.name()))
                     .forEach(reported::add);
         }
@@ -118,7 +119,9 @@ public final class OutageChecks {
         }
         Finding finding = new Finding(outage.name(), cause).startedBy(outage.since());
         // The usual advice for a lost broker also explains how to dismiss it.
-        return outage.kind().isRemoval() && isCertain(outage) ? finding : advise(finding, outage, inspection);
+        return outage.kind().isRemoval() && isSingleFailure(outage, inspection)
+                ? finding
+                : advise(finding, outage, inspection);
     }
 
     /** Returns a clause that states how a broker or a group was removed. */
@@ -166,6 +169,11 @@ public final class OutageChecks {
         return outage.evidence() == Evidence.DOWN || (closed && outage.evidence() == Evidence.NO_PEERS);
     }
 
+    /** Returns whether the broker is down, and has not failed together with other groups. */
+    static boolean isSingleFailure(Outage outage, Inspection inspection) {
+        return isCertain(outage) && !inspection.failedTogether().contains(outage.name());
+    }
+
     /** Adds the action that ends an outage to a finding. */
     static Finding advise(Finding finding, Outage outage, Inspection inspection) {
         GroupStates states = inspection.states();
@@ -178,6 +186,8 @@ public final class OutageChecks {
             return adviseBorrowing(finding, inspection);
         } else if (!isCertain(outage)) {
             return finding.advising(Advice.CHECK_FIRST, List.of());
+        } else if (!isSingleFailure(outage, inspection)) {
+            return finding.advising(Advice.FOLLOW_OUTAGE, List.of());
         } else if (outage.kind().isRemoval()) {
             return finding.advising(Advice.START, List.of());
         } else if (outage.id() != MasterAddress.ID

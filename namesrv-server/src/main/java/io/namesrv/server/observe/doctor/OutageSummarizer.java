@@ -1,167 +1,169 @@
 package io.namesrv.server.observe.doctor;
 
-import io.namesrv.core.data.BrokerLiveInfo;
-import io.namesrv.server.config.CheckName;
+import io.namesrv.server.observe.doctor.BrokerFailure.Condition;
 import io.namesrv.server.observe.doctor.CommonCause.Location;
 import io.namesrv.server.observe.doctor.finding.Advice;
-import io.namesrv.server.observe.doctor.finding.CheckResult;
-import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.doctor.finding.Phrase;
 import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.layout.Outage;
-import io.namesrv.server.observe.layout.Outage.Evidence;
 import io.namesrv.server.observe.layout.Outage.Kind;
-import io.namesrv.server.route.change.LostBrokers.LostBroker;
-import io.namesrv.server.route.change.RemovalHistory;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Summarizes the outages that the checks report. An instance serves one run. */
+/**
+ * Summarizes the outages of several broker groups, from plain values.
+ *
+ * <p>The size counts all failures. Cause, time and advice come from the latest {@linkplain BrokerFailure#incidents
+ * incident} alone, so that an older loss does not explain a newer one, and a single later crash hides nothing.
+ */
 final class OutageSummarizer {
-    /** The findings about a single broker group need no summary. */
-    private static final int GROUPS_MIN = 2;
+    /**
+     * The topics that clients cannot use.
+     *
+     * @param inDoubt see {@link TopicChecks#countInDoubt}
+     * @param incomplete whether further topics can be unavailable
+     * @param causes the sets of groups that make a topic unavailable together
+     */
+    record Topics(long unavailable, long inDoubt, boolean incomplete, Set<Set<String>> causes) {}
 
-    /** The time within which this server notices all brokers that have failed together. */
-    private static final Duration DETECTION_TIME = Duration.ofMinutes(5);
+    private final List<Location> brokers;
 
-    /** What is known about a broker with an outage. */
-    private enum Condition {
-        UNCONFIRMED,
-        REJECTED,
-        CUT_OFF,
-        DOWN,
-        SHUT_DOWN;
+    /** All failures, without the harmless shutdowns. */
+    private final List<BrokerFailure> failures;
 
-        static Condition of(Outage outage) {
-            if (outage.kind() == Kind.REJECTED) {
-                return REJECTED;
-            } else if (outage.evidence() == Evidence.HEARD) {
-                return CUT_OFF;
-            } else if (outage.evidence() != Evidence.DOWN) {
-                return UNCONFIRMED;
-            }
-            return outage.kind() == Kind.SHUT_DOWN ? SHUT_DOWN : DOWN;
-        }
-    }
+    private final List<BrokerFailure> incident;
+    private final Instant since;
 
-    private final Inspection inspection;
+    /** The brokers that the incident could affect. */
+    private final Set<Location> exposed;
 
-    /** The registered and the lost brokers, by group and address. */
-    private final Map<List<String>, Location> brokers = new HashMap<>();
-
-    private final List<Outage> outages;
-
-    /** The outages that decide cause and time. Regular shutdowns count only if little else has failed. */
-    private final List<Outage> failures;
-
-    OutageSummarizer(Inspection inspection) {
-        this.inspection = inspection;
-        for (LostBroker lost : inspection.sources().removals().brokers().list()) {
-            add(new Location(lost.name(), lost.address(), lost.zone(), lost.cluster()));
-        }
-        for (BrokerLiveInfo live : inspection.sources().routes().brokers()) {
-            add(new Location(live.brokerName(), live.brokerAddr(), live.zoneName(), live.clusterName()));
-        }
-        // Anybody can send a registration that is rejected, so only known brokers count.
-        this.outages = OutageChecks.reported(inspection).stream()
-                .filter(outage -> brokers.containsKey(keyOf(outage)))
-                .toList();
-        List<Outage> unplanned = outages.stream()
-                .filter(outage -> Condition.of(outage) != Condition.SHUT_DOWN)
-                .toList();
-        this.failures = hasSeveralGroups(unplanned) ? unplanned : outages;
-    }
-
-    private static boolean hasSeveralGroups(List<Outage> outages) {
-        return outages.stream().map(Outage::group).distinct().count() >= GROUPS_MIN;
-    }
-
-    private void add(Location broker) {
-        brokers.put(List.of(broker.group(), broker.address()), broker);
-    }
-
-    private static List<String> keyOf(Outage outage) {
-        return List.of(outage.group(), outage.address());
+    private OutageSummarizer(BrokerFailures all, List<BrokerFailure> failures, List<BrokerFailure> incident) {
+        this.brokers = all.brokers();
+        this.failures = failures;
+        this.incident = incident;
+        this.since = startOf(incident);
+        this.exposed = new HashSet<>(brokers);
+        all.items().stream()
+                .filter(failure -> failure.isShutdown() || failure.since().isBefore(since))
+                .forEach(failure -> exposed.remove(failure.location()));
+        exposed.addAll(locationsOf(incident));
     }
 
     /**
-     * Returns the summary; empty unless several broker groups have an outage.
+     * Returns the summary; empty unless several groups have failed together, or their shutdown has cost topics.
      *
-     * @param topicsInDoubt see {@link TopicChecks#countInDoubt}
+     * @param isolated see {@link OutageChecks#seemsIsolated}
      */
-    Optional<OutageSummary> summarize(Map<CheckName, CheckResult> results, long topicsInDoubt) {
-        if (!hasSeveralGroups(outages)) {
-            return Optional.empty();
-        }
-        CheckResult topics = Objects.requireNonNull(results.get(CheckName.TOPIC_UNAVAILABLE));
-        List<Location> affected = failures.stream()
-                .map(outage -> Objects.requireNonNull(brokers.get(keyOf(outage))))
+    static Optional<OutageSummary> summarize(
+            BrokerFailures all, Topics topics, UnresponsiveMasters masters, boolean isolated) {
+        List<BrokerFailure> shutdowns = harmfulShutdowns(all.items(), topics);
+        List<BrokerFailure> failures = Stream.concat(
+                        all.items().stream().filter(failure -> !failure.isShutdown()), shutdowns.stream())
                 .toList();
+        return Stream.concat(
+                        BrokerFailure.incidents(failures).stream(),
+                        Stream.of(shutdowns).filter(BrokerFailure::hasSeveralGroups))
+                .max(Comparator.comparing(OutageSummarizer::startOf))
+                .map(latest -> new OutageSummarizer(all, failures, latest).describe(topics, masters, isolated));
+    }
 
+    /** A shutdown is to blame only for the topics that no later failure has made unavailable. */
+    private static List<BrokerFailure> harmfulShutdowns(List<BrokerFailure> all, Topics topics) {
+        Map<String, List<BrokerFailure>> byGroup = all.stream().collect(Collectors.groupingBy(BrokerFailure::group));
+        Set<String> harmful = new HashSet<>();
+        for (Set<String> groups : topics.causes()) {
+            groups.stream()
+                    .flatMap(group -> byGroup.getOrDefault(group, List.of()).stream())
+                    .max(Comparator.comparing(BrokerFailure::since))
+                    .filter(BrokerFailure::isShutdown)
+                    .ifPresent(last -> harmful.addAll(groups));
+        }
+        return all.stream()
+                .filter(failure -> failure.isShutdown() && harmful.contains(failure.group()))
+                .toList();
+    }
+
+    private static Instant startOf(List<BrokerFailure> failures) {
+        return Collections.min(failures.stream().map(BrokerFailure::since).toList());
+    }
+
+    private static List<Location> locationsOf(List<BrokerFailure> failures) {
+        return failures.stream().map(BrokerFailure::location).toList();
+    }
+
+    private OutageSummary describe(Topics topics, UnresponsiveMasters masters, boolean isolated) {
         Condition mostFrequent = Collections.max(
                 List.of(Condition.values()),
                 Comparator.comparingInt(candidate -> outagesIn(candidate).size()));
-        Condition condition = CommonCause.isNearlyAll(outagesIn(mostFrequent).size(), failures.size())
+        Condition condition = CommonCause.isNearlyAll(outagesIn(mostFrequent).size(), incident.size())
                 ? mostFrequent
                 : Condition.UNCONFIRMED;
-        CommonCause common = CommonCause.find(affected, brokers.values())
-                .or(() -> condition == Condition.DOWN
-                        ? CommonCause.onlyMachine(affected, brokers.values())
-                        : Optional.empty())
-                .orElse(null);
-        return Optional.of(new OutageSummary(
-                (topics.unavailableTopics() > 0 ? Severity.ERROR : Severity.WARNING).label(),
-                outages.size(),
+        List<Location> affected = locationsOf(incident);
+        Optional<CommonCause> common = CommonCause.find(affected, exposed)
+                .or(() -> condition == Condition.DOWN ? CommonCause.onlyMachine(affected, exposed) : Optional.empty());
+        boolean everywhere = isolated || CommonCause.isNearlyAll(incident.size(), exposed.size());
+        boolean sendsFail = topics.unavailable() > 0 || (masters.routed() > 0 && condition == Condition.DOWN);
+        Phrase advice = advise(common.orElse(null), condition, everywhere);
+        if (!masters.commands().isEmpty()) {
+            advice = Phrase.of(
+                    "{} The command moves producers to the other groups, which changes the queue of a message key.",
+                    advice);
+        }
+        var diagnosis = new OutageSummary.Diagnosis(
+                condition.label(),
+                common.map(cause -> cause.scope().label()),
+                common.map(CommonCause::names).orElse(List.of()),
+                withOtherFailures(describeCause(common.orElse(null), condition, everywhere)),
+                describeEvidence(mostFrequent));
+        return new OutageSummary(
+                (sendsFail ? Severity.ERROR : Severity.WARNING).label(),
+                failures.size(),
                 brokers.size(),
-                since(results),
-                Phrase.of("{}, and {}", describeBrokers(), describeTopics(topics, topicsInDoubt)),
-                describeCause(common, condition),
-                describeEvidence(mostFrequent),
-                advise(common, condition)));
+                since,
+                headline(topics, masters),
+                diagnosis,
+                masters.describe(),
+                advice,
+                masters.commands());
     }
 
     private List<Outage> outagesIn(Condition condition) {
-        return failures.stream()
-                .filter(outage -> Condition.of(outage) == condition)
+        return incident.stream()
+                .filter(failure -> failure.condition() == condition)
+                .map(BrokerFailure::outage)
                 .toList();
     }
 
-    /** A few brokers that were lost hours before the others do not date the outage. */
-    private Instant since(Map<CheckName, CheckResult> results) {
-        // Only the findings know since when a broker is rejected or borrowed.
-        Stream<Instant> ofFindings = Stream.of(CheckName.BROKER_REJECTED, CheckName.BROKER_BORROWED)
-                .flatMap(check -> Objects.requireNonNull(results.get(check)).findings().stream())
-                .map(Finding::since);
-        Stream<Instant> ofOutages = failures.stream()
-                .filter(outage -> outage.kind() != Kind.REJECTED && outage.kind() != Kind.BORROWED)
-                .map(Outage::since);
-        List<Instant> times = Stream.concat(ofFindings, ofOutages).sorted().toList();
-
-        Instant earliest = times.get(times.size() / 2).minus(DETECTION_TIME);
-        return times.stream().filter(earliest::isBefore).findFirst().orElseThrow();
-    }
-
-    private boolean isEverywhere() {
-        return CommonCause.isNearlyAll(outages.size(), brokers.size())
-                || OutageChecks.seemsIsolated(inspection.states());
+    /** Names the worst known effect. A topic that still has a route can have unreadable messages, so none is called available. */
+    private Phrase headline(Topics topics, UnresponsiveMasters masters) {
+        if (topics.unavailable() + topics.inDoubt() > 0) {
+            return Phrase.of("{}, and {}", describeBrokers(), describeTopics(topics));
+        } else if (masters.routed() > 0) {
+            return Phrase.of(
+                    "{}, and producers are still routed to {} of them", describeBrokers(), number(masters.routed()));
+        }
+        return topics.incomplete()
+                ? Phrase.of("{}, and {}", describeBrokers(), Phrase.of("topics may be unavailable"))
+                : describeBrokers();
     }
 
     private Phrase describeBrokers() {
+        List<Outage> outages = failures.stream().map(BrokerFailure::outage).toList();
         Phrase subject = outages.size() == brokers.size()
                 ? Phrase.of("All {} brokers", number(brokers.size()))
                 : Phrase.of("{} of {} brokers", number(outages.size()), number(brokers.size()));
-        if (outagesIn(Condition.CUT_OFF).size() == outages.size()) {
+        if (failures.stream().allMatch(failure -> failure.condition() == Condition.CUT_OFF)) {
             return Phrase.of("{} are cut off from this name server", subject);
         } else if (outages.stream().allMatch(outage -> outage.kind().isRemoval())) {
             return Phrase.of("{} are lost", subject);
@@ -171,16 +173,10 @@ final class OutageSummarizer {
         return Phrase.of("{} are affected", subject);
     }
 
-    private Phrase describeTopics(CheckResult topics, long inDoubt) {
-        RemovalHistory removals = inspection.sources().removals();
-        boolean isIncomplete = topics.silenced() > 0
-                || !removals.topics().knowsAllTopicsOf(removals.brokers().groups());
-        long total = topics.unavailableTopics() + inDoubt;
-        if (total == 0) {
-            return isIncomplete ? Phrase.of("topics may be unavailable") : Phrase.of("all topics are available");
-        }
-        Object count = isIncomplete ? Phrase.of("at least {}", number(total)) : number(total);
-        if (inDoubt > 0) {
+    private static Phrase describeTopics(Topics topics) {
+        long total = topics.unavailable() + topics.inDoubt();
+        Object count = topics.incomplete() ? Phrase.of("at least {}", number(total)) : number(total);
+        if (topics.inDoubt() > 0) {
             return total == 1
                     ? Phrase.of("{} topic may be unavailable", count)
                     : Phrase.of("{} topics may be unavailable", count);
@@ -188,16 +184,17 @@ final class OutageSummarizer {
         return total == 1 ? Phrase.of("{} topic is unavailable", count) : Phrase.of("{} topics are unavailable", count);
     }
 
-    private Phrase describeCause(@Nullable CommonCause common, Condition condition) {
+    private Phrase describeCause(@Nullable CommonCause common, Condition condition, boolean everywhere) {
         if (condition == Condition.REJECTED) {
             return Phrase.of("This name server rejects the brokers.");
+        } else if (condition == Condition.SHUT_DOWN) {
+            return Phrase.of("The brokers were shut down.");
         } else if (common != null) {
             return describePlaces(common);
         } else if (condition == Condition.CUT_OFF) {
             return Phrase.of("The brokers run, but do not reach this name server.");
-        } else if (condition == Condition.SHUT_DOWN) {
-            return Phrase.of("The brokers were shut down.");
-        } else if (!isEverywhere()) {
+
+        } else if (!everywhere) {
             return Phrase.of("No common cause was found: no single machine, zone or cluster explains the failures.");
         }
         return condition == Condition.DOWN
@@ -211,13 +208,31 @@ final class OutageSummarizer {
                 common.places(),
                 number(common.affected()),
                 number(common.brokers()));
-        int others = outages.size() - common.affected();
+        int others = incident.size() - common.affected();
         return others == 0 ? text : Phrase.of("{} Affected brokers elsewhere: {}.", text, number(others));
+    }
+
+    private Phrase withOtherFailures(Phrase cause) {
+        List<BrokerFailure> earlier = failures.stream()
+                .filter(failure -> failure.since().isBefore(since))
+                .toList();
+        Phrase text = earlier.isEmpty()
+                ? cause
+                : CommonCause.find(locationsOf(earlier), brokers)
+                        .map(common -> Phrase.of(
+                                "{} Brokers that failed earlier: {}, mostly in {}.",
+                                cause,
+                                number(earlier.size()),
+                                common.places()))
+                        .orElseGet(
+                                () -> Phrase.of("{} Brokers that failed earlier: {}.", cause, number(earlier.size())));
+        int later = failures.size() - incident.size() - earlier.size();
+        return later == 0 ? text : Phrase.of("{} Brokers that failed later: {}.", text, number(later));
     }
 
     private Phrase describeEvidence(Condition condition) {
         List<Outage> typical = outagesIn(condition);
-        Phrase subject = typical.size() == outages.size()
+        Phrase subject = typical.size() == failures.size()
                 ? Phrase.of("these brokers")
                 : Phrase.of("{} of these brokers", number(typical.size()));
         List<String> peers = typical.stream()
@@ -240,18 +255,18 @@ final class OutageSummarizer {
         };
     }
 
-    private Phrase advise(@Nullable CommonCause common, Condition condition) {
+    private Phrase advise(@Nullable CommonCause common, Condition condition, boolean everywhere) {
         if (condition == Condition.REJECTED) {
             return Phrase.ofAdvice(Advice.ACCEPT_REGISTRATION.text());
-        } else if (outages.stream().allMatch(outage -> outage.lockout() != null)) {
+        } else if (incident.stream().allMatch(failure -> failure.outage().lockout() != null)) {
             return Phrase.ofAdvice(Advice.ADMIT_FIRST.text());
         } else if (condition == Condition.SHUT_DOWN) {
-            return Phrase.of("Start the brokers, or dismiss them if they were removed on purpose.");
+            return Phrase.of("Start the brokers, or dismiss them on each name server if they were removed on purpose.");
         } else if (condition == Condition.CUT_OFF) {
             return Phrase.of("Check the network between the brokers and this name server, and their namesrvAddr.");
         } else if (common != null) {
             return Phrase.of("Check {} and the network to it before you restart single brokers.", common.places());
-        } else if (!isEverywhere()) {
+        } else if (!everywhere) {
             return Phrase.of("Check each of the brokers.");
         }
         return condition == Condition.DOWN

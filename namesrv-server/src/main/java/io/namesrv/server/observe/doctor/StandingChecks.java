@@ -8,6 +8,7 @@ import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.FirstSeen;
 import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.doctor.source.OutageFinder;
@@ -56,13 +57,14 @@ public final class StandingChecks {
             Instant at,
             Map<CheckName, CheckResult> results,
             Map<String, GroupQueues> queues,
-            long topicsInDoubt) {}
+            OutageSummarizer.Topics unavailable) {}
 
     /** The results of one run, with the checks in the order of {@link CheckName}. */
-    record Results(Map<CheckName, CheckResult> checks, Optional<OutageSummary> outage) {}
+    record Results(Map<CheckName, CheckResult> checks, Optional<OutageSummary> outage, Set<String> failedTogether) {}
 
     private final ClusterSources sources;
     private final OutageFinder outageFinder;
+    private final FirstSeen firstOutages = new FirstSeen();
 
     /** The checks that read all topics. */
     private final List<StandingCheck> topicChecks = new ArrayList<>();
@@ -116,6 +118,9 @@ public final class StandingChecks {
                 config,
                 suggester);
         GroupStates states = outageFinder.states();
+        List<Outage> reported = OutageChecks.reported(states, config);
+        BrokerFailures failures = BrokerFailures.locate(reported, sources, firstOutages, now);
+        Set<String> together = failures.failedTogether();
         List<?> outages = states.outages().stream()
                 .filter(outage -> outage.kind() != Outage.Kind.UNCONFIRMED)
                 .map(outage -> List.of(
@@ -126,22 +131,35 @@ public final class StandingChecks {
                 || !current.outages().equals(outages)
                 || (!current.input().equals(input) && !isTooEarly(current.at(), now, states))) {
             ClusterLayout layout = layoutOf(states);
-            Inspection inspection =
-                    new Inspection(sources, layout, ClusterBalance.allOf(layout), lostQueues(), config, suggester, now);
+            Inspection inspection = new Inspection(
+                    sources, layout, ClusterBalance.allOf(layout), lostQueues(), together, config, suggester, now);
+            Map<CheckName, CheckResult> ofTopics = runAll(topicChecks, inspection);
             current = new TopicResults(
-                    input,
-                    outages,
-                    now,
-                    runAll(topicChecks, inspection),
-                    layout.states().queues(),
-                    TopicChecks.countInDoubt(inspection));
+                    input, outages, now, ofTopics, layout.states().queues(), unavailableTopics(ofTopics, inspection));
             topicResults = current;
         }
         ClusterLayout groups = new ClusterLayout(states.withQueues(current.queues()), List.of(), Set.of(), Map.of());
-        Inspection ofGroups = new Inspection(sources, groups, List.of(), Map.of(), config, suggester, now);
+        Inspection ofGroups = new Inspection(sources, groups, List.of(), Map.of(), together, config, suggester, now);
         Map<CheckName, CheckResult> results = runAll(otherChecks, ofGroups);
         results.putAll(current.results());
-        return new Results(results, new OutageSummarizer(ofGroups).summarize(results, current.topicsInDoubt()));
+        UnresponsiveMasters masters = UnresponsiveMasters.of(reported, groups.states(), suggester);
+        return new Results(
+                results,
+                OutageSummarizer.summarize(
+                        failures, current.unavailable(), masters, OutageChecks.seemsIsolated(states)),
+                together);
+    }
+
+    private OutageSummarizer.Topics unavailableTopics(Map<CheckName, CheckResult> results, Inspection inspection) {
+        CheckResult check = Objects.requireNonNull(results.get(CheckName.TOPIC_UNAVAILABLE));
+        RemovalHistory removals = sources.removals();
+        return new OutageSummarizer.Topics(
+                check.unavailableTopics(),
+                TopicChecks.countInDoubt(inspection),
+                check.silenced() > 0
+                        || !removals.topics()
+                                .knowsAllTopicsOf(removals.brokers().groups()),
+                TopicChecks.causesAfterShutdown(inspection));
     }
 
     /** The suggestion of a drain must not rest on an outdated layout. */
@@ -164,7 +182,8 @@ public final class StandingChecks {
 
     /** Runs the checks, and repeats some for one topic, because a result has only the first findings of a check. */
     TopicVerdicts verdictsOf(String topic, NamesrvConfig config, Instant now) {
-        Map<CheckName, CheckResult> results = run(config, now).checks();
+        Results run = run(config, now);
+        Map<CheckName, CheckResult> results = run.checks();
         GroupStates states = outageFinder
                 .states()
                 .withQueues(Objects.requireNonNull(topicResults).queues());
@@ -183,8 +202,15 @@ public final class StandingChecks {
         List<RemovedQueues> lost = sources.removals().lostQueues(topic);
         CommandSuggester suggester = sources.servers().suggester();
         Map<String, List<RemovedQueues>> lostQueues = lost.isEmpty() ? Map.of() : Map.of(topic, lost);
-        Inspection inspection =
-                new Inspection(sources, layout, ClusterBalance.allOf(layout), lostQueues, config, suggester, now);
+        Inspection inspection = new Inspection(
+                sources,
+                layout,
+                ClusterBalance.allOf(layout),
+                lostQueues,
+                run.failedTogether(),
+                config,
+                suggester,
+                now);
         OF_ONE_TOPIC.forEach((name, body) -> results.put(name, new StandingCheck(name, body).run(inspection)));
         return new TopicVerdicts(topic, inspection, results);
     }

@@ -4,6 +4,8 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.config.CheckName;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.json.NameSampler;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
@@ -106,6 +108,29 @@ final class TopicChecks {
      */
     static void unavailable(Inspection inspection, Findings findings) {
         TopicDiagnosis diagnosis = new TopicDiagnosis(inspection, false);
+        for (NameSampler<Rows> topics :
+                findCauses(inspection, diagnosis, findings).values()) {
+            Rows first = topics.first().values().iterator().next();
+            findings.add(diagnosis.unavailable(topics.names(), first.queues(), first.lost()));
+            findings.countUnavailableTopics(topics.names().total());
+        }
+        addStale(inspection, diagnosis, findings);
+    }
+
+    /** Returns the sets of groups that make a topic unavailable. Reads the topics only if a broker was shut down. */
+    static Set<Set<String>> causesAfterShutdown(Inspection inspection) {
+        if (inspection.states().outages().stream().noneMatch(outage -> outage.kind() == Outage.Kind.SHUT_DOWN)) {
+            return Set.of();
+        }
+        Findings findings =
+                new Findings(CheckName.TOPIC_UNAVAILABLE, inspection.config().get(ConfigKeys.CHECKS_SILENCED));
+        return findCauses(inspection, new TopicDiagnosis(inspection, false), findings).keySet().stream()
+                .map(cause -> cause.groups().keySet())
+                .collect(Collectors.toSet());
+    }
+
+    private static Map<Cause, NameSampler<Rows>> findCauses(
+            Inspection inspection, TopicDiagnosis diagnosis, Findings findings) {
         Map<Cause, NameSampler<Rows>> causes = new HashMap<>();
         inspection
                 .lostQueues()
@@ -121,12 +146,7 @@ final class TopicChecks {
                 add(topics, new Rows(placement.queues(), List.of()), diagnosis, findings, causes);
             }
         }
-        for (NameSampler<Rows> topics : causes.values()) {
-            Rows first = topics.first().values().iterator().next();
-            findings.add(diagnosis.unavailable(topics.names(), first.queues(), first.lost()));
-            findings.countUnavailableTopics(topics.names().total());
-        }
-        addStale(inspection, diagnosis, findings);
+        return causes;
     }
 
     private static void addStale(Inspection inspection, TopicDiagnosis diagnosis, Findings findings) {

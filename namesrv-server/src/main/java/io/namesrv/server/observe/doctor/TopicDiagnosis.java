@@ -99,8 +99,11 @@ final class TopicDiagnosis {
     boolean isWritable(String topic, TopicQueueEntry entry) {
         return withMaster.contains(entry.brokerName())
                 && !states.denies(entry.brokerName(), PermName.WRITE)
-                && (states.writeQueues(entry) > 0
-                        || !orderConfs.getOrDefault(topic, "").isEmpty());
+                && (states.writeQueues(entry) > 0 || isOrdered(topic));
+    }
+
+    boolean isOrdered(String topic) {
+        return !orderConfs.getOrDefault(topic, "").isEmpty();
     }
 
     boolean isReadable(TopicQueueEntry entry) {
@@ -262,6 +265,10 @@ final class TopicDiagnosis {
         List<String> commands = single && noWrites && !orderConfs.containsKey(topic)
                 ? createElsewhere(topic, easiest.cluster(), easiest.queues(), queues)
                 : List.of();
+        if (outage != null && !OutageChecks.isSingleFailure(outage, inspection)) {
+            return finding.advising(
+                    commands.isEmpty() ? Advice.FOLLOW_OUTAGE : Advice.FOLLOW_OUTAGE_OR_CREATE, commands);
+        }
         return finding.advising(commands.isEmpty() ? Advice.START : Advice.START_OR_CREATE, commands);
     }
 

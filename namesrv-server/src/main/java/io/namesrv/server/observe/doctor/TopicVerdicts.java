@@ -11,7 +11,6 @@ import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.remoting.UserText;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
-import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.TopicDiagnosis.Obstacle;
 import io.namesrv.server.observe.doctor.finding.Advice;
@@ -232,7 +231,7 @@ final class TopicVerdicts {
                     "This client cannot use {}: its zone or address view omits the broker groups of the topic.", topic);
             return Verdict.failure(Severity.ERROR, sentence);
         }
-        return available(visible);
+        return available(visible, route.orElseThrow());
     }
 
     private List<String> writers(List<TopicQueueEntry> entries) {
@@ -275,7 +274,7 @@ final class TopicVerdicts {
         return sentences;
     }
 
-    private Verdict available(List<TopicQueueEntry> visible) {
+    private Verdict available(List<TopicQueueEntry> visible, TopicRouteData route) {
         List<String> writers = writers(visible);
         boolean readable = visible.stream().anyMatch(diagnosis::isReadable);
         boolean ordered = inspection.config().get(ConfigKeys.ORDER_MESSAGE_ENABLE);
@@ -299,14 +298,23 @@ final class TopicVerdicts {
             Phrase clauses =
                     Phrase.join(obstacles.stream().map(Obstacle::clause).toList());
             int groups = visible.size() + lost.size();
-            sentences.add(1, Phrase.of("Producers use {} of its {} groups: {}.", writers.size(), groups, clauses));
+            long failing = obstacles.stream()
+                    .filter(obstacle -> isStillUsed(obstacle, route))
+                    .count();
+            sentences.add(
+                    1,
+                    failing == 0
+                            ? Phrase.of("Producers use {} of its {} groups: {}.", writers.size(), groups, clauses)
+                            : Phrase.of(
+                                    "Producers use {} of its {} groups, but sends to {} of them fail: {}.",
+                                    writers.size() + failing,
+                                    groups,
+                                    failing,
+                                    clauses));
         }
         sentences.addAll(
                 1, unread.stream().filter(Predicate.not(sentences::contains)).toList());
-        if (ok && restrictsClients()) {
-            sentences.add(Phrase.of(
-                    "This holds only for admitted clients. This name server does not know whom the others reject."));
-        }
+
         Set<Severity> severities = EnumSet.noneOf(Severity.class);
         related.keySet()
                 .forEach(check -> severities.add(CheckDescription.of(check).severity()));
@@ -321,11 +329,13 @@ final class TopicVerdicts {
         return new Verdict(ok, severities.stream().findFirst().map(Severity::label), sentences, List.of(), commands);
     }
 
-    private boolean restrictsClients() {
-        NamesrvConfig config = inspection.config();
-        return config.get(ConfigKeys.ACL_ENABLE)
-                || !config.get(ConfigKeys.CLIENT_ALLOW_CIDRS).isEmpty()
-                || inspection.suggester().tls();
+    /** Returns whether the route still sends producers to a master that does not respond. */
+    private boolean isStillUsed(Obstacle obstacle, TopicRouteData route) {
+        return obstacle.state() == GroupState.UNRESPONSIVE
+                && (diagnosis.isOrdered(topic)
+                        || route.queueDatas().stream()
+                                .anyMatch(data -> data.brokerName().equals(obstacle.group())
+                                        && (data.perm() & PermName.WRITE) != 0));
     }
 
     private boolean isReachable(String group) {

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A broker on which this name server cannot count, and what the peers know about it.
  *
- * @param witnesses the peers that hear or miss the broker, as {@code evidence} states
+ * @param since the last heartbeat, or the time at which the broker left. An eviction does not change it. For a rejected
+ *     or borrowed broker, this is the current time.
+ * @param witnesses the peers that hear or miss the broker, as {@code evidence} states. For an unconfirmed or rejected
+ *     broker, the peers at which it is registered.
  * @param detail the peer of a borrowed broker, or the cause of a rejection
  * @param lockout a rejection of connections that can belong to the broker; null if there is none
  */

@@ -7,6 +7,7 @@ import static io.namesrv.server.observe.metrics.NamesrvMetrics.PREFIX;
 import com.sun.management.OperatingSystemMXBean;
 import io.namesrv.server.logging.DroppedLogEvents;
 import io.namesrv.server.observe.doctor.Inspector;
+import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.status.HealthChecks;
 import io.namesrv.server.observe.status.HealthChecks.Severity;
 import io.namesrv.server.peer.compare.PeerComparisonJob;
@@ -17,6 +18,7 @@ import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.prometheus.metrics.core.metrics.Info;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,9 @@ import java.util.stream.Collectors;
 public final class ServerMetrics {
     /** Limits the number of series. {@code check_findings} counts all findings. */
     private static final int PROBLEMS_PER_CHECK = 5;
+
+    private static final List<String> OUTAGE_LABELS =
+            List.of("state", "scope", "place", "headline", "cause", "advice", "command");
 
     private ServerMetrics() {}
 
@@ -128,7 +133,7 @@ public final class ServerMetrics {
         // The texts are labels, so that an alert uses the same words as the commands and the console.
         metrics.gauge(
                 "problem_since_seconds",
-                "Start of a current problem since 1970, for the first problems of each check",
+                "Start of a current problem since 1970, for the oldest problems of each check",
                 List.of("check", "severity", "object", "cause", "meaning", "advice", "command"),
                 () -> inspector.latestProblems(PROBLEMS_PER_CHECK).stream()
                         .collect(Collectors.toMap(
@@ -144,5 +149,25 @@ public final class ServerMetrics {
                                                 : ""),
                                 problem -> (double) problem.since().getEpochSecond(),
                                 Math::min)));
+        metrics.gauge(
+                "outage_brokers",
+                "Brokers that an outage of several groups affects, or 0",
+                OUTAGE_LABELS,
+                () -> inspector
+                        .latestOutage()
+                        .map(outage -> Map.of(labelsOf(outage, withNames), (double) outage.affectedBrokers()))
+                        .orElse(Map.of(Collections.nCopies(OUTAGE_LABELS.size(), ""), 0.0)));
+    }
+
+    private static List<String> labelsOf(OutageSummary outage, boolean withNames) {
+        OutageSummary.Diagnosis diagnosis = outage.diagnosis();
+        return List.of(
+                diagnosis.state(),
+                diagnosis.scope().orElse(""),
+                withNames ? String.join(", ", diagnosis.places()) : "",
+                outage.headline().text(),
+                withNames ? diagnosis.cause().text() : "",
+                withNames ? outage.advice().text() : "",
+                withNames ? String.join("; ", outage.commands()) : "");
     }
 }

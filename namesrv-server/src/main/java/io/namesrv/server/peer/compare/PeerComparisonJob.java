@@ -43,7 +43,8 @@ public final class PeerComparisonJob implements AutoCloseable {
      * The comparison results of one peer.
      *
      * @param differences the number of differences between the peer and this server in the last comparison; empty
-     *     before the first one. A comparison that could not read this server does not count.
+     *     before the first one, and while the peer does not respond. A comparison
+     *     that could not read this server does not count.
      * @param lastSuccess the start time of the last comparison in which the peer responded; empty if it never responded
      * @param failures the number of comparisons in which the peer or this name server did not respond
      */
@@ -58,7 +59,7 @@ public final class PeerComparisonJob implements AutoCloseable {
             Optional<Long> count = Optional.of(comparison.differencesBetween(ownAddress, address));
             return comparison.hasDataOf(address)
                     ? new PeerResult(count, Optional.of(comparison.at()), failures)
-                    : new PeerResult(count, lastSuccess, failures + 1);
+                    : new PeerResult(Optional.empty(), lastSuccess, failures + 1);
         }
     }
 

@@ -48,9 +48,22 @@ public final class LostBrokers {
 
     private static final int LOSSES_MAX = 2000;
 
-    /** A broker that was removed and has not returned. {@code zone} is empty if it had none. */
+    /**
+     * A broker that was removed and has not returned.
+     *
+     * @param zone empty if it had none
+     * @param at the time of the removal
+     * @param lastSeen the last heartbeat if the broker was evicted, and otherwise the time of the removal
+     */
     public record LostBroker(
-            String cluster, String name, long id, String address, String zone, RemovalReason reason, Instant at) {}
+            String cluster,
+            String name,
+            long id,
+            String address,
+            String zone,
+            RemovalReason reason,
+            Instant at,
+            Instant lastSeen) {}
 
     private record MemberKey(String group, String address) {}
 
@@ -176,7 +189,15 @@ public final class LostBrokers {
             takenOver.add(member.group() + "/" + id);
         }
         RemovalReason.of(event.details()).ifPresent(reason -> {
-            LostBroker broker = new LostBroker(cluster, member.group(), id, member.address(), zone, reason, event.at());
+            LostBroker broker = new LostBroker(
+                    cluster,
+                    member.group(),
+                    id,
+                    member.address(),
+                    zone,
+                    reason,
+                    event.at(),
+                    Objects.requireNonNullElse(event.details().lastSeen(), event.at()));
             losses.remove(member);
             losses.put(member, new Loss(broker, event));
         });

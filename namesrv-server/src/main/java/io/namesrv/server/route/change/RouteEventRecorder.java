@@ -1,5 +1,6 @@
 package io.namesrv.server.route.change;
 
+import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.Plurals;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.MinBrokerIdChange;
@@ -20,6 +21,7 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -51,10 +53,12 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
 
     private final EventLog eventLog;
     private final RouteInfoManager routes;
+    private final MonotonicClock clock;
 
-    public RouteEventRecorder(EventLog eventLog, RouteInfoManager routes) {
+    public RouteEventRecorder(EventLog eventLog, RouteInfoManager routes, MonotonicClock clock) {
         this.eventLog = eventLog;
         this.routes = routes;
+        this.clock = clock;
     }
 
     @Override
@@ -150,7 +154,10 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             if (edit.after().isEmpty() && (change.cause() != Cause.REGISTER || isIdTakenByMember(broker))) {
                 event = event.because(RemovalReason.ofBroker(change.cause()).label());
             }
-            eventLog.record(event.broker(broker).by(origin.peerOf(edit)));
+            Instant lastSeen = event.kind() == EventType.BROKER_EVICTED
+                    ? eventLog.now().minusMillis(broker.silentMillis(clock.millis()))
+                    : null;
+            eventLog.record(event.broker(broker, lastSeen).by(origin.peerOf(edit)));
         }
 
         /** Returns whether the change is a role switch. Other registrations replace a broker by its successor. */

@@ -18,6 +18,8 @@ const STATES = {
 
 const stateCell = ({tone, text, removal}) => [badge(tone, text), removal && [' ', h.small(detail(removal.text))]];
 
+const removedTime = removal => time(removal.lastSeen ?? removal.at);
+
 const brokerTable = brokers =>
   table(t`Brokers`, brokers, broker => broker.key, [
     [t`Broker`, broker => [brokerLink(broker.name), `/${broker.id} `, broker.role]],
@@ -26,7 +28,7 @@ const brokerTable = brokers =>
     [t`Release`, broker => broker.release],
     [t`State`, stateCell],
     [t`Group`, broker => groupBadge(broker) || t`In service`],
-    [t`Last seen`, broker => (broker.removal ? time(broker.removal.at) : t`${lastSeen(broker)} ago`), 'n'],
+    [t`Last seen`, broker => (broker.removal ? removedTime(broker.removal) : t`${lastSeen(broker)} ago`), 'n'],
     [t`Topics`, broker => !broker.removal && number(broker.topics), 'n'],
     [t`Clients can send`, broker => (broker.id === 0 && broker.writable ? t`yes` : t`no`)],
   ]);

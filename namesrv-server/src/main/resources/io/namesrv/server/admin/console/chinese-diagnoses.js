@@ -12,8 +12,8 @@ export const CHINESE_DIAGNOSES = {
     '只有在其他节点仍能确认该 Broker 时，客户端才能获得它的路由。',
   'The broker stays in the routes until it expires. If it is down, requests to it time out.':
     '该 Broker 在超时之前仍留在路由中。如果它已宕机，发往它的请求会超时。',
-  'Start the broker. If it was removed on purpose, run mqnamesrv dismiss with its name. The entry ends after a day.':
-    '启动该 Broker。如果是有意下线，请执行 mqnamesrv dismiss 并指定其名称。该问题一天后自动消失。',
+  'Start the broker. If it was removed on purpose, run mqnamesrv dismiss with its name on each name server. The entry ends after a day.':
+    '启动该 Broker。如果是有意下线，请在每个节点上执行 mqnamesrv dismiss 并指定其名称。该问题一天后自动消失。',
   'Producers cannot send to the group.': '生产者无法向该 Broker 组发送消息。',
   'Start the master. If a controller manages the group, check the controller, or choose a master with mqadmin electMaster.':
     '启动 Master。如果该组由 Controller 管理，请检查 Controller，或用 mqadmin electMaster 指定 Master。',
@@ -324,8 +324,8 @@ export const CHINESE_DIAGNOSES = {
     '位于 {0} 的客户端获取不到路由：它的地址不在 clientAllowCidrs 中。',
   '{} has a route, but clients that this name server rejects do not get it.':
     '{0} 有路由，但被本节点拒绝的客户端获取不到。',
-  'This holds only for admitted clients. This name server does not know whom the others reject.':
-    '这只适用于获准访问的客户端。本节点不知道其他节点拒绝了谁。',
+  'Producers use {} of its {} groups, but sends to {} of them fail: {}.':
+    '生产者使用其 {1} 个 Broker 组中的 {0} 个，但发往其中 {2} 个的消息会失败：{3}。',
   'Producers cannot send to {}: it has 0 write queues.': '生产者无法向 {0} 发送消息：它的写队列数为 0。',
   'Consumers cannot read {}: it has 0 read queues.': '消费者无法读取 {0}：它的读队列数为 0。',
   '{} has 0 write queues': '{0} 的写队列数为 0',
@@ -364,7 +364,21 @@ export const CHINESE_DIAGNOSES = {
   '{} are lost': '{0} 失联',
   '{} do not respond': '{0} 无响应',
   '{} are affected': '{0} 受影响',
-  'all topics are available': '所有主题均可用',
+  '{}, and producers are still routed to {} of them': '{0}，生产者仍被路由到其中 {1} 个',
+  'Several groups have failed together. Follow the summary of the outage before you restart single brokers.':
+    '多个 Broker 组同时故障。请先按故障摘要处理，再考虑逐个重启 Broker。',
+  'Several groups have failed together. Follow the summary of the outage before you restart single brokers. The command creates the topic on another group, without its messages and attributes, and changes the queue of a message key.':
+    '多个 Broker 组同时故障。请先按故障摘要处理，再考虑逐个重启 Broker。该命令在另一个组上创建主题，不含原有的消息和属性，并且会改变消息 Key 对应的队列。',
+  'Producers are still routed to 1 master that does not respond.': '生产者仍被路由到 1 个无响应的 Master。',
+  'Producers are still routed to {} masters that do not respond.': '生产者仍被路由到 {0} 个无响应的 Master。',
+  'This name server knows of no unresponsive master in its routes.': '本节点未在路由中发现无响应的 Master。',
+  'The masters that do not respond are read-only here. Order topics and static topics may still use them.':
+    '无响应的 Master 在本节点上为只读。顺序主题和静态主题可能仍在使用它们。',
+  '{} The command moves producers to the other groups, which changes the queue of a message key.':
+    '{0}该命令把生产者转到其他 Broker 组，消息 Key 对应的队列会因此改变。',
+  '{} Brokers that failed earlier: {}, mostly in {}.': '{0}此前已有 {1} 个 Broker 故障，主要位于{2}。',
+  '{} Brokers that failed earlier: {}.': '{0}此前已有 {1} 个 Broker 故障。',
+  '{} Brokers that failed later: {}.': '{0}此后又有 {1} 个 Broker 故障。',
   'topics may be unavailable': '可能有主题不可用',
   'at least {}': '至少 {0}',
   '{} topic may be unavailable': '{0} 个主题可能不可用',
@@ -391,8 +405,8 @@ export const CHINESE_DIAGNOSES = {
   'Other name servers miss {} too ({}).': '其他节点（{1}）也联系不上{0}。',
   'A regular shutdown has stopped {}.': '{0} 是正常关闭的。',
   'No other name server has confirmed the failure of {}.': '尚无其他节点确认{0} 的故障。',
-  'Start the brokers, or dismiss them if they were removed on purpose.':
-    '启动这些 Broker；如果是有意下线，请执行 mqnamesrv dismiss。',
+  'Start the brokers, or dismiss them on each name server if they were removed on purpose.':
+    '启动这些 Broker；如果是有意下线，请在每个节点上执行 mqnamesrv dismiss。',
   'Check the network between the brokers and this name server, and their namesrvAddr.':
     '检查这些 Broker 与本节点之间的网络，以及它们的 namesrvAddr。',
   'Check {} and the network to it before you restart single brokers.': '先检查{0} 及其网络，再考虑逐个重启 Broker。',

@@ -288,7 +288,7 @@ export const CHINESE = {
   // problems and checks
   'Brokers that do not respond': '无响应的 Broker',
   'Brokers that probes do not reach': '探测不到的 Broker',
-  'If it was removed on purpose: ': '如果是有意下线：',
+  'If it was removed on purpose, run on each name server: ': '如果是有意下线，请在每个节点上执行：',
   'Error': '错误',
   'Warning': '警告',
   'Risk': '风险',

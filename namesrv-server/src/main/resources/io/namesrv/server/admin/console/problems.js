@@ -183,7 +183,7 @@ function affectedNames({affected, phrase: {values}}) {
 
 /** This command is not among the commands of the finding, because it repairs nothing. */
 const dismissal = broker =>
-  hint(t`If it was removed on purpose: `, copyable(`mqnamesrv dismiss ${shellQuoted(broker)}`, t`command`));
+  hint(t`If it was removed on purpose, run on each name server: `, copyable(`mqnamesrv dismiss ${shellQuoted(broker)}`, t`command`));
 
 const findingItem = (check, finding) =>
   h.li(
@@ -196,39 +196,38 @@ const findingItem = (check, finding) =>
 const translated = text => translate(text) ?? text;
 
 /** Draws findings that have the same advice. Only the first are open, so that one check cannot hide the others. */
-function adviceCard(check, findings, omitted) {
-  const {name, severity, meaning} = check;
+function adviceParts(check, findings, omitted, heading) {
   const [{advice}] = findings;
   const total = findings.length + omitted;
   const items = findings.map(finding => findingItem(check, finding));
-  // One finding can stand for many topics. Their number is known only for the whole check.
-  const topics = total === check.total && check.unavailableTopics;
-  const size = topics > 1 ? count(topics, 'topic') : total > 1 && count(total, 'finding');
   const rest = [h.ul(items.slice(FINDINGS_MAX)), andMore(omitted)];
   const commands = [...new Set(findings.flatMap(finding => finding.commands))];
-  return card(
-    severity,
-    `${name} ${advice}`,
+  return [
     h.div(
-      h.h2(severityBadge(severity), ' ', checkTitle(name), ' ', size && h.small(size)),
+      heading,
       h.ul(items.slice(0, FINDINGS_MAX)),
       items.length > FINDINGS_MAX ? h.details(h.summary(t`${number(total - FINDINGS_MAX)} more`), rest) : rest[1],
     ),
-    h.dl(h.dt(t`Effect`), h.dd(translated(meaning)), h.dt(t`Action`), h.dd(translated(advice))),
+    h.dl(heading && [h.dt(t`Effect`), h.dd(translated(check.meaning))], h.dt(t`Action`), h.dd(translated(advice))),
     commandBlock(commands, findings[0].object),
-  );
+  ];
 }
 
-/** Draws a check: for each action the causes, their effect, the action and its commands. */
+/** Draws a check with its effect, and for each action the causes and the commands. */
 export function problemCard(check) {
-  const actions = [...new Set(check.findings.map(({advice}) => advice))];
-  return actions.map((action, index) =>
-    adviceCard(
+  // One finding can stand for many topics.
+  const {name, severity, total, findings, unavailableTopics: topics} = check;
+  const size = topics > 1 ? count(topics, 'topic') : total > 1 && count(total, 'finding');
+  const actions = [...new Set(findings.map(({advice}) => advice))];
+  const parts = actions.map((action, index) =>
+    adviceParts(
       check,
-      check.findings.filter(({advice}) => advice === action),
-      index === actions.length - 1 ? check.total - check.findings.length : 0,
+      findings.filter(({advice}) => advice === action),
+      index === actions.length - 1 ? total - findings.length : 0,
+      index === 0 && h.h2(severityBadge(severity), ' ', checkTitle(name), ' ', size && h.small(size)),
     ),
   );
+  return card(severity, name, parts);
 }
 
 /** Draws a check in one line, with its first finding. */
@@ -262,7 +261,7 @@ export function problemLines(checks) {
 }
 
 /** Draws the summary of an outage without its headline, which is the heading of the page. */
-export const outageCard = ({severity, cause, since, evidence, advice}) =>
+export const outageCard = ({severity, cause, since, evidence, routing, advice, commands}) =>
   card(
     severity,
     'outage',
@@ -270,5 +269,6 @@ export const outageCard = ({severity, cause, since, evidence, advice}) =>
       h.h2(severityBadge(severity), ' ', phrase(cause)),
       h.p(phrase(evidence), ' ', h.small({class: 'nowrap'}, t`since ${time(since)}`)),
     ),
-    h.dl(h.dt(t`Action`), h.dd(phrase(advice))),
+    h.dl(h.dt(t`Effect`), h.dd(phrase(routing)), h.dt(t`Action`), h.dd(phrase(advice))),
+    commandBlock(commands, t`Brokers`),
   );

@@ -202,7 +202,7 @@ class OpenApiDaemonTest {
         assertThat(strict.validate(JSON.parse("{}")).isSuccess()).isFalse();
         String event =
                 "{\"seq\":1,\"at\":\"\",\"kind\":\"k\",\"cluster\":null,\"broker\":null,\"id\":null,\"addr\":null,"
-                        + "\"topic\":null,\"peer\":null,\"text\":\"\",\"reason\":null,\"queues\":null,\"zone\":null";
+                        + "\"topic\":null,\"peer\":null,\"text\":\"\",\"reason\":null,\"queues\":null,\"zone\":null,\"lastSeen\":null";
         assertThat(strict.validate(JSON.parse(event + "}")).isSuccess()).isTrue();
         assertThat(strict.validate(JSON.parse(event + ",\"more\":1}")).isSuccess())
                 .isFalse();

@@ -75,6 +75,7 @@ public final class TestSources {
         ClusterLayout layout = new ClusterLayout(states, topics, Set.of(), Map.of());
         CommandSuggester suggester = new CommandSuggester("ns:9876", "ns:9876", false, true, false);
         ClusterSources sources = of(new RouteInfoManager(() -> 0), new EventLog(1, Clock.systemUTC()), () -> 0);
-        return new Inspection(sources, layout, ClusterBalance.allOf(layout), Map.of(), TestConfig.of(), suggester, now);
+        return new Inspection(
+                sources, layout, ClusterBalance.allOf(layout), Map.of(), Set.of(), TestConfig.of(), suggester, now);
     }
 }

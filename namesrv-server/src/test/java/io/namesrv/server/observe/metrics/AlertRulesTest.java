@@ -29,7 +29,9 @@ class AlertRulesTest {
             assertThat(rule.getJSONObject("labels")).containsOnlyKeys("severity");
             assertThat(rule.getJSONObject("labels").getString("severity")).isIn("warning", "critical");
             assertThat(rule.getJSONObject("annotations")).containsOnlyKeys("summary", "description");
-            assertThat(rule.getJSONObject("annotations").getString("summary")).contains("{{ $labels.instance }}");
+            // The alert on an outage stands for all servers.
+            assertThat(rule.getJSONObject("annotations").getString("summary"))
+                    .containsAnyOf("{{ $labels.instance }}", "{{ .place }}");
         });
     }
 

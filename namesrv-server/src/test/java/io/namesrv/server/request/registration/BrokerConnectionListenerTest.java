@@ -40,7 +40,7 @@ class BrokerConnectionListenerTest {
     });
     private final EventLog events = new EventLog(1000, Clock.systemUTC());
     private final RouteChangePublisher publisher = new RouteChangePublisher(
-            Mockito.mock(MinBrokerIdNotifier.class), List.of(new RouteEventRecorder(events, routes)));
+            Mockito.mock(MinBrokerIdNotifier.class), List.of(new RouteEventRecorder(events, routes, () -> 0)));
     private final BrokerConnectionListener listener = new BrokerConnectionListener(routes, publisher);
 
     @BeforeEach

@@ -76,7 +76,7 @@ class RemovalHistoryTest {
 
     private void publish(RouteChange change) {
         history.topics().changed(change, new ChangeOrigin("alice"));
-        new RouteEventRecorder(events, routes).changed(change, new ChangeOrigin("alice"));
+        new RouteEventRecorder(events, routes, () -> 0).changed(change, new ChangeOrigin("alice"));
     }
 
     private List<String> lost() {
@@ -96,7 +96,7 @@ class RemovalHistoryTest {
         long version = history.version();
 
         assertThat(history.brokers().list())
-                .containsExactly(new LostBroker("c", "a", 0, "h:1", "", RemovalReason.CONNECTION_CLOSED, now));
+                .containsExactly(new LostBroker("c", "a", 0, "h:1", "", RemovalReason.CONNECTION_CLOSED, now, now));
         assertThat(topicsOfLostGroups()).containsExactly("t");
         assertThat(history.version()).isEqualTo(version);
 

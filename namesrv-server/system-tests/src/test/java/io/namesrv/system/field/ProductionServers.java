@@ -77,6 +77,18 @@ final class ProductionServers {
         return host;
     }
 
+    /** Drops all packets between these hosts and the others. */
+    void isolate(String... names) throws InterruptedException {
+        router.nft("""
+                add table cut; add chain cut c { type filter hook forward priority 0; }
+                add rule cut c iifname { %1$s } oifname != { %1$s } drop
+                add rule cut c iifname != { %1$s } oifname { %1$s } drop""".formatted(String.join(", ", names)));
+    }
+
+    void endIsolation() throws InterruptedException {
+        router.nft("delete table cut");
+    }
+
     /** Returns the host of the first server, from which operators may make changes. */
     NetworkNamespace operatorHost() {
         return hosts.get(0);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A host with its own Linux network stack and no link to the network of the machine. The namespace has no name, needs
@@ -73,6 +74,29 @@ public final class NetworkNamespace {
     /** Returns the words before a command that run the command on this host. */
     List<String> launcher() {
         return List.of("nsenter", "--target", pid, "--user", "--net", "--preserve-credentials");
+    }
+
+    /** Starts a program on this host. It ends with the other processes of the test. */
+    public ChildProcess start(String program, String... command) {
+        return processes.add(ChildProcess.start(
+                program,
+                directory,
+                ENVIRONMENT,
+                Stream.concat(launcher().stream(), Stream.of(command)).toList()));
+    }
+
+    /** Starts a main class of the tests on this host. */
+    public ChildProcess start(Class<?> main, String... arguments) {
+        Stream<String> java = Stream.of(
+                BuildPaths.java().toString(),
+                "-Xmx64m",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName());
+        return start(
+                name + "-" + main.getSimpleName(),
+                Stream.concat(java, Stream.of(arguments)).toArray(String[]::new));
     }
 
     /** Runs commands of nftables on this host. */

@@ -22,6 +22,11 @@ public enum Advice {
     RESTART_OR_DRAIN(
             "Check the process and the machine of the broker, and restart it. If it stays down, the command moves producers "
                     + "to the other groups until you undo it, which changes the queue of a message key."),
+    FOLLOW_OUTAGE(
+            "Several groups have failed together. Follow the summary of the outage before you restart single brokers."),
+    FOLLOW_OUTAGE_OR_CREATE(
+            "Several groups have failed together. Follow the summary of the outage before you restart single brokers."
+                    + " The command creates the topic on another group, without its messages and attributes, and changes the queue of a message key."),
     START("Start the broker."),
     START_OR_CREATE(
             "Start the broker. If it stays down, the command creates the topic on another group. Stored messages stay on "

@@ -81,7 +81,25 @@ public record CommandSuggester(String ownAddress, String allAddresses, boolean s
 
     /** Returns the command for {@code DRAIN} or {@code UNDO_DRAIN}. */
     public List<String> drain(Suggestion kind, String group) {
-        Command command = addServers(new Command(kind.program, true).with(group), kind);
+        return finishDrain(new Command(kind.program, true).with(group), kind);
+    }
+
+    /** Returns the command that drains several groups. */
+    public List<String> drainGroups(List<String> groups) {
+        Command command = new Command(Suggestion.DRAIN.program, true);
+        for (String group : groups) {
+            command = command.with(group);
+        }
+        return finishDrain(command, Suggestion.DRAIN);
+    }
+
+    /** Returns the command that drains the groups whose master is in a zone; empty for an empty name. */
+    public List<String> drainZone(String zone) {
+        return finishDrain(new Command(Suggestion.DRAIN.program, true).with("--zone", zone), Suggestion.DRAIN);
+    }
+
+    private List<String> finishDrain(Command selection, Suggestion kind) {
+        Command command = addServers(selection, kind);
         command = tls ? command.append("--tls") : command;
         return (kind == Suggestion.UNDO_DRAIN ? command.append("--undo") : command).ifSafe();
     }

@@ -1,16 +1,19 @@
 package io.namesrv.server.observe.doctor.finding;
 
+import io.namesrv.server.json.RecordJson;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The size and the cause of an outage of several broker groups. It summarizes findings, and does not count as one.
  *
  * @param severity the label of a {@link Severity}
  * @param brokers the number of registered and lost brokers
- * @param since when most of the affected brokers failed
+ * @param since the start of the latest incident, which the diagnosis and the advice describe
  * @param headline how many brokers and topics are affected
- * @param cause what the affected brokers share, or that no common cause is known
- * @param evidence what the brokers or the peers have reported
+ * @param routing whether producers are still routed to masters that do not respond
+ * @param commands at most one command, which moves these producers
  */
 public record OutageSummary(
         String severity,
@@ -18,6 +21,19 @@ public record OutageSummary(
         int brokers,
         Instant since,
         Phrase headline,
-        Phrase cause,
-        Phrase evidence,
-        Phrase advice) {}
+        @RecordJson.Inline Diagnosis diagnosis,
+        Phrase routing,
+        Phrase advice,
+        List<String> commands) {
+
+    /**
+     * What is known about the latest incident.
+     *
+     * @param state what holds for nearly all of its brokers: down, shut_down, cut_off, rejected or unconfirmed
+     * @param scope machine, zone or cluster; empty if no place explains the incident
+     * @param places the names of these places
+     * @param cause what the affected brokers share, or that no common cause is known
+     * @param evidence what the brokers or the peers have reported
+     */
+    public record Diagnosis(String state, Optional<String> scope, List<String> places, Phrase cause, Phrase evidence) {}
+}

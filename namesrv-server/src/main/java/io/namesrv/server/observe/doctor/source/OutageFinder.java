@@ -51,12 +51,14 @@ public final class OutageFinder {
     /**
      * What this server has observed.
      *
-     * @param since the time of the last contact, of the first silence, or of the removal
+     * @param since see {@link Outage#since}
+     * @param observedAt the time of the last contact, of the first silence, or of the removal
      * @param lateAfterMillis the time without a contact after which a peer misses the broker too
      */
-    private record Observation(BrokerIdentity broker, Kind kind, Instant since, long lateAfterMillis, String detail) {
+    private record Observation(
+            BrokerIdentity broker, Kind kind, Instant since, Instant observedAt, long lateAfterMillis, String detail) {
         Observation withKind(Kind other) {
-            return new Observation(broker, other, since, lateAfterMillis, detail);
+            return new Observation(broker, other, since, observedAt, lateAfterMillis, detail);
         }
 
         Outage toOutage(Evidence evidence, List<String> witnesses, @Nullable Lockout lockout) {
@@ -151,20 +153,21 @@ public final class OutageFinder {
         List<Observation> all = new ArrayList<>();
         sources.anomalies()
                 .rejections()
-                .forEach((broker, cause) -> all.add(new Observation(broker, Kind.REJECTED, now, 0, cause)));
+                .forEach((broker, cause) -> all.add(new Observation(broker, Kind.REJECTED, now, now, 0, cause)));
         List<LostBroker> lostBrokers = sources.removals().brokers().list();
         Stream.concat(
                         brokers.stream().map(BrokerIdentity::of),
                         lostBrokers.stream().map(OutageFinder::identityOf))
                 .forEach(broker -> sources.anomalies()
                         .heartbeatDenial(broker)
-                        .ifPresent(cause -> all.add(new Observation(broker, Kind.REJECTED, now, 0, cause))));
+                        .ifPresent(cause -> all.add(new Observation(broker, Kind.REJECTED, now, now, 0, cause))));
         for (BorrowedBroker entry : sources.routes().borrowedBrokers()) {
             // If the heartbeat is late at the peer too, the broker is reported below as late instead of borrowed.
             if (entry.broker().silentMillis(sources.clock().millis()) <= HeartbeatIntervals.LATE_AFTER_MAX_MILLIS) {
                 all.add(new Observation(
                         BrokerIdentity.of(entry.broker().broker()),
                         Kind.BORROWED,
+                        now,
                         now,
                         HeartbeatIntervals.LATE_AFTER_MAX_MILLIS,
                         entry.peer()));
@@ -174,7 +177,12 @@ public final class OutageFinder {
         brokers.forEach(broker -> observe(broker, now).ifPresent(all::add));
         for (LostBroker lost : lostBrokers) {
             all.add(new Observation(
-                    identityOf(lost), kindOf(lost.reason()), lost.at(), HeartbeatIntervals.LATE_AFTER_MAX_MILLIS, ""));
+                    identityOf(lost),
+                    kindOf(lost.reason()),
+                    lost.lastSeen(),
+                    lost.at(),
+                    HeartbeatIntervals.LATE_AFTER_MAX_MILLIS,
+                    ""));
         }
         return all;
     }
@@ -202,8 +210,10 @@ public final class OutageFinder {
         } else {
             return Optional.empty();
         }
-        Instant since = now.minusMillis(millis - (silentSince == null ? lastSeen : silentSince));
-        return Optional.of(new Observation(identity, kind, since, lateAfterMillis, ""));
+        long observedAt = silentSince == null ? lastSeen : silentSince;
+        Instant since = now.minusMillis(millis - Math.min(lastSeen, observedAt));
+        return Optional.of(
+                new Observation(identity, kind, since, now.minusMillis(millis - observedAt), lateAfterMillis, ""));
     }
 
     /** Returns the lockouts that can belong to a broker. The operator silences those of probes. */
@@ -251,7 +261,12 @@ public final class OutageFinder {
     private Outage consultPeers(List<Peer> peers, Observation own, @Nullable Lockout lockout) {
         if (own.kind() == Kind.UNCONFIRMED || own.kind() == Kind.REJECTED) {
             // This server does not miss the broker, so the peers have nothing to confirm.
-            return own.toOutage(Evidence.UNDECIDED, List.of(), lockout);
+            List<String> registeredAt = peers.stream()
+                    .filter(peer -> peer.view().responds()
+                            && peer.offersOf(own.broker()).stream().anyMatch(BrokerOffer::isRegistered))
+                    .map(peer -> peer.view().address())
+                    .toList();
+            return own.toOutage(Evidence.UNDECIDED, registeredAt, lockout);
         }
         Map<PeerOpinion, List<String>> peersByOpinion = peers.stream()
                 .filter(peer -> peer.view().responds())
@@ -309,7 +324,7 @@ public final class OutageFinder {
 
     /** Returns the latest time at which this server can have heard from a broker, on the clock for broker timeouts. */
     private long lastContactMillis(Observation own, long timeoutMillis) {
-        long ageMillis = Duration.between(own.since(), clock.instant()).toMillis();
+        long ageMillis = Duration.between(own.observedAt(), clock.instant()).toMillis();
         long observedAtMillis = sources.clock().millis() - ageMillis;
         // A broker is evicted or borrowed only after a whole timeout without contact.
         boolean expired = own.kind() == Kind.EVICTED || own.kind() == Kind.BORROWED;

@@ -43,7 +43,8 @@ public final class BrokersCommand extends ListCommand<Broker> {
                 ">VERSION",
                 "WRITABLE",
                 "RELEASE",
-                "SERVICE");
+                "SERVICE",
+                "ZONE");
     }
 
     @Override
@@ -66,7 +67,8 @@ public final class BrokersCommand extends ListCommand<Broker> {
                 broker.dataVersion().counter(),
                 writable(broker),
                 broker.release(),
-                groupState(broker.groupState()));
+                groupState(broker.groupState()),
+                broker.zone());
     }
 
     /** An earlier release sends no state. */
@@ -103,7 +105,8 @@ public final class BrokersCommand extends ListCommand<Broker> {
 
     private void addRemovedBroker(Event.Json event, Map<String, String> groups, Table table) {
         boolean unregistered = event.kind().equals(EventType.BROKER_UNREGISTERED.label());
-        Duration age = Duration.between(event.at(), cliContext.clock().instant());
+        Duration age = Duration.between(
+                event.lastSeen().orElse(event.at()), cliContext.clock().instant());
         table.row(
                 event.cluster(),
                 event.broker(),
@@ -117,6 +120,7 @@ public final class BrokersCommand extends ListCommand<Broker> {
                 StyledText.NONE,
                 StyledText.NONE,
                 StyledText.NONE,
-                groupState(event.broker().map(groups::get).orElse("")));
+                groupState(event.broker().map(groups::get).orElse("")),
+                event.zone());
     }
 }

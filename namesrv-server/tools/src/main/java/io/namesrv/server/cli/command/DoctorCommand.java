@@ -8,7 +8,6 @@ import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.observe.doctor.finding.CheckReport;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -16,7 +15,6 @@ import picocli.CommandLine.Command;
 /** The command {@code doctor}: shows the findings of the standing checks, and the commands that fix them. */
 @Command(footer = "Exit code 1 if there is a problem.")
 public final class DoctorCommand extends AdminCommand {
-    private static final int NAMES_PER_LINE = 5;
 
     @Override
     int show(AdminClient client) throws CliException {
@@ -31,30 +29,25 @@ public final class DoctorCommand extends AdminCommand {
         return report.total() == 0 ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }
 
-    /** Prints a row for each check with findings and for each skipped check, and only the names of the others. */
+    /** Prints a row for each check with findings and for each skipped check, and counts the others. */
     private void printResults(List<CheckResult> checks) {
         Table table = new Table("CHECK", "RESULT");
-        List<String> passed = new ArrayList<>();
+        int passed = 0;
         List<CheckResult> problemsFirst = checks.stream()
                 .sorted(Comparator.comparing(check -> check.total() == 0))
                 .toList();
         for (CheckResult check : problemsFirst) {
             if (check.total() == 0 && check.silenced() == 0 && check.skipped().isEmpty()) {
-                passed.add(check.name());
+                passed++;
             } else {
                 table.row(check.name(), result(check));
             }
         }
-        if (passed.size() < checks.size()) {
+        if (passed < checks.size()) {
             table.printTo(terminal());
             terminal().line("");
         }
-        terminal().line(new StyledText(Plurals.count(passed.size(), "check") + " passed:", AnsiStyle.GOOD));
-        for (int start = 0; start < passed.size(); start += NAMES_PER_LINE) {
-            terminal()
-                    .line("  "
-                            + String.join(" ", passed.subList(start, Math.min(passed.size(), start + NAMES_PER_LINE))));
-        }
+        terminal().line(new StyledText(Plurals.count(passed, "check") + " passed", AnsiStyle.GOOD));
     }
 
     private static StyledText result(CheckResult check) {

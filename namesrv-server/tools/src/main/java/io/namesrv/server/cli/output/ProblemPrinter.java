@@ -69,10 +69,14 @@ public final class ProblemPrinter {
         terminal.line(
                 new StyledText("OUTAGE ", styleOf(outage.severity())),
                 new StyledText(outage.headline().text() + ".", AnsiStyle.HEADING));
-        terminal.line("  Cause:    " + outage.cause().text());
+        terminal.line("  Cause:    " + outage.diagnosis().cause().text());
         terminal.line("  Since:    " + outage.since().truncatedTo(ChronoUnit.SECONDS) + age(outage.since(), now));
-        terminal.line("  Evidence: " + outage.evidence().text());
+        terminal.line("  Evidence: " + outage.diagnosis().evidence().text());
+        if (!outage.routing().text().isEmpty()) { // an earlier release sends none
+            terminal.line("  Routes:   " + outage.routing().text());
+        }
         terminal.line("  Action:   " + outage.advice().text());
+        outage.commands().forEach(this::printCommand);
         terminal.line("");
     }
 

@@ -111,10 +111,10 @@ final class StubbedCommandsTest {
                 "brokers");
 
         assertThat(end).isEqualTo(new Result(0, """
-                        CLUSTER  NAME  ID  ROLE    ADDRESS         STATE          SEEN  TIMEOUT  TOPICS  VERSION  WRITABLE  RELEASE  SERVICE
-                        C1       a      0  master  10.0.0.1:1      ALIVE          5 ms    2m 0s       3        7  no        -        -
-                        C1       b      0  master  10.0.0.1:10911  UNREGISTERED  3h 0m        -       -        -  -         -        -
-                        C1       c      0  master  10.0.0.1:10911  OFFLINE       3h 0m        -       -        -  -         -        -
+                        CLUSTER  NAME  ID  ROLE    ADDRESS         STATE          SEEN  TIMEOUT  TOPICS  VERSION  WRITABLE  RELEASE  SERVICE  ZONE
+                        C1       a      0  master  10.0.0.1:1      ALIVE          5 ms    2m 0s       3        7  no        -        -        -
+                        C1       b      0  master  10.0.0.1:10911  UNREGISTERED  3h 0m        -       -        -  -         -        -        -
+                        C1       c      0  master  10.0.0.1:10911  OFFLINE       3h 0m        -       -        -  -         -        -        -
                         """, ""));
     }
 

@@ -123,7 +123,7 @@ final class ToolsDaemonTest {
 
         List<String> lines = out("brokers").lines().toList();
         assertThat(lines).hasSize(3);
-        assertThat(lines.get(1)).startsWith("c1       b1").containsPattern(" no +5.3.3 +drained$");
+        assertThat(lines.get(1)).startsWith("c1       b1").containsPattern(" no +5.3.3 +drained +-$");
         assertThat(lines.get(2)).matches("c1 +b2 +0 +master +10\\.1\\.0\\.3:10911 +OFFLINE +\\d+ m?s( +-){5} +lost");
         assertThat(out("brokers", "B2").lines()).hasSize(2);
         assertThat(out("brokers", "b1").lines()).hasSize(2);

@@ -70,10 +70,10 @@ class PeerComparisonDaemonTest {
                         "  The name server " + DOWN + " cannot be queried: ",
                         "  b2 differs between name servers: 127.0.0.1:" + comparing.port()
                                 + " has b2/0 at 10.1.0.3:10911 in cluster c1; 127.0.0.1:" + PEER + " lacks it. (",
-                        " checks passed:\n")
+                        " checks passed\n")
                 .containsPattern("\npeer_unreachable +1 finding\n")
                 .containsPattern("\npeer_brokers_differ +1 finding\n")
-                .containsPattern("(?s)passed:.* peer_settings_differ"));
+                .doesNotContain("peer_settings_differ"));
         JSONObject page = http.json("/api/v1/compare");
         assertThat(page.getBooleanValue("equal")).isFalse();
         assertThat(page.getLongValue("ageMs")).isNotNegative();
@@ -84,7 +84,7 @@ class PeerComparisonDaemonTest {
         assertThat(http.get("/metrics").body())
                 .contains("rocketmq_namesrv_compare_differences{peer=\"127.0.0.1:" + PEER + "\"} 1.0")
                 .contains("rocketmq_namesrv_compare_failures_total{peer=\"127.0.0.1:" + PEER + "\"} 0.0")
-                .contains("rocketmq_namesrv_compare_differences{peer=\"" + DOWN + "\"} 1.0")
+                .doesNotContain("rocketmq_namesrv_compare_differences{peer=\"" + DOWN)
                 .containsPattern("rocketmq_namesrv_compare_failures_total\\{peer=\"" + DOWN + "\"} [1-9]")
                 .contains("rocketmq_namesrv_compare_last_success_seconds{peer=\"" + DOWN + "\"} 0.0");
     }

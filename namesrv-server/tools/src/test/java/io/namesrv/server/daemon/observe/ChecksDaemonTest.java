@@ -104,7 +104,7 @@ class ChecksDaemonTest {
                 """.formatted(daemon.port()))
                 .contains(
                         "\ntopic_on_one_broker   1 finding\n",
-                        " checks passed:\n  topic_unavailable ",
+                        " checks passed\n",
                         "\npeer_brokers_differ   skipped: comparePeers contains no other name server\n");
         assertThat(new Http(port).get("/metrics").body())
                 .contains("rocketmq_namesrv_check_findings{check=\"topic_on_one_broker\"} 1.0");

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
+import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.Http;
 import io.namesrv.server.support.LargeCluster;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
@@ -17,20 +19,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the first lines of {@code status} when several of 200 brokers fail. */
+/** Tests the first lines of {@code status} when several brokers fail. {@code OutageSummarizerTest} has more cases. */
 class LargeOutageDaemonTest {
-    private static final List<TestBroker> BROKERS = LargeCluster.brokers(200);
+    private static final List<TestBroker> BROKERS = LargeCluster.brokers(40);
 
     /** Patterns for the addresses of the brokers that fail. */
-    private static final String MACHINE = "10.8.2.3:.*";
-
     private static final String ZONE = "10.8.1..*";
+
     private static final String ALL = ".*";
-    private static final String UNRELATED = "10.8.(0.1|1.3|2.5|3.7|0.10):10911";
 
     private final FakeMonotonicClock clock = new FakeMonotonicClock();
     private final int port = FreePorts.forServer();
@@ -93,60 +91,37 @@ class LargeOutageDaemonTest {
         });
     }
 
-    static Stream<Arguments> outages() {
-        return Stream.of(false, true)
-                .flatMap(
-                        hangs -> Stream.of(
-                                Arguments.of(
-                                        MACHINE,
-                                        hangs,
-                                        "5 of 200",
-                                        "250",
-                                        "The failures point to machine 10.8.2.3: 5 of 5 brokers there are affected."),
-                                Arguments.of(
-                                        ZONE,
-                                        hangs,
-                                        "50 of 200",
-                                        "1,250",
-                                        "The failures point to zone east-b: 50 of 50 brokers there are affected."),
-                                Arguments.of(
-                                        ALL,
-                                        hangs,
-                                        "All 200",
-                                        "5,000",
-                                        "Brokers are down everywhere, and not only for this name server."),
-                                Arguments.of(
-                                        UNRELATED,
-                                        hangs,
-                                        "5 of 200",
-                                        "200",
-                                        "No common cause was found: no single machine, zone or cluster explains the failures.")));
-    }
-
     @ParameterizedTest
-    @MethodSource("outages")
-    void status_starts_with_size_and_cause(String addresses, boolean hangs, String brokers, String topics, String cause)
-            throws Exception {
+    @CsvSource({"false, are lost", "true, do not respond"})
+    void status_starts_with_size_and_cause(boolean hangs, String state) throws Exception {
         start(true);
 
-        fail(addresses, hangs);
+        fail(ZONE, hangs);
 
         awaitSummary(
-                "%s brokers %s, and %s topics are unavailable."
-                        .formatted(brokers, hangs ? "do not respond" : "are lost", topics),
-                cause,
+                "10 of 40 brokers " + state + ", and 250 topics are unavailable.",
+                "The failures point to zone east-b: 10 of 10 brokers there are affected.",
                 "Other name servers miss these brokers too (PEER).");
+        assertThat(run("status")).doesNotContain("RISK").containsPattern("\nproblems .* risks; ");
+        assertThat(run("doctor"))
+                .startsWith("OUTAGE 10 of 40")
+                .contains("RISK topic_on_one_broker", Advice.FOLLOW_OUTAGE.text())
+                .doesNotContain("Start the", "restart it");
+        assertThat(run("brokers")).contains(" east-b\n");
+        assertThat(new Http(port).get("/metrics").body())
+                .contains("place=\"\",scope=\"zone\",state=\"down\"} 10.0")
+                .doesNotContain("east-b");
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 'are lost, and 5,000 topics are'", "true, 'do not respond, and 5,000 topics may be'"})
+    @CsvSource({"false, 'are lost, and 1,000 topics are'", "true, 'do not respond, and 1,000 topics may be'"})
     void server_that_alone_misses_all_brokers_suspects_its_network(boolean hangs, String size) throws Exception {
         start(false);
 
         fail(ALL, hangs);
 
         awaitSummary(
-                "All 200 brokers " + size + " unavailable.",
+                "All 40 brokers " + size + " unavailable.",
                 "The network of this name server is the first suspect.",
                 "No other name server has confirmed the failure of these brokers.");
     }
@@ -159,20 +134,9 @@ class LargeOutageDaemonTest {
         register(peer, address -> true);
 
         awaitSummary(
-                "All 200 brokers are cut off from this name server, and all topics are available.",
+                "All 40 brokers are cut off from this name server.",
                 "The brokers run, but do not reach this name server.",
                 "Other name servers still hear these brokers (PEER).");
-    }
-
-    @Test
-    void status_only_counts_the_risks_while_there_are_errors() throws Exception {
-        start(true);
-
-        fail(ZONE, true);
-
-        await().untilAsserted(() ->
-                assertThat(run("status")).doesNotContain("RISK").containsPattern("\nproblems .* risks; "));
-        assertThat(run("doctor")).startsWith("OUTAGE 50 of 200").contains("RISK topic_on_one_broker");
     }
 
     @Test
@@ -186,19 +150,6 @@ class LargeOutageDaemonTest {
     }
 
     @Test
-    void retired_brokers_do_not_hide_a_failed_machine() throws Exception {
-        start(false);
-        for (int i = 0; i < 10; i++) {
-            daemon.register(TestBroker.numbered(i));
-            daemon.request(TestBroker.numbered(i).unregister());
-        }
-
-        fail(MACHINE, true);
-
-        assertThat(run("status")).contains("point to machine 10.8.2.3: 5 of 5", "Affected brokers elsewhere: 10.");
-    }
-
-    @Test
     void silenced_topics_are_not_called_available() throws Exception {
         daemon.with("checksSilenced", "topic_unavailable").restart();
         start(false);
@@ -206,6 +157,6 @@ class LargeOutageDaemonTest {
         fail(ZONE, false);
 
         await().untilAsserted(() -> assertThat(run("status"))
-                .startsWith("OUTAGE 50 of 200 brokers are lost, and topics may be unavailable."));
+                .startsWith("OUTAGE 10 of 40 brokers are lost, and topics may be unavailable."));
     }
 }

@@ -121,8 +121,7 @@ class LockoutDaemonTest {
         assertThat(run("explain", "t1").out().lines())
                 .startsWith("t1 has a route, but clients that this name server rejects do not get it.", cause);
         assertThat(run("explain", "t1", "--client", "203.0.113.1").out())
-                .startsWith("Producers can send")
-                .contains("only for admitted clients");
+                .startsWith("Producers can send to t1, and consumers can read it.\n\n");
 
         clock.advance(30_000);
         daemon.request(query(account, secret));
@@ -286,7 +285,7 @@ class LockoutDaemonTest {
         daemon.request(QUERY.with("topic", "other"));
         CliInvocation.Result unrelated = run("explain", "t1", "--strict");
         assertThat(unrelated.exitCode()).isZero();
-        assertThat(unrelated.out()).contains("only for admitted clients", "rejects a client at 127.0.0.1");
+        assertThat(unrelated.out()).contains("rejects a client at 127.0.0.1");
         assertThat(run("explain", "t1", "--strict", "--client", "127.0.0.1").exitCode())
                 .isOne();
 

@@ -105,7 +105,7 @@ class PeerEvidenceDaemonTest {
                 "b2/0 at 10.1.0.3:10911 is cut off from this name server." + heard,
                 Advice.CHECK_LINK_OR_BORROW,
                 repair);
-        assertThat(run("brokers", "b2")).endsWith(" cut_off\n");
+        assertThat(run("brokers", "b2")).endsWith(" cut_off  -\n");
         assertThat(run("explain", "invoices"))
                 .startsWith("Producers can send to invoices,")
                 .doesNotContain("mqnamesrv drain");
@@ -119,7 +119,7 @@ class PeerEvidenceDaemonTest {
                         + heard,
                 Advice.CHECK_LINK_OR_BORROW,
                 repair);
-        assertThat(run("brokers", "b2")).endsWith(" cut_off\n");
+        assertThat(run("brokers", "b2")).endsWith(" cut_off  -\n");
         assertThat(run("doctor")).doesNotContain("evicted", "Start the broker", "updateTopic");
     }
 
@@ -149,7 +149,8 @@ class PeerEvidenceDaemonTest {
                 "The heartbeat of b2/0 at 10.1.0.3:10911 is late. ns2 and ns3 cannot hear it either.",
                 Advice.RESTART_OR_DRAIN,
                 "mqnamesrv drain b2 -n 'ALL'");
-        assertThat(run("explain", "orders")).contains("Producers use 1 of its 2 groups: b2 does not respond.");
+        assertThat(run("explain", "orders"))
+                .contains("Producers use 2 of its 2 groups, but sends to 1 of them fail: b2 does not respond.");
     }
 
     @Test

@@ -1,0 +1,71 @@
+package io.namesrv.server.observe.doctor;
+
+import io.namesrv.server.json.Labeled;
+import io.namesrv.server.observe.doctor.CommonCause.Location;
+import io.namesrv.server.observe.layout.Outage;
+import io.namesrv.server.observe.layout.Outage.Evidence;
+import io.namesrv.server.observe.layout.Outage.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** An outage of a known broker, with its place and its start. */
+record BrokerFailure(Outage outage, Location location, Instant since) {
+    /** The findings about a single broker group need no summary. */
+    private static final int GROUPS_MIN = 2;
+
+    /** Brokers that fail together have sent their last heartbeats at most a minute apart. */
+    private static final Duration GAP_MAX = Duration.ofSeconds(90);
+
+    /** What is known about the broker. Metrics contain the labels. */
+    enum Condition implements Labeled {
+        UNCONFIRMED,
+        REJECTED,
+        CUT_OFF,
+        DOWN,
+        SHUT_DOWN
+    }
+
+    Condition condition() {
+        if (outage.kind() == Kind.REJECTED) {
+            return Condition.REJECTED;
+        } else if (outage.evidence() == Evidence.HEARD) {
+            return Condition.CUT_OFF;
+        } else if (outage.evidence() != Evidence.DOWN) {
+            return Condition.UNCONFIRMED;
+        }
+        return outage.kind() == Kind.SHUT_DOWN ? Condition.SHUT_DOWN : Condition.DOWN;
+    }
+
+    boolean isShutdown() {
+        return condition() == Condition.SHUT_DOWN;
+    }
+
+    String group() {
+        return outage.group();
+    }
+
+    /** Returns the incidents, oldest first. In an incident, several groups fail together, and not by a shutdown. */
+    static List<List<BrokerFailure>> incidents(List<BrokerFailure> failures) {
+        List<BrokerFailure> sorted = failures.stream()
+                .filter(failure -> !failure.isShutdown())
+                .sorted(Comparator.comparing(BrokerFailure::since))
+                .toList();
+        List<List<BrokerFailure>> incidents = new ArrayList<>();
+        Instant previous = Instant.MIN;
+        for (BrokerFailure failure : sorted) {
+            if (previous.plus(GAP_MAX).isBefore(failure.since())) {
+                incidents.add(new ArrayList<>());
+            }
+            incidents.get(incidents.size() - 1).add(failure);
+            previous = failure.since();
+        }
+        return incidents.stream().filter(BrokerFailure::hasSeveralGroups).toList();
+    }
+
+    static boolean hasSeveralGroups(List<BrokerFailure> failures) {
+        return failures.stream().map(BrokerFailure::group).distinct().count() >= GROUPS_MIN;
+    }
+}

@@ -1,0 +1,69 @@
+package io.namesrv.server.observe.doctor;
+
+import io.namesrv.core.data.BrokerData;
+import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Phrase;
+import io.namesrv.server.observe.layout.GroupState;
+import io.namesrv.server.observe.layout.GroupStates;
+import io.namesrv.server.observe.layout.Outage;
+import io.namesrv.server.observe.layout.Outage.Kind;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The masters that are in the routes although they do not respond.
+ *
+ * @param routed the number of these masters to which producers are still routed
+ * @param commands the one drain that moves producers to working groups; empty if no drain is safe and useful
+ */
+record UnresponsiveMasters(int total, int routed, List<String> commands) {
+
+    static UnresponsiveMasters of(List<Outage> outages, GroupStates states, CommandSuggester suggester) {
+        List<Outage> masters = outages.stream()
+                .filter(Outage::isUnresponsive)
+                .filter(outage -> states.masterOf(outage.group()).equals(Optional.of(outage.address())))
+                .toList();
+        Set<String> routed = groupsOf(
+                masters,
+                master -> states.permissionOf(master.group()) == GroupState.IN_SERVICE
+                        && (master.kind() != Kind.WRITE_STOPPED || states.isLastWriter(master.group())));
+        Set<String> replaceable =
+                groupsOf(masters, master -> OutageChecks.isCertain(master) && !states.isLastWriter(master.group()));
+        List<String> groups =
+                routed.stream().filter(replaceable::contains).sorted().toList();
+        boolean mayDrain = groups.stream().anyMatch(states::hasTopics) && !OutageChecks.seemsIsolated(states);
+        return new UnresponsiveMasters(
+                masters.size(), routed.size(), mayDrain ? drain(groups, states, suggester) : List.of());
+    }
+
+    private static Set<String> groupsOf(List<Outage> masters, Predicate<Outage> condition) {
+        return masters.stream().filter(condition).map(Outage::group).collect(Collectors.toSet());
+    }
+
+    /** Names a zone only if it selects exactly these groups. */
+    private static List<String> drain(List<String> groups, GroupStates states, CommandSuggester suggester) {
+        String zone = Objects.requireNonNull(states.groups().get(groups.get(0))).zoneName();
+        List<String> ofZone = states.groups().values().stream()
+                .filter(group -> group.hasMaster() && group.zoneName().equals(zone))
+                .map(BrokerData::brokerName)
+                .toList();
+        List<String> byZone = ofZone.equals(groups) ? suggester.drainZone(zone) : List.of();
+        return byZone.isEmpty() ? suggester.drainGroups(groups) : byZone;
+    }
+
+    Phrase describe() {
+        if (routed > 0) {
+            return routed == 1
+                    ? Phrase.of("Producers are still routed to 1 master that does not respond.")
+                    : Phrase.of("Producers are still routed to {} masters that do not respond.", routed);
+        }
+        return total == 0
+                ? Phrase.of("This name server knows of no unresponsive master in its routes.")
+                : Phrase.of(
+                        "The masters that do not respond are read-only here. Order topics and static topics may still use them.");
+    }
+}
