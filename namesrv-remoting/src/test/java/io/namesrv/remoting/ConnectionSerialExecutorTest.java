@@ -1,5 +1,6 @@
 package io.namesrv.remoting;
 
+import static io.namesrv.core.testing.Latches.block;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,14 +33,6 @@ class ConnectionSerialExecutorTest {
             work.run();
             return Optional.empty();
         };
-    }
-
-    private static void block(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** A connection that records which requests have run, and whether two ever ran concurrently. */

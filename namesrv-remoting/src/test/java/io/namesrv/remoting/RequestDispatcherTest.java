@@ -1,12 +1,11 @@
 package io.namesrv.remoting;
 
+import static io.namesrv.core.testing.Latches.block;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.namesrv.core.testing.LogLines;
 import io.namesrv.remoting.RemotingFakes.Caller;
 import io.namesrv.remoting.RemotingFakes.FakeConnection;
 import io.namesrv.remoting.protocol.FastHeaderParser;
@@ -29,13 +28,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 @ExtendWith(LeakDetectionExtension.class)
 class RequestDispatcherTest {
@@ -47,21 +44,8 @@ class RequestDispatcherTest {
     private final AtomicLong nanos = new AtomicLong(1_000);
     private final FakeConnection connection = RemotingFakes.connection(3);
 
-    private final Logger log = (Logger) LoggerFactory.getLogger(RequestDispatcher.class);
-    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
-
-    @BeforeEach
-    void captureLog() {
-        logged.start();
-        log.addAppender(logged);
-        log.setAdditive(false);
-    }
-
-    @AfterEach
-    void releaseLog() {
-        log.setAdditive(true);
-        log.detachAppender(logged);
-    }
+    @AutoClose
+    private final LogLines log = new LogLines(RequestDispatcher.class);
 
     private RequestDispatcher dispatcher(ProcessorTable table) {
         return new RequestDispatcher(table, RemotingFakes.OPEN_ACCESS, outcomes::add, 479, nanos::get);
@@ -161,7 +145,7 @@ class RequestDispatcherTest {
         });
 
         assertResponse(dispatch(dispatcher), 1, "the name server failed to process the request");
-        assertThat(logged.list).hasSize(1).allSatisfy(line -> {
+        assertThat(log.events()).hasSize(1).allSatisfy(line -> {
             assertThat(line.getLevel()).isEqualTo(Level.ERROR);
             assertThat(line.getFormattedMessage()).contains("code=500 from=10.0.0.5:40122#3");
             assertThat(line.getThrowableProxy().getStackTraceElementProxyArray())
@@ -175,7 +159,7 @@ class RequestDispatcherTest {
             throw new RemotingCommandException(1, "no");
         }));
 
-        assertThat(logged.list).isEmpty();
+        assertThat(log.events()).isEmpty();
     }
 
     @Test
@@ -188,7 +172,7 @@ class RequestDispatcherTest {
             dispatch(dispatcher);
         }
 
-        assertThat(logged.list).hasSizeLessThan(100);
+        assertThat(log.events()).hasSizeLessThan(100);
     }
 
     @Test
@@ -560,7 +544,7 @@ class RequestDispatcherTest {
         RequestDispatcher dispatcher = dispatcher(new ProcessorTable(executor)
                 .ordered(CODE, (sender, request) -> {
                     started.countDown();
-                    awaitUninterruptibly(latch);
+                    block(latch);
                     return RemotingCommand.success();
                 })
                 .register(CODE + 1, (sender, request) -> RemotingCommand.success(), executor));
@@ -642,7 +626,7 @@ class RequestDispatcherTest {
     void queued_requests_are_rejected_when_shedding_starts() {
         RequestExecutor requestExecutor = RequestExecutor.pooled("bulk", 1, 10, Duration.ZERO);
         CountDownLatch latch = new CountDownLatch(1);
-        requestExecutor.offer(() -> awaitUninterruptibly(latch));
+        requestExecutor.offer(() -> block(latch));
         RequestDispatcher dispatcher = dispatcher(new ProcessorTable(inline)
                 .register(CODE, (sender, request) -> RemotingCommand.success(), requestExecutor));
         Caller caller = dispatch(dispatcher);
@@ -652,13 +636,5 @@ class RequestDispatcherTest {
 
         assertThat(requestExecutor.close(Duration.ofSeconds(20))).isTrue();
         assertThat(caller.onlyResponse().code()).isEqualTo(2);
-    }
-
-    private static void awaitUninterruptibly(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.namesrv.remoting;
 
+import static io.namesrv.core.testing.Latches.block;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,14 +16,6 @@ import org.junit.jupiter.api.Test;
 
 class RequestExecutorTest {
     private static final Duration LONG = Duration.ofSeconds(20);
-
-    private static void block(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
 
     @Test
     void handed_over_tasks_count_as_queued_and_are_not_rejected() {

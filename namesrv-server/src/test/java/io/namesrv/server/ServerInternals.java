@@ -1,5 +1,6 @@
 package io.namesrv.server;
 
+import io.namesrv.core.Guarded;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.event.Event;
@@ -11,6 +12,7 @@ import io.namesrv.server.peer.compare.PeerComparisonJob;
 import io.namesrv.server.peer.directory.PeerDirectory;
 import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.request.access.NamesrvAccessControl;
+import io.namesrv.server.request.query.RouteChangeMonitor;
 import io.namesrv.server.request.usage.TopicUsage;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.netty.channel.EventLoopGroup;
@@ -19,6 +21,7 @@ import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -106,6 +109,12 @@ public record ServerInternals(NamesrvController controller) {
         onIoThreads(() -> "reported"); // Netty reports a closed channel in a later task
         CompletableFuture.runAsync(() -> {}, controller.context.executors().liveness()::execute)
                 .join();
+    }
+
+    /** Returns the number of topics in the index of a monitor, which must not keep those of ended waits. */
+    public static int indexedTopics(RouteChangeMonitor monitor) {
+        Guarded<?> index = field(monitor, "waitsByTopic", Guarded.class);
+        return index.read(topics -> ((Map<?, ?>) topics).size());
     }
 
     private static <T> T field(Object owner, String name, Class<T> type) {

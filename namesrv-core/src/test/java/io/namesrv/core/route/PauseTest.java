@@ -41,12 +41,12 @@ class PauseTest {
     @Test
     void pause_does_not_count_towards_the_timeout() {
         routes.registerBroker(master().build(), CONNECTION, "", false, null);
-        run(70_000);
+        ticker.advance(70_000, clock);
         pause(150_000);
 
-        run(50_000);
+        ticker.advance(50_000, clock);
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).isEmpty();
-        run(1);
+        ticker.advance(1, clock);
 
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).hasSize(1);
     }
@@ -55,12 +55,12 @@ class PauseTest {
     void no_broker_is_evicted_in_the_grace_period() {
         routes.registerBroker(master().timeoutMillis(1_000).build(), CONNECTION, "", false, null);
         pause(6_000);
-        run(1_000);
+        ticker.advance(1_000, clock);
         routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
 
-        run(29_000);
+        ticker.advance(29_000, clock);
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).isEmpty();
-        run(1);
+        ticker.advance(1, clock);
 
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).hasSize(1);
     }
@@ -84,12 +84,12 @@ class PauseTest {
     void provisional_broker_is_removed_after_the_grace_period() {
         routes.registerBroker(master().build(), CONNECTION, "", false, null);
         pause(6_000);
-        run(20_000);
+        ticker.advance(20_000, clock);
         routes.connectionClosed(Set.of(CONNECTION));
 
-        run(10_000);
+        ticker.advance(10_000, clock);
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).isEmpty();
-        run(1);
+        ticker.advance(1, clock);
 
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).hasSize(1);
         assertThat(routes.sizes().brokers()).isZero();
@@ -102,7 +102,7 @@ class PauseTest {
         routes.connectionClosed(Set.of(CONNECTION));
 
         Registered registered = (Registered) routes.registerBroker(master().build(), OTHER_CONNECTION, "", false, null);
-        run(30_001);
+        ticker.advance(30_001, clock);
 
         assertThat(registered.first()).isFalse();
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).isEmpty();
@@ -116,11 +116,11 @@ class PauseTest {
         pause(6_000);
         routes.connectionClosed(Set.of(CONNECTION));
 
-        run(29_000);
+        ticker.advance(29_000, clock);
         assertThat(routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).broker()).isPresent();
-        run(120_000);
+        ticker.advance(120_000, clock);
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).isEmpty();
-        run(1);
+        ticker.advance(1, clock);
 
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).hasSize(1);
     }
@@ -179,7 +179,7 @@ class PauseTest {
     void closing_a_connection_removes_its_brokers_after_the_grace_period() {
         routes.registerBroker(master().build(), CONNECTION, "", false, null);
         pause(6_000);
-        run(30_001);
+        ticker.advance(30_001, clock);
 
         assertThat(routes.connectionClosed(Set.of(CONNECTION)).brokers()).hasSize(1);
     }
@@ -189,12 +189,5 @@ class PauseTest {
         clock.tick();
         ticker.advance(millis);
         assertThat(clock.read().inGrace()).isTrue();
-    }
-
-    private void run(long millis) {
-        for (long remaining = millis; remaining > 0; remaining -= 500) {
-            ticker.advance(Math.min(remaining, 500));
-            clock.tick();
-        }
     }
 }

@@ -177,7 +177,7 @@ class RegistrationRenewalPropertyTest {
                 return routes.connectionClosed(Set.of(s.connection()));
             }
             if (operation instanceof Scan s) {
-                run(timePasses ? s.millisLater() : 0);
+                ticker.advance(timePasses ? s.millisLater() : 0, clock);
                 return routes.scanNotActiveBroker(s.evictionMisses());
             }
             if (operation instanceof Pause s) {
@@ -223,13 +223,6 @@ class RegistrationRenewalPropertyTest {
                 decoding = newTables;
             }
             return List.of(operation, newTables.restore(snapshot, 120_000));
-        }
-
-        private void run(long millis) {
-            for (long remaining = millis; remaining > 0; remaining -= 500) {
-                ticker.advance(Math.min(remaining, 500));
-                clock.tick();
-            }
         }
     }
 }

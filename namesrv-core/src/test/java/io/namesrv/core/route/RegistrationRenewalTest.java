@@ -67,13 +67,6 @@ class RegistrationRenewalTest {
         return routes.renewRegistration(broker.build().broker().key(), broker.build(), connection, false);
     }
 
-    private void run(long millis) {
-        for (long remaining = millis; remaining > 0; remaining -= 500) {
-            ticker.advance(Math.min(remaining, 500));
-            clock.tick();
-        }
-    }
-
     @Test
     void identical_registration_is_renewed_without_changes() {
         register(master().skipped("bad topic"));
@@ -97,13 +90,13 @@ class RegistrationRenewalTest {
     @Test
     void renewal_restarts_the_timeout() {
         register(master());
-        run(100_000);
+        ticker.advance(100_000, clock);
 
         assertThat(renew(master())).isPresent();
-        run(100_000);
+        ticker.advance(100_000, clock);
 
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).isEmpty();
-        run(20_001);
+        ticker.advance(20_001, clock);
         assertThat(routes.scanNotActiveBroker(1).removal().brokers()).hasSize(1);
     }
 
@@ -233,15 +226,15 @@ class RegistrationRenewalTest {
         changes.put("id taken over", () -> register(master().addr(THIRD_ADDR)));
         changes.put("address taken over", () -> register(otherMaster().addr(MASTER_ADDR)));
         changes.put("found expired", () -> {
-            run(120_001);
+            ticker.advance(120_001, clock);
             routes.scanNotActiveBroker(3);
         });
         changes.put("evicted", () -> {
-            run(120_001);
+            ticker.advance(120_001, clock);
             routes.scanNotActiveBroker(1);
         });
         changes.put("found expired, then heartbeat", () -> {
-            run(120_001);
+            ticker.advance(120_001, clock);
             routes.scanNotActiveBroker(3);
             routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
         });

@@ -183,7 +183,7 @@ class RouteInfoManagerPropertyTest {
                         Cause.CONNECTION_CLOSED);
             }
             if (operation instanceof Scan s) {
-                run(s.millisLater());
+                ticker.advance(s.millisLater(), clock);
                 Optional<ScanResult> postponed = routes.scanNotActiveBroker(1, count -> {
                     assertThat(count.expired()).isEqualTo(model.countExpired(clock.millis()));
                     return true;
@@ -243,14 +243,6 @@ class RouteInfoManagerPropertyTest {
 
         private static RouteChange done(RegisterTopicResult result) {
             return ((RegisterTopicResult.Done) result).change();
-        }
-
-        /** Advances the clock while the process is running. */
-        private void run(long millis) {
-            for (long remaining = millis; remaining > 0; remaining -= 500) {
-                ticker.advance(Math.min(remaining, 500));
-                clock.tick();
-            }
         }
 
         private Optional<RouteChange> register(Register s) {

@@ -1,6 +1,7 @@
 package io.namesrv.core.testing;
 
 import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.PauseAwareClock;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A clock that only a test moves forward, as if the process were running or paused. Thread-safe. */
@@ -30,6 +31,14 @@ public final class FakeMonotonicClock implements MonotonicClock {
         for (long remaining = duration; remaining > 0; remaining -= STEP) {
             millis.addAndGet(Math.min(remaining, STEP));
             tickTask.run();
+        }
+    }
+
+    /** Moves the clock forward, and ticks a clock that is based on this one as often as the server does. */
+    public void advance(long duration, PauseAwareClock dependent) {
+        for (long remaining = duration; remaining > 0; remaining -= 500) {
+            millis.addAndGet(Math.min(remaining, 500));
+            dependent.tick();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.namesrv.remoting.netty;
 
+import static io.namesrv.core.testing.Latches.block;
 import static io.namesrv.remoting.netty.TestServer.DEFERRED;
 import static io.namesrv.remoting.netty.TestServer.ECHO;
 import static io.namesrv.remoting.netty.TestServer.LARGE;
@@ -9,9 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.namesrv.core.testing.LogLines;
 import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
@@ -44,7 +43,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 @ExtendWith(LeakDetectionExtension.class)
 class RemotingServerTest {
@@ -367,11 +365,7 @@ class RemotingServerTest {
     /** Otherwise, the stopping I/O thread rejects them and logs a warning with a stack trace. */
     @Test
     void stop_closes_just_accepted_connections_without_a_warning() throws IOException {
-        ListAppender<ILoggingEvent> events = new ListAppender<>();
-        Logger netty = (Logger) LoggerFactory.getLogger(ServerBootstrap.class);
-        events.start();
-        netty.addAppender(events);
-        try {
+        try (LogLines log = new LogLines(ServerBootstrap.class)) {
             for (int round = 0; round < 60; round++) {
                 try (TestServer server = new TestServer();
                         SocketClient peer = server.connect()) {
@@ -379,11 +373,9 @@ class RemotingServerTest {
                     assertThat(peer.isClosedByServer()).isTrue();
                 }
             }
-        } finally {
-            netty.detachAppender(events);
-        }
 
-        assertThat(events.list).isEmpty();
+            assertThat(log.events()).isEmpty();
+        }
     }
 
     @Test
@@ -471,7 +463,7 @@ class RemotingServerTest {
                 SocketClient peer = server.connect()) {
             CountDownLatch latch = new CountDownLatch(1);
             for (int i = 0; i < TestServer.THREADS; i++) {
-                server.requestExecutor.execute(() -> awaitUninterruptibly(latch));
+                server.requestExecutor.execute(() -> block(latch));
             }
             peer.send(SocketClient.request(LARGE, 1));
             peer.send(SocketClient.request(ORDERED, 2));
@@ -482,14 +474,6 @@ class RemotingServerTest {
             assertThat(List.of(peer.receive().code(), peer.receive().code())).containsExactly(2, 2);
             assertThat(peer.isClosedByServer()).isTrue();
             latch.countDown();
-        }
-    }
-
-    private static void awaitUninterruptibly(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

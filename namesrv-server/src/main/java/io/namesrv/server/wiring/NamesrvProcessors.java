@@ -129,7 +129,7 @@ final class NamesrvProcessors {
         NamesrvConfig config = context.config();
         RequestExecutors executors = context.executors();
 
-        var reader = new RegistrationDecoder(
+        var decoder = new RegistrationDecoder(
                 rules,
                 bodies,
                 new CompressedRegistrationDecoder(bodies, config.get(LimitKeys.BODY_MAX_DECOMPRESSED)),
@@ -138,7 +138,7 @@ final class NamesrvProcessors {
         var registration = new RegistrationProcessor(
                 state.routes(),
                 context.dynamicConfig(),
-                reader,
+                decoder,
                 routeModule.changePublisher(),
                 responder,
                 inboundQuota,
@@ -173,7 +173,7 @@ final class NamesrvProcessors {
         var cluster = new ClusterProcessor(state.routes(), routeModule.queryService(), routeModule.responseCache());
         var clusterQueries = new DigestQuery(routeModule.queryService(), startupGate, context.dynamicConfig())
                 .orElse(UnreliableBrokersQuery.processor(groupStates, cluster::getBrokerClusterInfo));
-        var tables = new PeerQueryProcessor(
+        var peerQueries = new PeerQueryProcessor(
                 state.routes(),
                 routeModule.drains(),
                 state.keyTimes(),
@@ -185,7 +185,7 @@ final class NamesrvProcessors {
                 .register(
                         RequestCode.GET_BROKER_CLUSTER_INFO,
                         new MissingTopicsField(routeModule.usage(), context.clock())
-                                .addTo(tables.orElse(clusterQueries)),
+                                .addTo(peerQueries.orElse(clusterQueries)),
                         executors.bulk())
                 .register(RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS, cluster::getSystemTopicList, executors.bulk());
     }

@@ -1,5 +1,6 @@
 package io.namesrv.server.file;
 
+import static io.namesrv.server.support.Directories.fileNames;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -13,7 +14,6 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class AtomicFileFaultTest {
             assertThat(read(path)).map(Loaded::fallback).contains(false);
             new AtomicFile(path).write(bytes("good next"));
             assertThat(path).hasContent("good next");
-            assertThat(names()).containsExactly("name", "name.prev");
+            assertThat(fileNames(directory)).containsExactly("name", "name.prev");
             new AtomicFile(path).write(bytes("good old"));
         }
 
@@ -99,7 +99,7 @@ class AtomicFileFaultTest {
                 .withMessage("cannot write " + path + ": No space left on device");
 
         assertThat(path).hasContent("good old");
-        assertThat(names()).containsExactly("name", "name.prev");
+        assertThat(fileNames(directory)).containsExactly("name", "name.prev");
     }
 
     @Test
@@ -130,7 +130,7 @@ class AtomicFileFaultTest {
                     .withMessage("cannot write " + path + ": it is a device, a pipe or a socket");
 
             assertThat(new AtomicFile(path).isDevice()).isTrue();
-            assertThat(names()).containsExactly("name");
+            assertThat(fileNames(directory)).containsExactly("name");
         }
     }
 
@@ -151,7 +151,7 @@ class AtomicFileFaultTest {
                 .withMessageStartingWith("cannot write " + path);
         assertThat(other).hasContent("other content");
         assertThat(path).hasContent("good old");
-        assertThat(names()).containsExactly("name");
+        assertThat(fileNames(directory)).containsExactly("name");
     }
 
     /** Writes new content, and returns false if the write needs no more than this number of operations. */
@@ -178,12 +178,6 @@ class AtomicFileFaultTest {
             }
             return text;
         });
-    }
-
-    private List<String> names() throws IOException {
-        try (var files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
-        }
     }
 
     private static byte[] bytes(String text) {

@@ -1,5 +1,6 @@
 package io.namesrv.server.file;
 
+import static io.namesrv.server.support.Directories.fileNames;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -41,7 +42,7 @@ class AtomicFileTest {
         file.write(bytes("three"));
 
         assertThat(file.readRaw()).contains(bytes("three"));
-        assertThat(names()).containsExactly("name", "name.prev");
+        assertThat(fileNames(directory)).containsExactly("name", "name.prev");
         assertThat(directory.resolve("name.prev")).hasContent("two");
     }
 
@@ -53,7 +54,7 @@ class AtomicFileTest {
         plain.write(bytes("two"));
 
         assertThat(path).hasContent("two");
-        assertThat(names()).containsExactly("name");
+        assertThat(fileNames(directory)).containsExactly("name");
     }
 
     @Test
@@ -111,7 +112,7 @@ class AtomicFileTest {
 
         file.write(bytes("two"));
 
-        assertThat(names()).containsExactly("name", "name.prev");
+        assertThat(fileNames(directory)).containsExactly("name", "name.prev");
         assertThat(path).hasContent("two");
     }
 
@@ -135,14 +136,14 @@ class AtomicFileTest {
                 .withMessageStartingWith("cannot write " + path);
 
         assertThat(path).isDirectory();
-        assertThat(names()).containsExactly("name");
+        assertThat(fileNames(directory)).containsExactly("name");
     }
 
     @Test
     void missing_file_is_read_as_absent() throws Exception {
         assertThat(file.readRaw()).isEmpty();
         assertThat(file.read(AtomicFileTest::parseValid)).isEmpty();
-        assertThat(names()).isEmpty();
+        assertThat(fileNames(directory)).isEmpty();
     }
 
     @Test
@@ -152,7 +153,7 @@ class AtomicFileTest {
         put("name.bak", "good 3");
 
         assertThat(file.read(AtomicFileTest::parseValid)).contains(new Loaded<>("good 1", false));
-        assertThat(names()).containsExactly("name", "name.bak", "name.prev");
+        assertThat(fileNames(directory)).containsExactly("name", "name.bak", "name.prev");
     }
 
     @Test
@@ -162,7 +163,7 @@ class AtomicFileTest {
         put("name.bak", "good 3");
 
         assertThat(file.read(AtomicFileTest::parseValid)).contains(new Loaded<>("good 2", true));
-        assertThat(names()).containsExactly("name", "name.bad-20240506-070809", "name.bak", "name.prev");
+        assertThat(fileNames(directory)).containsExactly("name", "name.bad-20240506-070809", "name.bak", "name.prev");
         assertThat(path).hasContent("good 2");
         assertThat(directory.resolve("name.bad-20240506-070809")).hasContent("bad");
     }
@@ -174,7 +175,7 @@ class AtomicFileTest {
         put("name.bak", "good 3");
 
         assertThat(file.read(AtomicFileTest::parseValid)).contains(new Loaded<>("good 3", true));
-        assertThat(names())
+        assertThat(fileNames(directory))
                 .containsExactly("name", "name.bad-20240506-070809", "name.bak", "name.prev.bad-20240506-070809");
         assertThat(path).hasContent("good 3");
     }
@@ -185,7 +186,7 @@ class AtomicFileTest {
         put("name.bak", "good 3");
 
         assertThat(file.read(AtomicFileTest::parseValid)).isEmpty();
-        assertThat(names()).containsExactly("name.bak", "name.prev");
+        assertThat(fileNames(directory)).containsExactly("name.bak", "name.prev");
     }
 
     @Test
@@ -193,7 +194,7 @@ class AtomicFileTest {
         put("name", "");
 
         assertThat(file.read(AtomicFileTest::parseValid)).isEmpty();
-        assertThat(names()).containsExactly("name");
+        assertThat(fileNames(directory)).containsExactly("name");
     }
 
     @Test
@@ -202,7 +203,7 @@ class AtomicFileTest {
         put("name.bak", "notes of an operator");
 
         assertThat(file.read(AtomicFileTest::parseValid)).isEmpty();
-        assertThat(names()).containsExactly("name.bad-20240506-070809", "name.bak");
+        assertThat(fileNames(directory)).containsExactly("name.bad-20240506-070809", "name.bak");
     }
 
     @Test
@@ -212,7 +213,7 @@ class AtomicFileTest {
         put("name.bak", "good 3");
 
         assertThat(file.inspect(AtomicFileTest::parseValid)).contains(new Loaded<>("good 3", true));
-        assertThat(names()).containsExactly("name", "name.bak", "name.prev");
+        assertThat(fileNames(directory)).containsExactly("name", "name.bak", "name.prev");
         assertThat(path).hasContent("bad");
     }
 
@@ -233,7 +234,7 @@ class AtomicFileTest {
             file.read(AtomicFileTest::parseValid);
         }
 
-        assertThat(names())
+        assertThat(fileNames(directory))
                 .containsExactly(
                         "name.bad-20240506-070809", "name.bad-20240506-070809-2", "name.bad-20240506-070809-3");
     }
@@ -246,7 +247,7 @@ class AtomicFileTest {
         }
         put("other.bad-20230506-070809", "not ours");
 
-        assertThat(names())
+        assertThat(fileNames(directory))
                 .containsExactly(
                         "name.bad-20240506-070809-10",
                         "name.bad-20240506-070809-11",
@@ -268,12 +269,6 @@ class AtomicFileTest {
 
     private void put(String name, String content) throws IOException {
         Files.writeString(directory.resolve(name), content);
-    }
-
-    private List<String> names() throws IOException {
-        try (var files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
-        }
     }
 
     private static String parseValid(byte[] content) throws BadContentException {

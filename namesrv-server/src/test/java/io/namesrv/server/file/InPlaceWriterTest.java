@@ -1,5 +1,6 @@
 package io.namesrv.server.file;
 
+import static io.namesrv.server.support.Directories.fileNames;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -12,7 +13,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +47,7 @@ class InPlaceWriterTest {
         assertThat(path).hasContent(content);
         assertThat(fileKey()).isEqualTo(fileKey);
         assertThat(directory.resolve("name.prev")).hasContent("good one");
-        assertThat(names()).containsExactly("name", "name.prev");
+        assertThat(fileNames(directory)).containsExactly("name", "name.prev");
     }
 
     @Test
@@ -59,7 +59,7 @@ class InPlaceWriterTest {
         assertThat(read()).isEqualTo(new Loaded<>("good new", false));
 
         assertThat(path).hasContent("good new");
-        assertThat(names()).containsExactly("name");
+        assertThat(fileNames(directory)).containsExactly("name");
     }
 
     @Test
@@ -71,7 +71,7 @@ class InPlaceWriterTest {
 
         assertThat(path).hasContent("good next");
         assertThat(directory.resolve("name.prev")).hasContent("good new");
-        assertThat(names()).containsExactly("name", "name.prev");
+        assertThat(fileNames(directory)).containsExactly("name", "name.prev");
     }
 
     @ParameterizedTest
@@ -98,8 +98,8 @@ class InPlaceWriterTest {
 
         assertThat(path).hasContent("good one");
         assertThat(directory.resolve("name.prev")).hasContent("good one");
-        assertThat(names()).hasSize(3);
-        assertThat(directory.resolve(names().get(1))).hasContent("bad");
+        assertThat(fileNames(directory)).hasSize(3);
+        assertThat(directory.resolve(fileNames(directory).get(1))).hasContent("bad");
     }
 
     @Test
@@ -126,12 +126,6 @@ class InPlaceWriterTest {
 
     private Object fileKey() throws IOException {
         return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
-    }
-
-    private List<String> names() throws IOException {
-        try (var files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
-        }
     }
 
     private static byte[] bytes(String text) {

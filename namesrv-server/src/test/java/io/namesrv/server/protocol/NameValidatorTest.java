@@ -3,10 +3,10 @@ package io.namesrv.server.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.TopicQueueMappingInfo;
+import io.namesrv.core.testing.LogLines;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.client.wire.TopicJson;
 import io.namesrv.server.config.TestConfig;
-import io.namesrv.server.support.LogLines;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
@@ -121,7 +120,7 @@ final class SimulatedCluster implements AutoCloseable {
             apply(event, servers.get(event.server()));
         } else if (step instanceof Step.ConnectServers) {
             servers.forEach(
-                    server -> servers.forEach(peer -> server.portFor(peer).repair()));
+                    server -> servers.forEach(peer -> server.portFor(peer).restore()));
         } else if (step instanceof Step.RepairNetwork) {
             brokers.forEach(broker -> broker.links().forEach(BrokerLink::repair));
         } else if (step instanceof Step.Wait wait) {
@@ -162,19 +161,18 @@ final class SimulatedCluster implements AutoCloseable {
             server.restart(start.withDisk());
             pollPeers(server);
         } else if (step instanceof Step.StartBesideSlowPeers && server.isStopped()) {
-            CompletableFuture<Boolean> started = new CompletableFuture<>();
-            servers.forEach(peer -> peer.portFor(server).delayUntil(started));
+            servers.forEach(peer -> peer.portFor(server).hold());
             check.starts(server, true);
             server.restart(true);
-            started.complete(true);
+            servers.forEach(peer -> peer.portFor(server).release());
         } else if (step instanceof Step.Suspend suspend && server.isRunning()) {
             server.suspend(after(suspend.seconds()));
         } else if (step instanceof Step.SetClock clock && server.isRunning()) {
             server.setClock(clock.offsetSeconds() * 1_000L);
         } else if (step instanceof Step.CutServers cut) {
             for (int peer : cut.peers()) {
-                server.portFor(servers.get(peer)).cut();
-                servers.get(peer).portFor(server).cut();
+                server.portFor(servers.get(peer)).disconnect();
+                servers.get(peer).portFor(server).disconnect();
             }
         }
     }

@@ -7,6 +7,7 @@ import io.namesrv.server.simulation.ClusterSettings.Feature;
 import io.namesrv.server.simulation.SimulatedGroup.Kind;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TcpRelay;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -41,7 +42,7 @@ final class SimulatedServer implements AutoCloseable {
     private final Instant epoch = Instant.now();
 
     /** The port at which each other server reaches this one, by the number of that server. */
-    private final List<PeerPort> peerPorts = List.of(new PeerPort(), new PeerPort(), new PeerPort());
+    private final List<TcpRelay> peerPorts = List.of(new TcpRelay(), new TcpRelay(), new TcpRelay());
 
     private final Map<String, BrokerTrace> traces = new HashMap<>();
     private final Map<SimulatedBroker, Borrowing> borrowings = new HashMap<>();
@@ -59,7 +60,7 @@ final class SimulatedServer implements AutoCloseable {
     private long startedAt;
     private long scannedAt;
 
-    SimulatedServer(int number, ClusterSettings settings, MonotonicClock time, ClusterCheck check) throws IOException {
+    SimulatedServer(int number, ClusterSettings settings, MonotonicClock time, ClusterCheck check) {
         this.number = number;
         this.settings = settings;
         this.time = time;
@@ -102,10 +103,8 @@ final class SimulatedServer implements AutoCloseable {
         peerPorts.forEach(peerPort -> peerPort.forwardTo(port));
     }
 
-    private void blockPeers() throws IOException {
-        for (PeerPort peerPort : peerPorts) {
-            peerPort.block();
-        }
+    private void blockPeers() {
+        peerPorts.forEach(TcpRelay::removeTarget);
     }
 
     void setClock(long offsetMillis) {
@@ -126,7 +125,7 @@ final class SimulatedServer implements AutoCloseable {
     }
 
     /** Suspends the process. It reads no connection and runs no job. */
-    void suspend(long until) throws IOException {
+    void suspend(long until) {
         daemon.ifPresent(Daemon::tick);
         suspendedAt = time.millis();
         resumesAt = until;
@@ -271,7 +270,7 @@ final class SimulatedServer implements AutoCloseable {
         return scannedAt;
     }
 
-    PeerPort portFor(SimulatedServer peer) {
+    TcpRelay portFor(SimulatedServer peer) {
         return peerPorts.get(peer.number);
     }
 
@@ -293,7 +292,7 @@ final class SimulatedServer implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (PeerPort peerPort : peerPorts) {
+        for (TcpRelay peerPort : peerPorts) {
             peerPort.close();
         }
         apache.ifPresent(ApachePeer::close);

@@ -2,40 +2,48 @@ package io.namesrv.server.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.util.zip.Deflater;
+import java.util.List;
+import java.util.zip.DeflaterOutputStream;
 
-/** Creates compressed registration bodies as 5.x brokers send them, without filter servers and queue mappings. */
+/** Creates compressed registration bodies as brokers send them. */
 public final class DeflatedBodies {
+    /** Represents the body of a broker before release 5.0.0, which has no mappings and no number of mappings. */
+    public static final List<String> ABSENT = List.of("absent");
+
     private DeflatedBodies() {}
 
-    /** Returns a body with these topics, each encoded as a topic configuration text. */
+    /** Returns the body of a 5.x broker with these topics, each encoded as a topic configuration text. */
     public static byte[] of(String... topics) {
-        byte[] plain = Request.bytes(out -> {
-            writeBlock(out, TestBroker.dataVersion(0, 1_700_000_000_000L, 1));
-            out.writeInt(topics.length);
-            for (String topic : topics) {
-                writeBlock(out, topic);
-            }
-            writeBlock(out, "[]");
-            out.writeInt(0);
-        });
-        return deflate(plain);
+        return deflate(encode(TestBroker.dataVersion(0, 1_700_000_000_000L, 1), List.of(topics), "[]", List.of()));
     }
 
-    public static byte[] deflate(byte[] plain) {
-        Deflater deflater = new Deflater();
-        deflater.setInput(plain);
-        deflater.finish();
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        byte[] buffer = new byte[8192];
-        while (!deflater.finished()) {
-            out.write(buffer, 0, deflater.deflate(buffer));
+    /** Returns the content before compression. */
+    public static byte[] encode(String dataVersion, List<String> topics, String filterServers, List<String> mappings) {
+        return Request.bytes(out -> {
+            writeBlock(out, dataVersion);
+            writeBlocks(out, topics);
+            writeBlock(out, filterServers);
+            if (!mappings.equals(ABSENT)) {
+                writeBlocks(out, mappings);
+            }
+        });
+    }
+
+    public static byte[] deflate(byte[] content) {
+        return Request.bytes(out -> {
+            try (DeflaterOutputStream deflating = new DeflaterOutputStream(out)) {
+                deflating.write(content);
+            }
+        });
+    }
+
+    private static void writeBlocks(DataOutputStream out, List<String> texts) throws IOException {
+        out.writeInt(texts.size());
+        for (String text : texts) {
+            writeBlock(out, text);
         }
-        deflater.end();
-        return out.toByteArray();
     }
 
     private static void writeBlock(DataOutputStream out, String text) throws IOException {

@@ -3,6 +3,7 @@ package io.namesrv.server.support;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.SerializeType;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -50,6 +51,13 @@ public record Request(
     /** Returns a request of release 5.3.3 with a JSON header and without fields or body. */
     public static Request of(int code) {
         return new Request(SerializeType.JSON, code, V5_3_3, 0, 0, Map.of(), "");
+    }
+
+    public static Request putKey(String namespace, String key, String value) {
+        return of(RequestCode.PUT_KV_CONFIG)
+                .with("namespace", namespace)
+                .with("key", key)
+                .with("value", value);
     }
 
     Request registrationOf(TestBroker sender) {

@@ -17,4 +17,13 @@ public record RouteTableDump(
         }
         return new RouteTableDump(routes.publishedVersion(), routes.sizes(), routes.clusterInfo(), byTopic);
     }
+
+    /** Returns the permission of each topic on a broker group. */
+    public Map<String, Integer> perms(String brokerName) {
+        Map<String, Integer> perms = new TreeMap<>();
+        routes.forEach((topic, route) -> route.queueDatas().stream()
+                .filter(queue -> queue.brokerName().equals(brokerName))
+                .forEach(queue -> perms.put(topic, queue.perm())));
+        return perms;
+    }
 }

@@ -168,11 +168,6 @@ public final class RouteChangeMonitor implements AutoCloseable {
         }
     }
 
-    /** Returns the number of different topics that have waits. */
-    public int topicCount() {
-        return waitsByTopic.read(Map::size);
-    }
-
     /** Ends all waits and stops the timer. */
     @Override
     public void close() {

@@ -4,8 +4,8 @@ import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.LogLines;
 import io.namesrv.server.support.Http;
-import io.namesrv.server.support.LogLines;
 import io.namesrv.server.support.RouteQueryLoop;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;

@@ -15,13 +15,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.LogLines;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.peer.repair.PeerRepair;
 import io.namesrv.server.support.FakeNamesrv;
-import io.namesrv.server.support.LogLines;
 import io.namesrv.server.support.OlderPeer;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;

@@ -9,12 +9,11 @@ import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.namesrv.core.testing.LogLines;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.request.registration.RegistrationProcessor;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.DeflatedBodies;
 import io.namesrv.server.support.Reply;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tests the limits on route tables, key/value configuration, connections and requests in progress: what exceeds them
@@ -175,28 +173,18 @@ final class LimitsDaemonTest {
 
     @Test
     void timeout_out_of_range_is_adjusted_and_logged_once_per_broker() throws Exception {
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        Logger logger =
-                (Logger) LoggerFactory.getLogger("io.namesrv.server.request.registration.RegistrationProcessor");
-        Level previousLevel = logger.getLevel();
-        logger.setLevel(Level.INFO);
-        logger.addAppender(lines);
-        lines.start();
-        try {
+        try (LogLines log = new LogLines(RegistrationProcessor.class)) {
             daemon.register(
                     master().with("heartbeatTimeoutMillis", 1),
                     master().with("heartbeatTimeoutMillis", 1).counter(2),
                     numbered(2).with("heartbeatTimeoutMillis", 10_000_000));
-        } finally {
-            logger.detachAppender(lines);
-            logger.setLevel(previousLevel);
-        }
 
-        assertThat(lines.list.stream().map(ILoggingEvent::getFormattedMessage))
-                .filteredOn(line -> line.startsWith("heartbeatTimeoutMillis"))
-                .satisfiesExactly(
-                        line -> assertThat(line).contains("requested=1 used=1000 ", "broker=b1 "),
-                        line -> assertThat(line).contains("requested=10000000 used=600000 ", "broker=b2 "));
+            assertThat(log.events().stream().map(ILoggingEvent::getFormattedMessage))
+                    .filteredOn(line -> line.startsWith("heartbeatTimeoutMillis"))
+                    .satisfiesExactly(
+                            line -> assertThat(line).contains("requested=1 used=1000 ", "broker=b1 "),
+                            line -> assertThat(line).contains("requested=10000000 used=600000 ", "broker=b2 "));
+        }
     }
 
     // Key/value configuration.

@@ -4,6 +4,7 @@ import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.GET_KVLIST_BY_NAMESPACE;
 import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.server.support.Request.putKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.remoting.protocol.SerializeType;
@@ -32,7 +33,7 @@ final class KVConfigDaemonTest {
     @EnumSource
     void stored_value_is_returned_by_key_and_in_the_list_of_its_namespace(SerializeType serializeType)
             throws Exception {
-        Reply put = daemon.request(put("ns", "k", "v\"1ü").encodedAs(serializeType));
+        Reply put = daemon.request(putKey("ns", "k", "v\"1ü").encodedAs(serializeType));
 
         Reply value = daemon.request(get("ns", "k").encodedAs(serializeType));
         Reply list = daemon.request(LIST.encodedAs(serializeType));
@@ -45,8 +46,8 @@ final class KVConfigDaemonTest {
     @ParameterizedTest
     @EnumSource
     void second_put_replaces_the_value(SerializeType serializeType) throws Exception {
-        daemon.request(put("ns", "k", "v1").encodedAs(serializeType));
-        daemon.request(put("ns", "k", "v2").encodedAs(serializeType));
+        daemon.request(putKey("ns", "k", "v1").encodedAs(serializeType));
+        daemon.request(putKey("ns", "k", "v2").encodedAs(serializeType));
 
         assertThat(daemon.request(get("ns", "k").encodedAs(serializeType)))
                 .isEqualTo(Reply.SUCCESS.with("value", "v2"));
@@ -57,7 +58,7 @@ final class KVConfigDaemonTest {
     void missing_entry_gets_code_22_and_a_remark_with_its_name(SerializeType serializeType) throws Exception {
         Reply noNamespace = daemon.request(get("ns", "k").encodedAs(serializeType));
         Reply noList = daemon.request(LIST.encodedAs(serializeType));
-        daemon.request(put("ns", "other", "v"));
+        daemon.request(putKey("ns", "other", "v"));
 
         Reply noKey = daemon.request(get("ns", "k").encodedAs(serializeType));
 
@@ -69,12 +70,12 @@ final class KVConfigDaemonTest {
     @EnumSource
     void put_without_namespace_key_or_value_is_rejected(SerializeType serializeType) throws Exception {
         for (String field : List.of("namespace", "key")) {
-            assertThat(daemon.request(put("ns", "k", "v").without(field).encodedAs(serializeType)))
+            assertThat(daemon.request(putKey("ns", "k", "v").without(field).encodedAs(serializeType)))
                     .isEqualTo(Reply.error(1, "namespace or key is null"));
         }
         assertThat(daemon.request(Request.of(PUT_KV_CONFIG).encodedAs(serializeType)))
                 .isEqualTo(Reply.error(1, "namespace or key is null"));
-        assertThat(daemon.request(put("ns", "k", "v").without("value").encodedAs(serializeType)))
+        assertThat(daemon.request(putKey("ns", "k", "v").without("value").encodedAs(serializeType)))
                 .isEqualTo(Reply.error(1, "value is null"));
         assertThat(daemon.request(LIST).code()).isEqualTo(22);
         assertThat(daemon.dataFile("kvConfig.json")).doesNotExist();
@@ -83,8 +84,8 @@ final class KVConfigDaemonTest {
     @ParameterizedTest
     @EnumSource
     void deleting_the_last_key_removes_the_namespace(SerializeType serializeType) throws Exception {
-        daemon.request(put("ns", "k1", "v"));
-        daemon.request(put("ns", "k2", "v"));
+        daemon.request(putKey("ns", "k1", "v"));
+        daemon.request(putKey("ns", "k2", "v"));
 
         Reply first = daemon.request(delete("ns", "k1").encodedAs(serializeType));
         Reply listBetween = daemon.request(LIST);
@@ -104,7 +105,7 @@ final class KVConfigDaemonTest {
 
     @Test
     void file_is_written_in_apaches_format_before_the_response() throws Exception {
-        daemon.request(put(ORDER_TOPICS, "t1", "b1:4;b2:4"));
+        daemon.request(putKey(ORDER_TOPICS, "t1", "b1:4;b2:4"));
 
         assertThat(daemon.dataFile("kvConfig.json"))
                 .hasContent("{\"configTable\":{\"ORDER_TOPIC_CONFIG\":{\"t1\":\"b1:4;b2:4\"}}}");
@@ -112,8 +113,8 @@ final class KVConfigDaemonTest {
 
     @Test
     void configuration_survives_a_restart() throws Exception {
-        daemon.request(put("ns", "k", "v"));
-        daemon.request(put(ORDER_TOPICS, "t1", "b1:4"));
+        daemon.request(putKey("ns", "k", "v"));
+        daemon.request(putKey(ORDER_TOPICS, "t1", "b1:4"));
         daemon.request(delete(ORDER_TOPICS, "t1"));
 
         daemon.restart();
@@ -126,7 +127,7 @@ final class KVConfigDaemonTest {
     void acknowledged_changes_survive_a_kill() throws Exception {
         List<Request> puts = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
-            puts.add(put("ns", "k" + i, "v" + i));
+            puts.add(putKey("ns", "k" + i, "v" + i));
         }
         try (DaemonConnection peer = daemon.connect()) {
             assertThat(peer.requestAll(puts)).containsOnly(Reply.SUCCESS);
@@ -140,8 +141,8 @@ final class KVConfigDaemonTest {
 
     @Test
     void truncated_file_is_quarantined_and_the_backup_is_loaded() throws Exception {
-        daemon.request(put("ns", "k", "v1"));
-        daemon.request(put("ns", "k", "v2"));
+        daemon.request(putKey("ns", "k", "v1"));
+        daemon.request(putKey("ns", "k", "v2"));
         Path file = daemon.dataFile("kvConfig.json");
         Files.writeString(file, Files.readString(file).substring(0, 20));
 
@@ -154,12 +155,12 @@ final class KVConfigDaemonTest {
 
     @Test
     void change_that_cannot_be_written_is_rejected_and_has_no_effect() throws Exception {
-        daemon.request(put("ns", "k", "v1"));
+        daemon.request(putKey("ns", "k", "v1"));
         Path movedDirectory = daemon.home().resolve("aside");
         Files.move(daemon.home().resolve("namesrv"), movedDirectory);
         Files.writeString(daemon.home().resolve("namesrv"), "a file where the directory was");
 
-        Reply put = daemon.request(put("ns", "k", "v2"));
+        Reply put = daemon.request(putKey("ns", "k", "v2"));
         Reply delete = daemon.request(delete("ns", "k"));
         Reply value = daemon.request(get("ns", "k"));
 
@@ -174,15 +175,8 @@ final class KVConfigDaemonTest {
 
         Files.delete(daemon.home().resolve("namesrv"));
         Files.move(movedDirectory, daemon.home().resolve("namesrv"));
-        assertThat(daemon.request(put("ns", "k", "v3"))).isEqualTo(Reply.SUCCESS);
+        assertThat(daemon.request(putKey("ns", "k", "v3"))).isEqualTo(Reply.SUCCESS);
         assertThat(daemon.request(get("ns", "k"))).isEqualTo(Reply.SUCCESS.with("value", "v3"));
-    }
-
-    private static Request put(String namespace, String key, String value) {
-        return Request.of(PUT_KV_CONFIG)
-                .with("namespace", namespace)
-                .with("key", key)
-                .with("value", value);
     }
 
     private static Request get(String namespace, String key) {

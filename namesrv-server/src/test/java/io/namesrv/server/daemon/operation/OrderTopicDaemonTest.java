@@ -8,8 +8,8 @@ import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.LogLines;
 import io.namesrv.server.request.operation.OrderTopicConfPolicy;
-import io.namesrv.server.support.LogLines;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;

@@ -10,7 +10,6 @@ import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.core.data.QueueData;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
@@ -21,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,8 +46,8 @@ final class StickyWipeDaemonTest {
         Reply reply = daemon.request(WIPE.encodedAs(serializeType));
 
         assertThat(reply).isEqualTo(Reply.SUCCESS.with("wipeTopicCount", "2"));
-        assertThat(perms("b1")).isEqualTo(Map.of("t1", 4, "t2", 4));
-        assertThat(perms("b2")).isEqualTo(Map.of("t2a", 6, "t2b", 6));
+        assertThat(daemon.dumpTables().perms("b1")).isEqualTo(Map.of("t1", 4, "t2", 4));
+        assertThat(daemon.dumpTables().perms("b2")).isEqualTo(Map.of("t2a", 6, "t2b", 6));
         assertThat(daemon.request(MARKS).body())
                 .matches(
                         "\\{\"table\":\\{\"b1\":\"by=127\\.0\\.0\\.1:\\d+ at=\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\dZ\"}}");
@@ -65,7 +63,7 @@ final class StickyWipeDaemonTest {
         daemon.request(Request.of(REGISTER_TOPIC_IN_NAMESRV).with("topic", "t4").body("""
                 {"queueDatas":[{"brokerName":"b1","perm":6,"readQueueNums":2,"topicSysFlag":0,"writeQueueNums":2}]}"""));
 
-        assertThat(perms("b1")).isEqualTo(Map.of("t1", 4, "t2", 4, "t3", 4, "t4", 4));
+        assertThat(daemon.dumpTables().perms("b1")).isEqualTo(Map.of("t1", 4, "t2", 4, "t3", 4, "t4", 4));
     }
 
     @Test
@@ -75,14 +73,15 @@ final class StickyWipeDaemonTest {
         daemon.request(master().unregister());
 
         daemon.register(master());
-        Map<String, Integer> afterAbsence = perms("b1");
+        Map<String, Integer> afterAbsence = daemon.dumpTables().perms("b1");
         daemon.restart();
         daemon.register(master());
-        Map<String, Integer> afterRestart = perms("b1");
+        Map<String, Integer> afterRestart = daemon.dumpTables().perms("b1");
         daemon.restartAfterKill();
         daemon.register(master().counter(7));
 
-        assertThat(List.of(afterAbsence, afterRestart, perms("b1"))).containsOnly(Map.of("t1", 4, "t2", 4));
+        assertThat(List.of(afterAbsence, afterRestart, daemon.dumpTables().perms("b1")))
+                .containsOnly(Map.of("t1", 4, "t2", 4));
     }
 
     @ParameterizedTest
@@ -95,11 +94,11 @@ final class StickyWipeDaemonTest {
         Reply reply = daemon.request(ADD.encodedAs(serializeType));
 
         assertThat(reply).isEqualTo(Reply.SUCCESS.with("addTopicCount", "4"));
-        assertThat(perms("b1")).isEqualTo(Map.of("none", 0, "read", 4, "both", 6, "inherit", 7));
+        assertThat(daemon.dumpTables().perms("b1")).isEqualTo(Map.of("none", 0, "read", 4, "both", 6, "inherit", 7));
         assertThat(daemon.request(MARKS)).isEqualTo(NO_MARKS);
         daemon.restart();
         daemon.register(master().counter(3));
-        assertThat(perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
+        assertThat(daemon.dumpTables().perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
     }
 
     @Test
@@ -109,7 +108,7 @@ final class StickyWipeDaemonTest {
         Reply reply = daemon.request(ADD);
 
         assertThat(reply).isEqualTo(Reply.SUCCESS.with("addTopicCount", "2"));
-        assertThat(perms("b1")).isEqualTo(Map.of("read", 6, "inherit", 7));
+        assertThat(daemon.dumpTables().perms("b1")).isEqualTo(Map.of("read", 6, "inherit", 7));
     }
 
     @Test
@@ -118,7 +117,7 @@ final class StickyWipeDaemonTest {
         daemon.register(master());
 
         assertThat(reply).isEqualTo(Reply.SUCCESS.with("wipeTopicCount", "0"));
-        assertThat(perms("b1")).isEqualTo(Map.of("t1", 4, "t2", 4));
+        assertThat(daemon.dumpTables().perms("b1")).isEqualTo(Map.of("t1", 4, "t2", 4));
     }
 
     @ParameterizedTest
@@ -144,8 +143,8 @@ final class StickyWipeDaemonTest {
 
         assertThat(List.of(wiped, added))
                 .allMatch(reply -> reply.code() == 1 && reply.remark().contains("but the change is not saved"));
-        assertThat(perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
-        assertThat(perms("b2")).isEqualTo(Map.of("t2a", 4, "t2b", 4));
+        assertThat(daemon.dumpTables().perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
+        assertThat(daemon.dumpTables().perms("b2")).isEqualTo(Map.of("t2a", 4, "t2b", 4));
 
         Files.delete(daemon.home().resolve("namesrv"));
         Files.move(backup, daemon.home().resolve("namesrv"));
@@ -164,8 +163,8 @@ final class StickyWipeDaemonTest {
         assertThat(List.of(wiped.code(), added.code())).containsOnly(1);
         assertThat(List.of(wiped.remark(), added.remark()))
                 .allMatch(remark -> remark.contains(": settings and key/value settings cannot be changed; "));
-        assertThat(perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
-        assertThat(perms("b2")).isEqualTo(Map.of("t2a", 4, "t2b", 4));
+        assertThat(daemon.dumpTables().perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
+        assertThat(daemon.dumpTables().perms("b2")).isEqualTo(Map.of("t2a", 4, "t2b", 4));
     }
 
     @Test
@@ -181,8 +180,8 @@ final class StickyWipeDaemonTest {
                 .with("key", "b2")
                 .with("value", "night shift"));
 
-        assertThat(perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
-        assertThat(perms("b2")).isEqualTo(Map.of("t2a", 4, "t2b", 4));
+        assertThat(daemon.dumpTables().perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
+        assertThat(daemon.dumpTables().perms("b2")).isEqualTo(Map.of("t2a", 4, "t2b", 4));
     }
 
     @Test
@@ -192,15 +191,15 @@ final class StickyWipeDaemonTest {
 
         assertThat(daemon.request(NOT_STICKY)).isEqualTo(Reply.SUCCESS);
         daemon.request(WIPE.with("brokerName", "b2"));
-        Map<String, Integer> temporarilyWiped = perms("b2");
+        Map<String, Integer> temporarilyWiped = daemon.dumpTables().perms("b2");
         daemon.register(master().counter(2), TestBroker.numbered(2).counter(2));
-        Map<String, Integer> marked = perms("b1");
+        Map<String, Integer> marked = daemon.dumpTables().perms("b1");
         daemon.request(ADD);
 
         assertThat(temporarilyWiped).isEqualTo(Map.of("t2a", 4, "t2b", 4));
-        assertThat(perms("b2")).isEqualTo(Map.of("t2a", 6, "t2b", 6));
+        assertThat(daemon.dumpTables().perms("b2")).isEqualTo(Map.of("t2a", 6, "t2b", 6));
         assertThat(marked).isEqualTo(Map.of("t1", 4, "t2", 4));
-        assertThat(perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
+        assertThat(daemon.dumpTables().perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
     }
 
     @Test
@@ -216,16 +215,5 @@ final class StickyWipeDaemonTest {
 
         assertThat(List.of(wiped, again, daemon.routes().topicVersion("t1")))
                 .containsExactly(before + 1, before + 1, before + 2);
-    }
-
-    private Map<String, Integer> perms(String brokerName) {
-        Map<String, Integer> perms = new TreeMap<>();
-        daemon.dumpTables()
-                .routes()
-                .forEach((topic, route) -> route.queueDatas().stream()
-                        .filter(queue -> queue.brokerName().equals(brokerName))
-                        .map(QueueData::perm)
-                        .forEach(perm -> perms.put(topic, perm)));
-        return perms;
     }
 }

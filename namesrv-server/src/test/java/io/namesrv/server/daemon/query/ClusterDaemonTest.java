@@ -7,7 +7,6 @@ import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.core.data.QueueData;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
@@ -16,7 +15,6 @@ import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,8 +86,10 @@ final class ClusterDaemonTest {
         Reply reply = daemon.request(WIPE.encodedAs(serializeType));
 
         assertThat(reply).isEqualTo(Reply.SUCCESS.with("wipeTopicCount", "5"));
-        assertThat(perms("b1")).isEqualTo(Map.of("none", 0, "write", 0, "read", 4, "both", 4, "inherit", 5));
-        assertThat(perms("b2")).isEqualTo(Map.of("none", 0, "write", 2, "read", 4, "both", 6, "inherit", 7));
+        assertThat(daemon.dumpTables().perms("b1"))
+                .isEqualTo(Map.of("none", 0, "write", 0, "read", 4, "both", 4, "inherit", 5));
+        assertThat(daemon.dumpTables().perms("b2"))
+                .isEqualTo(Map.of("none", 0, "write", 2, "read", 4, "both", 6, "inherit", 7));
     }
 
     @ParameterizedTest
@@ -101,7 +101,8 @@ final class ClusterDaemonTest {
         Reply reply = daemon.request(ADD.encodedAs(serializeType));
 
         assertThat(reply).isEqualTo(Reply.SUCCESS.with("addTopicCount", "5"));
-        assertThat(perms("b1")).isEqualTo(Map.of("none", 0, "write", 2, "read", 4, "both", 6, "inherit", 7));
+        assertThat(daemon.dumpTables().perms("b1"))
+                .isEqualTo(Map.of("none", 0, "write", 2, "read", 4, "both", 6, "inherit", 7));
     }
 
     @Test
@@ -110,7 +111,8 @@ final class ClusterDaemonTest {
 
         assertThat(daemon.request(ADD)).isEqualTo(Reply.SUCCESS.with("addTopicCount", "5"));
 
-        assertThat(perms("b1")).isEqualTo(Map.of("none", 6, "write", 6, "read", 6, "both", 6, "inherit", 7));
+        assertThat(daemon.dumpTables().perms("b1"))
+                .isEqualTo(Map.of("none", 6, "write", 6, "read", 6, "both", 6, "inherit", 7));
     }
 
     @ParameterizedTest
@@ -136,7 +138,7 @@ final class ClusterDaemonTest {
         daemon.request(master().queryDataVersion());
         daemon.request(master().heartbeat());
 
-        assertThat(perms("b1")).isEqualTo(Map.of("t1", 4, "t2", 4));
+        assertThat(daemon.dumpTables().perms("b1")).isEqualTo(Map.of("t1", 4, "t2", 4));
     }
 
     @Test
@@ -146,7 +148,7 @@ final class ClusterDaemonTest {
 
         daemon.register(master().counter(2));
 
-        assertThat(perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
+        assertThat(daemon.dumpTables().perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
     }
 
     @Test
@@ -157,17 +159,6 @@ final class ClusterDaemonTest {
 
         daemon.register(master());
 
-        assertThat(perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
-    }
-
-    private Map<String, Integer> perms(String brokerName) {
-        Map<String, Integer> perms = new TreeMap<>();
-        daemon.dumpTables()
-                .routes()
-                .forEach((topic, route) -> route.queueDatas().stream()
-                        .filter(queue -> queue.brokerName().equals(brokerName))
-                        .map(QueueData::perm)
-                        .forEach(perm -> perms.put(topic, perm)));
-        return perms;
+        assertThat(daemon.dumpTables().perms("b1")).isEqualTo(Map.of("t1", 6, "t2", 6));
     }
 }

@@ -2,6 +2,7 @@ package io.namesrv.server.daemon.query;
 
 import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.server.ServerInternals.indexedTopics;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -101,7 +102,7 @@ final class RouteWatchDaemonTest {
             }
             awaitWatchers(0);
         }
-        await().until(() -> daemon.controller().routeWatchers().monitor().topicCount() == 0);
+        await().until(() -> indexedTopics(daemon.controller().routeWatchers().monitor()) == 0);
     }
 
     @Test

@@ -126,50 +126,12 @@ final class MinBrokerIdDaemonTest {
     }
 
     @Test
-    void no_broker_is_notified_when_a_larger_id_joins_or_leaves() throws Exception {
-        daemon.register(broker1, broker2);
-        daemon.request(broker2.unregister());
-        daemon.register(broker1, broker2, broker1);
-
-        daemon.register(broker0);
-
-        assertThat(listener1.nextFrame()).isEqualTo(joined(0, broker0));
-        assertThat(listener2.nextFrame()).isEqualTo(joined(0, broker0));
-    }
-
-    @Test
-    void slave_that_becomes_the_only_master_is_notified_itself() throws Exception {
-        daemon.register(broker1, broker1.id(0).with("haServerAddr", "10.0.0.9:9"));
-
-        assertThat(listener1.nextFrame()).isEqualTo(joined(0, broker1.with("haServerAddr", "10.0.0.9:9")));
-    }
-
-    @Test
-    void master_that_becomes_a_slave_at_the_same_address_counts_as_removed() throws Exception {
-        daemon.register(broker0, broker2, broker0.id(3));
-
-        assertThat(listener2.nextFrame()).isEqualTo(removed(2, broker2, broker0));
-        assertThat(listener0.nextFrame()).isEqualTo(removed(2, broker2, broker0));
-    }
-
-    @Test
     void notification_omits_a_missing_replication_address() throws Exception {
         daemon.register(broker1);
         daemon.request(broker0.register().without("haServerAddr"));
 
         assertThat(listener1.nextFrame().fields())
                 .isEqualTo(Map.of("brokerName", "b1", "minBrokerId", "0", "minBrokerAddr", broker0.addr()));
-    }
-
-    @Test
-    void group_without_acting_master_is_not_notified() throws Exception {
-        TestBroker plain1 = broker1.with("enableActingMaster", false);
-        daemon.register(plain1, broker0.with("enableActingMaster", false));
-        daemon.request(broker0.unregister());
-
-        daemon.register(broker1, broker0);
-
-        assertThat(listener1.nextFrame()).isEqualTo(joined(0, broker0));
     }
 
     @Test

@@ -1,16 +1,12 @@
 package io.namesrv.server.daemon.registration;
 
-import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
 import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
-import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
 import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
 import static io.namesrv.remoting.protocol.RequestCode.GET_KVLIST_BY_NAMESPACE;
 import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
-import static io.namesrv.remoting.protocol.RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS;
-import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
-import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
+import static io.namesrv.server.support.Request.putKey;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
@@ -24,15 +20,12 @@ import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.RouteTableDump;
 import io.namesrv.server.support.TestBroker;
-import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -42,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests that bugs of NameServer 4.9.7 and 5.3.3 do not occur here, as far as a client can observe them. The numbers are
  * those of {@code docs/deviations.md}. Race conditions are tested in {@link OriginalRacesDaemonTest}. Bug 20 is only
- * visible inside the process.
+ * visible inside the process. Rules of the tables alone are tested in {@code OriginalFaultsTest}.
  */
 final class OriginalFaultsDaemonTest {
     private static final Request CLUSTERS = Request.of(GET_BROKER_CLUSTER_INFO);
@@ -71,15 +64,6 @@ final class OriginalFaultsDaemonTest {
 
         assertThat(response).isEqualTo(Reply.SUCCESS.with("changed", "true"));
         assertThat(daemon.dumpTables()).isEqualTo(moved);
-    }
-
-    @Test
-    void fault_02_rejected_registration_leaves_no_data() throws Exception {
-        daemon.request(master().topics(new Topic("t1")).with("__ZONE_NAME", "z").register());
-
-        assertThat(daemon.request(CLUSTERS)).isEqualTo(NO_CLUSTERS);
-        assertThat(daemon.request(Request.of(GET_SYSTEM_TOPIC_LIST_FROM_NS)))
-                .isEqualTo(Reply.json("{\"topicList\":[]}"));
     }
 
     @Test
@@ -167,7 +151,7 @@ final class OriginalFaultsDaemonTest {
         Files.writeString(file, content);
 
         daemon.restart();
-        Reply reply = daemon.request(put("ns", "k", "v"));
+        Reply reply = daemon.request(putKey("ns", "k", "v"));
 
         assertThat(reply).isEqualTo(Reply.SUCCESS);
         assertThat(file).hasContent("{\"configTable\":{\"ns\":{\"k\":\"v\"}}}");
@@ -196,17 +180,6 @@ final class OriginalFaultsDaemonTest {
     }
 
     @Test
-    void fault_14_restored_permission_is_not_higher_than_before_the_wipe() throws Exception {
-        daemon.register(master().topics(new Topic("t1").perm(7), new Topic("t2").perm(4), new Topic("t3").perm(0)));
-        RouteTableDump before = daemon.dumpTables();
-
-        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
-        daemon.request(Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
-
-        assertThat(daemon.dumpTables().routes()).isEqualTo(before.routes());
-    }
-
-    @Test
     void fault_15_mapping_of_a_static_topic_is_removed_with_its_broker() throws Exception {
         daemon.register(staticTopic());
 
@@ -216,32 +189,8 @@ final class OriginalFaultsDaemonTest {
         assertThat(daemon.request(ROUTE).body()).contains("queueDatas").doesNotContain("topicQueueMappingByBroker");
     }
 
-    @Test
-    void fault_15_mapping_of_a_static_topic_is_removed_with_the_topic() throws Exception {
-        daemon.register(staticTopic());
-
-        daemon.request(Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", "t1"));
-        daemon.register(master());
-
-        assertThat(daemon.request(ROUTE).body()).contains("queueDatas").doesNotContain("topicQueueMappingByBroker");
-    }
-
     private static TestBroker staticTopic() {
         return master().queueMapping("{\"topic\":\"t1\",\"bname\":\"b1\",\"totalQueues\":1,\"currIdMap\":{\"0\":0}}");
-    }
-
-    @Test
-    void fault_16_acting_master_flag_of_a_group_comes_from_its_smallest_id() throws Exception {
-        TestBroker enabled = master().with("enableActingMaster", true);
-        TestBroker disabled = slave().with("enableActingMaster", false);
-        Set<String> flags = new TreeSet<>();
-
-        for (TestBroker next : List.of(enabled, disabled, enabled, disabled, disabled)) {
-            daemon.register(next);
-            flags.add(daemon.request(ROUTE).body().replaceAll(".*(\"enableActingMaster\":[a-z]+).*", "$1"));
-        }
-
-        assertThat(flags).containsExactly("\"enableActingMaster\":true");
     }
 
     @Test
@@ -284,7 +233,7 @@ final class OriginalFaultsDaemonTest {
 
     @Test
     void fault_21_null_value_is_rejected() throws Exception {
-        Reply reply = daemon.request(put("ns", "k", "v").without("value"));
+        Reply reply = daemon.request(putKey("ns", "k", "v").without("value"));
 
         assertThat(reply).isEqualTo(Reply.error(1, "value is null"));
         assertThat(daemon.request(Request.of(GET_KVLIST_BY_NAMESPACE).with("namespace", "ns"))
@@ -318,7 +267,7 @@ final class OriginalFaultsDaemonTest {
     @Test
     void fault_23_empty_namespace_is_removed_unless_it_is_the_one_of_order_topics() throws Exception {
         for (String namespace : List.of("ns", ORDER)) {
-            daemon.request(put(namespace, "t1", "b1:4"));
+            daemon.request(putKey(namespace, "t1", "b1:4"));
             daemon.request(
                     Request.of(DELETE_KV_CONFIG).with("namespace", namespace).with("key", "t1"));
         }
@@ -335,12 +284,5 @@ final class OriginalFaultsDaemonTest {
                 .isEqualTo(Reply.error(22, "No config item, Namespace: ns"));
         assertThat(daemon.request(Request.of(GET_KVLIST_BY_NAMESPACE).with("namespace", ORDER)))
                 .isEqualTo(Reply.json("{\"table\":{}}"));
-    }
-
-    private static Request put(String namespace, String key, String value) {
-        return Request.of(PUT_KV_CONFIG)
-                .with("namespace", namespace)
-                .with("key", key)
-                .with("value", value);
     }
 }

@@ -7,10 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.LogLines;
 import io.namesrv.server.route.liveness.PauseMonitor;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Reply;
@@ -18,7 +16,6 @@ import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.slf4j.LoggerFactory;
 
 /** Tests that a pause of the daemon itself does not remove brokers. The test controls the clock. */
 final class PauseDaemonTest {
@@ -86,21 +83,15 @@ final class PauseDaemonTest {
 
     @Test
     void pause_is_logged_once_with_its_length() throws Exception {
-        Logger log = (Logger) LoggerFactory.getLogger(PauseMonitor.class);
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.start();
-        log.addAppender(lines);
-        try {
+        try (LogLines log = new LogLines(PauseMonitor.class)) {
             ticker.pause(7_000);
             daemon.internals().tick();
             ticker.advance(60_000);
-        } finally {
-            log.detachAppender(lines);
-        }
 
-        assertThat(lines.list)
-                .singleElement()
-                .satisfies(line -> assertThat(line.getLevel()).isEqualTo(Level.WARN))
-                .satisfies(line -> assertThat(line.getFormattedMessage()).contains("pauseMs=7000 pauses=1 "));
+            assertThat(log.events())
+                    .singleElement()
+                    .satisfies(line -> assertThat(line.getLevel()).isEqualTo(Level.WARN))
+                    .satisfies(line -> assertThat(line.getFormattedMessage()).contains("pauseMs=7000 pauses=1 "));
+        }
     }
 }

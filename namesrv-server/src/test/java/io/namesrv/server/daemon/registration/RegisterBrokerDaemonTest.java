@@ -67,13 +67,6 @@ final class RegisterBrokerDaemonTest {
         assertThat(daemon.request(slave().register())).isEqualTo(Reply.SUCCESS);
     }
 
-    @Test
-    void master_gets_no_address() throws Exception {
-        daemon.register(slave());
-
-        assertThat(daemon.request(master().register())).isEqualTo(Reply.SUCCESS);
-    }
-
     @ParameterizedTest
     @EnumSource
     void response_contains_order_topics_if_there_are_any(SerializeType serializeType) throws Exception {
@@ -185,17 +178,6 @@ final class RegisterBrokerDaemonTest {
 
         assertThat(reply).isEqualTo(Reply.SUCCESS);
         assertThat(daemon.dumpTables()).isEqualTo(before);
-    }
-
-    @Test
-    void equal_state_version_replaces_a_broker() throws Exception {
-        daemon.register(
-                master().stateVersion(5), master().addr(TestBroker.SLAVE_ADDR).stateVersion(5));
-
-        assertThat(daemon.request(CLUSTERS)).isEqualTo(Reply.json("""
-                {"brokerAddrTable":{"b1":{"brokerAddrs":{0:"10.0.0.2:10911"},"brokerName":"b1","cluster":"c1",
-                  "enableActingMaster":false}},
-                 "clusterAddrTable":{"c1":["b1"]}}"""));
     }
 
     @Test

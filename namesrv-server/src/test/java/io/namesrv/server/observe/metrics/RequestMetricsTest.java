@@ -5,13 +5,13 @@ import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.remoting.protocol.RequestCode.REGISTER_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.LogLines;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.RequestOutcome;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.observe.status.RequestStats;
-import io.namesrv.server.support.LogLines;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.namesrv.server.request.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.LogLines;
 import io.namesrv.server.file.ReloadingFile;
-import io.namesrv.server.support.LogLines;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -3,12 +3,9 @@ package io.namesrv.server.request.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.namesrv.core.testing.LogLines;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class OrderTopicConfPolicyTest {
     private final OrderTopicConfPolicy warn = new OrderTopicConfPolicy(() -> false);
@@ -16,22 +13,18 @@ class OrderTopicConfPolicyTest {
 
     @Test
     void invalid_values_are_logged_and_rejected_only_in_strict_mode() throws RemotingCommandException {
-        Logger log = (Logger) LoggerFactory.getLogger(OrderTopicConfPolicy.class);
-        ListAppender<ILoggingEvent> logged = new ListAppender<>();
-        logged.start();
-        log.addAppender(logged);
+        try (LogLines log = new LogLines(OrderTopicConfPolicy.class)) {
+            warn.check("T", "a:1", "me");
+            warn.check("T", "a", "me");
+            warn.check("T", ";", "me");
+            assertThatThrownBy(() -> strict.check("T", "a:1;", "me")).isInstanceOf(RemotingCommandException.class);
 
-        warn.check("T", "a:1", "me");
-        warn.check("T", "a", "me");
-        warn.check("T", ";", "me");
-        assertThatThrownBy(() -> strict.check("T", "a:1;", "me")).isInstanceOf(RemotingCommandException.class);
-
-        log.detachAppender(logged);
-        assertThat(logged.list)
-                .filteredOn(line ->
-                        line.getThreadName().equals(Thread.currentThread().getName()))
-                .extracting(line -> line.getArgumentArray()[0])
-                .containsExactly("accepted", "accepted", "rejected");
+            assertThat(log.events())
+                    .filteredOn(line ->
+                            line.getThreadName().equals(Thread.currentThread().getName()))
+                    .extracting(line -> line.getArgumentArray()[0])
+                    .containsExactly("accepted", "accepted", "rejected");
+        }
     }
 
     @Test

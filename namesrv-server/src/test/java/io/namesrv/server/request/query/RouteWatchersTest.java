@@ -1,5 +1,6 @@
 package io.namesrv.server.request.query;
 
+import static io.namesrv.server.ServerInternals.indexedTopics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.ActingMasterSupport;
@@ -79,7 +80,7 @@ class RouteWatchersTest {
     @AfterEach
     void assertNothingLeaks() {
         watchers.respondToAll();
-        assertThat(List.of(watchers.watcherCount(), watchers.monitor().topicCount()))
+        assertThat(List.of(watchers.watcherCount(), indexedTopics(watchers.monitor())))
                 .containsOnly(0);
         watchers.close();
     }
@@ -233,7 +234,7 @@ class RouteWatchersTest {
                     .containsExactlyInAnyOrderElementsOf(waits.keySet().stream()
                             .filter(key -> key.contains(changed))
                             .toList());
-            assertThat(monitor.topicCount())
+            assertThat(indexedTopics(monitor))
                     .as("step " + step)
                     .isEqualTo(waits.keySet().stream()
                             .flatMap(List::stream)

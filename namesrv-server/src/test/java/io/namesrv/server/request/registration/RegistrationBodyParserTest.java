@@ -16,6 +16,7 @@ import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.request.registration.RegistrationBodyParser.Body;
+import io.namesrv.server.support.DeflatedBodies;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -210,9 +211,9 @@ class RegistrationBodyParserTest {
 
     @Test
     void mappings_are_expected_since_5_0_0() {
-        byte[] withoutMappings = DeflatedBody.deflate(
-                DeflatedBody.encode("{}", List.of("T1 1 2 6 SINGLE_TAG"), "[\"f:1\"]", DeflatedBody.ABSENT));
-        byte[] withMappings = DeflatedBody.deflate(DeflatedBody.encode(
+        byte[] withoutMappings = DeflatedBodies.deflate(
+                DeflatedBodies.encode("{}", List.of("T1 1 2 6 SINGLE_TAG"), "[\"f:1\"]", DeflatedBodies.ABSENT));
+        byte[] withMappings = DeflatedBodies.deflate(DeflatedBodies.encode(
                 "{}",
                 List.of("T1 1 2 6 MULTI_TAG {\"a\":\"b c\"}"),
                 "[]",
@@ -240,7 +241,7 @@ class RegistrationBodyParserTest {
 
     @Test
     void compressed_topic_with_missing_or_invalid_fields_is_skipped() {
-        byte[] body = DeflatedBody.deflate(DeflatedBody.encode(
+        byte[] body = DeflatedBodies.deflate(DeflatedBodies.encode(
                 "{}",
                 List.of("short 1 2 6", "words a b c SINGLE_TAG", "x".repeat(70_000), "good 1 2 6 SINGLE_TAG"),
                 "[]",
@@ -256,7 +257,7 @@ class RegistrationBodyParserTest {
 
     @Test
     void empty_blocks_count_as_missing() {
-        byte[] body = DeflatedBody.deflate(DeflatedBody.encode("", List.of("T1 1 2 6 SINGLE_TAG"), "", List.of()));
+        byte[] body = DeflatedBodies.deflate(DeflatedBodies.encode("", List.of("T1 1 2 6 SINGLE_TAG"), "", List.of()));
 
         assertThat(compressedDecoder.decode(ByteBuffer.wrap(body), V5_3_3, QUOTA.newReservation()))
                 .isEqualTo(new Body(table(DataVersion.NONE, 1, new TopicConfig("T1", 1, 2, 6, 0)), FilterServers.NONE));
@@ -265,7 +266,7 @@ class RegistrationBodyParserTest {
     @Test
     void compressed_body_with_a_wrong_checksum_is_rejected() {
         byte[] body =
-                DeflatedBody.deflate(Arrays.copyOf(DeflatedBody.encode("{}", List.of(), "[]", List.of()), 100_000));
+                DeflatedBodies.deflate(Arrays.copyOf(DeflatedBodies.encode("{}", List.of(), "[]", List.of()), 100_000));
         body[body.length - 1] ^= 1;
 
         assertThatExceptionOfType(JsonFormatException.class)
@@ -275,8 +276,8 @@ class RegistrationBodyParserTest {
 
     @Test
     void truncated_compressed_body_is_rejected() {
-        byte[] body = DeflatedBody.deflate(
-                DeflatedBody.encode("{}", List.of("T1 1 2 6 SINGLE_TAG", "T2 1 2 6 SINGLE_TAG"), "[]", List.of()));
+        byte[] body = DeflatedBodies.deflate(
+                DeflatedBodies.encode("{}", List.of("T1 1 2 6 SINGLE_TAG", "T2 1 2 6 SINGLE_TAG"), "[]", List.of()));
         for (int length = 0; length < body.length; length++) {
             byte[] truncated = Arrays.copyOf(body, length);
             assertThatExceptionOfType(JsonFormatException.class)
@@ -290,7 +291,7 @@ class RegistrationBodyParserTest {
     @ParameterizedTest
     @ValueSource(strings = {"7fffffff", "7ffffff0", "19000000", "ffffffff", "80000000"})
     void forged_block_length_is_rejected(String length) {
-        byte[] body = DeflatedBody.deflate(HexFormat.of().parseHex(length + "7b7d"));
+        byte[] body = DeflatedBodies.deflate(HexFormat.of().parseHex(length + "7b7d"));
 
         assertThatExceptionOfType(JsonFormatException.class)
                 .isThrownBy(() -> compressedDecoder.decode(ByteBuffer.wrap(body), V5_3_3, QUOTA.newReservation()))
@@ -303,11 +304,11 @@ class RegistrationBodyParserTest {
     @Test
     void body_that_inflates_beyond_the_maximum_is_rejected() {
         byte[] content = new byte[8 << 20];
-        byte[] prefix = DeflatedBody.encode("{}", List.of(), "[]", List.of());
+        byte[] prefix = DeflatedBodies.encode("{}", List.of(), "[]", List.of());
         System.arraycopy(prefix, 0, content, 0, 6);
         content[9] = 1; // one topic with a length of 7 MiB
         content[11] = 0x70;
-        byte[] bomb = DeflatedBody.deflate(content);
+        byte[] bomb = DeflatedBodies.deflate(content);
 
         assertThatExceptionOfType(JsonFormatException.class)
                 .isThrownBy(() -> compressedDecoder.decode(ByteBuffer.wrap(bomb), V5_3_3, QUOTA.newReservation()))
@@ -335,7 +336,7 @@ class RegistrationBodyParserTest {
 
     /** Returns a compressed body with one topic of the given size. */
     private static byte[] inflatedAndDeflated(int bytes) {
-        return DeflatedBody.deflate(DeflatedBody.encode("{}", List.of("t".repeat(bytes)), "[]", List.of()));
+        return DeflatedBodies.deflate(DeflatedBodies.encode("{}", List.of("t".repeat(bytes)), "[]", List.of()));
     }
 
     @Test
@@ -420,12 +421,13 @@ class RegistrationBodyParserTest {
                 "{\"filterServerList\":[\"a\"],\"topicConfigSerializeWrapper\":{\"dataVersion\":{\"counter\":1},"
                         + "\"topicConfigTable\":{\"T\":{\"topicName\":\"T\",\"perm\":6}},"
                         + "\"topicQueueMappingInfoMap\":{\"T\":{\"topic\":\"T\",\"bname\":\"b\",\"currIdMap\":{0:1}}}}}");
-        byte[] blocks = DeflatedBody.encode("{}", List.of("T 1 2 6 SINGLE_TAG {}"), "[]", List.of("{\"topic\":\"T\"}"));
+        byte[] blocks =
+                DeflatedBodies.encode("{}", List.of("T 1 2 6 SINGLE_TAG {}"), "[]", List.of("{\"topic\":\"T\"}"));
         Random random = new Random(41);
         for (int round = 0; round < 1_500; round++) {
             byte[] badJson = mutate(json, random);
-            byte[] badBlocks = DeflatedBody.deflate(mutate(blocks, random));
-            byte[] badStream = mutate(DeflatedBody.deflate(blocks), random);
+            byte[] badBlocks = DeflatedBodies.deflate(mutate(blocks, random));
+            byte[] badStream = mutate(DeflatedBodies.deflate(blocks), random);
 
             assertParsedOrRejected(() -> parser.parseWrapped(ByteBuffer.wrap(badJson), QUOTA.newReservation()));
             assertParsedOrRejected(

@@ -16,6 +16,7 @@ import io.namesrv.server.client.wire.TopicJson;
 import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.request.registration.RegistrationBodyParser.Body;
+import io.namesrv.server.support.DeflatedBodies;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
@@ -112,7 +113,7 @@ class RegistrationFuzzTest {
     /** Fuzzes the content before compression. */
     @FuzzTest
     void inflated(byte[] content) {
-        byte[] body = DeflatedBody.deflate(content);
+        byte[] body = DeflatedBodies.deflate(content);
         ResourceAssertions.assertCheap(
                 content.length,
                 () -> tryParse(() -> compressedDecoder.decode(ByteBuffer.wrap(body), V5_3_3, QUOTA.newReservation())));
@@ -131,13 +132,13 @@ class RegistrationFuzzTest {
         if (table.topics().stream().anyMatch(topic -> topic.topicName().indexOf(' ') >= 0)) {
             return;
         }
-        byte[] content = DeflatedBody.encode(
+        byte[] content = DeflatedBodies.encode(
                 encode(table.dataVersion()),
                 table.topics().stream().map(RegistrationFuzzTest::encode).toList(),
                 JSON.toJSONString(body.filterServers().addresses()),
                 table.mappings().stream().map(RegistrationFuzzTest::encode).toList());
         Body decoded = compressedDecoder.decode(
-                ByteBuffer.wrap(DeflatedBody.deflate(content)), V5_3_3, QUOTA.newReservation());
+                ByteBuffer.wrap(DeflatedBodies.deflate(content)), V5_3_3, QUOTA.newReservation());
 
         assertThat(decoded.table().dataVersion()).isEqualTo(table.dataVersion());
         assertThat(decoded.table().topics())

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.RegisterBrokerResult;
@@ -15,6 +14,7 @@ import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.core.testing.LogLines;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.GlobalInboundQuota;
 import io.namesrv.remoting.protocol.RemotingCommand;
@@ -48,7 +48,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
-import org.slf4j.LoggerFactory;
 
 /** Tests which registrations are decoded and which are recognized by their fingerprint. */
 class RegistrationProcessorTest {
@@ -352,22 +351,17 @@ class RegistrationProcessorTest {
     @Test
     void skipped_topics_are_logged_for_each_registration() throws RemotingCommandException {
         byte[] body = BODY.replace("bills", "\\u0000").getBytes(StandardCharsets.UTF_8);
-        Logger logger = (Logger) LoggerFactory.getLogger(RegistrationProcessor.class);
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.start();
-        logger.addAppender(log);
-        try {
+        try (LogLines log = new LogLines(RegistrationProcessor.class)) {
             send(request(header(), body));
             send(request(header(), body));
-        } finally {
-            logger.detachAppender(log);
-        }
 
-        assertThat(countDecodedBodies()).isOne();
-        assertThat(log.list)
-                .extracting(ILoggingEvent::getFormattedMessage)
-                .hasSize(2)
-                .allMatch(line -> line.startsWith("invalid topics skipped count=1 example=\\u0000 "));
+            assertThat(countDecodedBodies()).isOne();
+            assertThat(log.events())
+                    .filteredOn(line -> line.getLevel().isGreaterOrEqual(Level.WARN))
+                    .extracting(ILoggingEvent::getFormattedMessage)
+                    .hasSize(2)
+                    .allMatch(line -> line.startsWith("invalid topics skipped count=1 example=\\u0000 "));
+        }
     }
 
     @Test

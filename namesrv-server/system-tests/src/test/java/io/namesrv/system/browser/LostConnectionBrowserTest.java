@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.PausedSnapshotLoad;
+import io.namesrv.server.support.TcpRelay;
 import io.namesrv.server.support.TestDaemon;
-import io.namesrv.system.support.TcpRelay;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;

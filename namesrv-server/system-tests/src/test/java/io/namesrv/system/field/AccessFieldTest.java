@@ -3,16 +3,17 @@ package io.namesrv.system.field;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.TcpRelay;
 import io.namesrv.server.support.TestAuthority;
 import io.namesrv.system.peers.ApachePeers;
 import io.namesrv.system.peers.ChildProcess;
 import io.namesrv.system.peers.Credentials;
 import io.namesrv.system.peers.NamesrvProcess;
 import io.namesrv.system.peers.Processes;
-import io.namesrv.system.peers.ProxyHeaderRelay;
 import io.namesrv.system.peers.RawQuery;
 import io.namesrv.system.peers.SecuredNamesrv;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -150,7 +151,7 @@ final class AccessFieldTest {
         List<String> list = new ArrayList<>();
         for (NamesrvProcess server : servers.values()) {
             list.add(processes
-                    .add(new ProxyHeaderRelay(address, server.endpoint().port()))
+                    .add(TcpRelay.withProxyHeader(address, server.endpoint().port(), InetAddress.getLoopbackAddress()))
                     .address());
         }
         return list;

@@ -8,6 +8,7 @@ import static io.namesrv.system.peers.Clusters.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.TcpRelay;
 import io.namesrv.system.peers.ApachePeers;
 import io.namesrv.system.peers.BrokerSetup;
 import io.namesrv.system.peers.BuildPaths;
@@ -20,7 +21,6 @@ import io.namesrv.system.peers.RawQuery;
 import io.namesrv.system.peers.Route;
 import io.namesrv.system.peers.RouteWatch;
 import io.namesrv.system.peers.Traffic;
-import io.namesrv.system.support.TcpRelay;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

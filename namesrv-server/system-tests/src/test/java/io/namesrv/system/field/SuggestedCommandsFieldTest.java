@@ -9,6 +9,7 @@ import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.observe.doctor.finding.Suggestion;
+import io.namesrv.server.support.TcpRelay;
 import io.namesrv.system.peers.ApachePeers;
 import io.namesrv.system.peers.BrokerSetup;
 import io.namesrv.system.peers.BuildPaths;
@@ -17,7 +18,6 @@ import io.namesrv.system.peers.Clusters;
 import io.namesrv.system.peers.Credentials;
 import io.namesrv.system.peers.NamesrvProcess;
 import io.namesrv.system.peers.Processes;
-import io.namesrv.system.peers.ProxyHeaderRelay;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetAddress;
@@ -168,7 +168,7 @@ final class SuggestedCommandsFieldTest {
         List<String> relays = new ArrayList<>();
         for (int port : ports) {
             relays.add(processes
-                    .add(new ProxyHeaderRelay("10.2.0.7", port, InetAddress.getByName(RELAY)))
+                    .add(TcpRelay.withProxyHeader("10.2.0.7", port, InetAddress.getByName(RELAY)))
                     .address());
         }
         BrokerSetup remote = BrokerSetup.master("Remote", "field-c", FreePorts.forBroker());

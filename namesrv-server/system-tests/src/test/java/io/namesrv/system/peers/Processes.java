@@ -1,5 +1,6 @@
 package io.namesrv.system.peers;
 
+import io.namesrv.server.support.TcpRelay;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -17,7 +18,7 @@ public final class Processes implements AutoCloseable {
         return namesrv;
     }
 
-    public ProxyHeaderRelay add(ProxyHeaderRelay proxy) {
+    public TcpRelay add(TcpRelay proxy) {
         closeActions.push(proxy::close);
         return proxy;
     }

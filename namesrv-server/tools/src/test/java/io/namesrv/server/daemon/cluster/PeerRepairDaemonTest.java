@@ -3,8 +3,8 @@ package io.namesrv.server.daemon.cluster;
 import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
 import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
-import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
+import static io.namesrv.server.support.Request.putKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerLiveInfo;
@@ -93,10 +93,6 @@ final class PeerRepairDaemonTest {
         return daemon.controller().route("t1").orElseThrow().queueDatas().get(0).perm();
     }
 
-    private static Request put(String key, String value) {
-        return Request.of(PUT_KV_CONFIG).with("namespace", "n").with("key", key).with("value", value);
-    }
-
     private static Request deleteTopic(String topic) {
         return Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", topic);
     }
@@ -105,11 +101,11 @@ final class PeerRepairDaemonTest {
     void sync_shows_the_changes_and_loads_them_only_with_consent() throws Exception {
         startBeside(peerAddress(), false);
         peer.register(BROKER);
-        peer.request(put("new", "1"));
-        peer.request(put("differs", "1"));
-        daemon.request(put("differs", "2"));
-        peer.request(put("deleted", "1"));
-        daemon.request(put("deleted", "1"));
+        peer.request(putKey("n", "new", "1"));
+        peer.request(putKey("n", "differs", "1"));
+        daemon.request(putKey("n", "differs", "2"));
+        peer.request(putKey("n", "deleted", "1"));
+        daemon.request(putKey("n", "deleted", "1"));
         daemon.request(Request.of(DELETE_KV_CONFIG).with("namespace", "n").with("key", "deleted"));
         String changes = """
                  1 broker, 0 drains and 1 key/value setting
@@ -153,9 +149,9 @@ final class PeerRepairDaemonTest {
         for (TestDaemon server : List.of(peer, secondPeer, daemon)) {
             server.register(BROKER);
         }
-        peers.get(0).request(put("both", "1"));
-        peers.get(1).request(put("both", "2"));
-        peers.get(1).request(put("second", "2"));
+        peers.get(0).request(putKey("n", "both", "1"));
+        peers.get(1).request(putKey("n", "both", "2"));
+        peers.get(1).request(putKey("n", "second", "2"));
         peers.get(1).request(DRAIN);
         String changes = """
                  0 brokers, 1 drain and 2 key/value settings
@@ -381,9 +377,9 @@ final class PeerRepairDaemonTest {
 
     @Test
     void key_that_is_created_during_the_merge_does_not_count_as_deleted() throws Exception {
-        daemon.request(put("key", "old"));
+        daemon.request(putKey("n", "key", "old"));
         clock.advance(10);
-        peer.request(put("other", "1"));
+        peer.request(putKey("n", "other", "1"));
         try (FakeNamesrv busy = relay((request, body) -> {
             if ("n".equals(request.extField("namespace"))) {
                 peer.controller()
@@ -589,7 +585,7 @@ final class PeerRepairDaemonTest {
     void sync_exits_with_1_until_it_can_save_a_key() throws Exception {
         startBeside(peerAddress(), false);
         daemon.internals().repairNow();
-        peer.request(put("added", "1"));
+        peer.request(putKey("n", "added", "1"));
         daemon.breakDisk();
 
         CommandResult result = run("sync", "--yes");

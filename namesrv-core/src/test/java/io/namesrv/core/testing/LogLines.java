@@ -1,4 +1,4 @@
-package io.namesrv.server.support;
+package io.namesrv.core.testing;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -21,9 +21,15 @@ public final class LogLines implements AutoCloseable {
         appender.start();
     }
 
+    public List<ILoggingEvent> events() {
+        synchronized (appender) {
+            return List.copyOf(appender.list);
+        }
+    }
+
     /** Returns the level and the message of each line so far, separated by a blank. */
     public List<String> lines() {
-        return List.copyOf(appender.list).stream()
+        return events().stream()
                 .map(line -> line.getLevel() + " " + line.getFormattedMessage())
                 .toList();
     }
