@@ -34,14 +34,24 @@ public final class ListeningSockets {
         Map<String, String> sockets = new LinkedHashMap<>();
         String portSuffix = ":%04X".formatted(port);
         for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
-            for (String line : Files.isReadable(table) ? Files.readAllLines(table) : List.<String>of()) {
-                String[] columns = line.strip().split(" +", -1);
-                if (columns[1].endsWith(portSuffix) && columns[3].equals(LISTENING)) {
-                    sockets.put(columns[9], columns[1]);
+            if (Files.isReadable(table)) {
+                try (Stream<String> lines = Files.lines(table)) {
+                    listeningRows(lines)
+                            .filter(columns -> columns[1].endsWith(portSuffix))
+                            .forEach(columns -> sockets.put(columns[9], columns[1]));
+                } catch (UncheckedIOException e) {
+                    throw new IOException("cannot read " + table, e);
                 }
             }
         }
         return sockets;
+    }
+
+    /** The kernel lists the listening sockets first. The rest, one line for each connection, can take seconds to read. */
+    static Stream<String[]> listeningRows(Stream<String> table) {
+        return table.skip(1)
+                .map(line -> line.strip().split(" +", -1))
+                .takeWhile(columns -> columns[3].equals(LISTENING));
     }
 
     /** Returns whether this user can see the sockets of the process. */

@@ -1,0 +1,26 @@
+package io.namesrv.remoting.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class ListeningSocketsTest {
+    @Test
+    void table_is_read_only_up_to_its_first_connection() {
+        AtomicInteger readConnections = new AtomicInteger();
+        Stream<String> listeners = Stream.of(
+                "  sl  local_address rem_address   st",
+                "   0: 00000000:2694 00000000:0000 0A",
+                "   1: 0100007F:4DA4 00000000:0000 0A");
+        Stream<String> connections = Collections.nCopies(1_000, "   2: 0100007F:2694 0100007F:C350 01").stream()
+                .peek(line -> readConnections.incrementAndGet());
+
+        assertThat(ListeningSockets.listeningRows(Stream.concat(listeners, connections))
+                        .map(columns -> columns[1]))
+                .containsExactly("00000000:2694", "0100007F:4DA4");
+        assertThat(readConnections).hasValue(1);
+    }
+}
