@@ -10,6 +10,11 @@ updates:
     ignore:
       # The route watch and the tests use specific releases on purpose.
       - dependency-name: "org.apache.rocketmq:*"
+      # Must be the version that netty-bom names.
+      - dependency-name: "io.netty:netty-tcnative*"
+      # Later releases need JDK 21.
+      - dependency-name: "com.google.errorprone:*"
+        versions: [">= 2.43"]
   - package-ecosystem: npm
     directory: /.ci/javascript
     schedule:

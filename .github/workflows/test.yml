@@ -25,6 +25,8 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      # Provides promtool, without which the tests of the alerts are skipped.
+      - run: sudo apt-get update && sudo apt-get install -y prometheus
       - run: .ci/check-scripts
       - run: .ci/javascript/check
       - run: mvn -B -ntp verify -Pfull
