@@ -11,7 +11,8 @@ if not defined ROCKETMQ_HOME set "ROCKETMQ_HOME=%install_dir%"
 
 set "lib=%install_dir%\lib"
 if not exist "%lib%" set "lib=%install_dir%\namesrv-server\target\namesrv\lib"
-if not exist "%lib%" echo mqnamesrv: no jars in "%install_dir%\lib"; the distribution is incomplete>&2
+if not exist "%lib%" if exist "%install_dir%\pom.xml" echo mqnamesrv: the project is not built yet; in "%install_dir%", run: mvn package -DskipTests>&2
+if not exist "%lib%" if not exist "%install_dir%\pom.xml" echo mqnamesrv: no jars in "%install_dir%\lib"; the distribution is incomplete>&2
 if not exist "%lib%" exit /b 1
 
 set "class_path=%lib%\*"

@@ -2,6 +2,7 @@
 # shellcheck shell=bash source-path=SCRIPTDIR disable=SC2154 # run sets the variables
 . "$tests/checks.sh"
 
+maven_files=$HOME/.m2
 export HOME=$work WINEPREFIX=$work/wine WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml='
 export JAVA_HOME='C:\Program Files\jdk 17'
 drive=$WINEPREFIX/drive_c
@@ -74,14 +75,30 @@ stale_pid_file_stops_nothing() {
     prints '^No mqnamesrv running' script mqshutdown.cmd namesrv
 }
 
+clone_prints_its_build_command_and_then_serves_a_route() {
+    rm -rf "$drive/my clone"
+    git clone -q "$checkout" "$drive/my clone"
+    cd "$drive/my clone"
+    command=$(prints 'not built yet' script 'bin\mqnamesrv.cmd' | sed 's/.* run: //; s/\r//')
+    WINEPATH='C:\maven\bin' timeout 30m wine cmd /c "$command -B --offline" </dev/null
+    cd bin
+    start_server
+    simulate_broker 127.0.0.1 127.0.0.1:10921 &
+    await prints 127.0.0.1:10921 route 127.0.0.1
+    kill $!
+}
+
 {
     wineboot -i
     ln -sfn "$work/windows/Library/lib/jvm" "$drive/Program Files/jdk 17"
+    ln -sfn "$work"/maven/apache-maven-* "$drive/maven"
+    ln -sfn "$maven_files" "$profile/.m2"
     rm -rf "$drive/apps (x86)" "$profile"/{logs,namesrv,.rocketmq_data}
     unzip -q "$archive.zip" -d "$drive/apps (x86)"
 } >"$logs/wine.log" 2>&1
 cd "$drive/apps (x86)"/namesrv-*/bin || exit
 check wine server_starts_with_the_default_heap commands_work_and_write_no_gc_log mqshutdown_stops_the_server_and_no_command \
     heap_size_and_log_format_apply mqshutdown_needs_no_jps stale_pid_file_stops_nothing \
-    collector_is_g1_unless_the_options_select_another variables_of_the_jvm_can_contain_a_pipe_and_quotes
+    collector_is_g1_unless_the_options_select_another variables_of_the_jvm_can_contain_a_pipe_and_quotes \
+    clone_prints_its_build_command_and_then_serves_a_route
 wineserver -k

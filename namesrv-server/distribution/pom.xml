@@ -145,13 +145,14 @@
             </goals>
             <phase>package</phase>
             <configuration>
-              <executable>sh</executable>
+              <executable>/bin/sh</executable>
               <arguments>
                 <argument>${server.target}/namesrv/bin/mqnamesrv</argument>
                 <argument>class-archive</argument>
               </arguments>
               <environmentVariables>
                 <JAVA_HOME>${java.home}</JAVA_HOME>
+                <PATH>${env.PATH}:/usr/bin:/bin</PATH>
               </environmentVariables>
               <skip>${skipArchive}</skip>
               <successCodes>
@@ -166,6 +167,18 @@
   </build>
 
   <profiles>
+    <!-- mqnamesrv.cmd uses no class data archive. -->
+    <profile>
+      <id>windows</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <skipArchive>true</skipArchive>
+      </properties>
+    </profile>
     <!-- Adds an archive that contains a Java runtime, made from the JDK that runs Maven (docs/install.md). -->
     <profile>
       <id>jre</id>

@@ -6,6 +6,7 @@ import static io.namesrv.server.config.ConfigFixtures.properties;
 import static io.namesrv.server.config.ConfigFixtures.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.NeedsPosix;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,6 +180,7 @@ class DynamicConfigTest {
     }
 
     @Test
+    @NeedsPosix
     void change_that_cannot_be_saved_has_no_effect() throws Exception {
         Path notADirectory = file(home, "regular");
         DynamicConfig unwritable = new DynamicConfig(loader(

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.AtomicFile.Loaded;
 import io.namesrv.server.file.FaultyFileSystem.Operation;
@@ -119,6 +120,7 @@ class AtomicFileFaultTest {
 
     /** A socket stands for {@code /dev/null}, which root could replace by a file. */
     @Test
+    @NeedsPosix
     void device_is_neither_renamed_nor_replaced() throws Exception {
         Path path = directory.resolve("name");
         try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -135,6 +137,7 @@ class AtomicFileFaultTest {
     }
 
     @Test
+    @NeedsPosix
     void symbolic_link_in_place_of_the_temporary_file_is_not_followed(@TempDir Path elsewhere) throws Exception {
         Path path = directory.resolve("name");
         Path other = Files.writeString(elsewhere.resolve("other"), "other content");

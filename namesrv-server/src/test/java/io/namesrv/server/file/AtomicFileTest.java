@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.AtomicFile.Loaded;
 import java.io.IOException;
@@ -58,6 +59,7 @@ class AtomicFileTest {
     }
 
     @Test
+    @NeedsPosix
     void new_files_and_directories_are_accessible_only_by_the_owner() throws Exception {
         Path deep = directory.resolve("a/b/name");
 
@@ -69,6 +71,7 @@ class AtomicFileTest {
     }
 
     @Test
+    @NeedsPosix
     void existing_file_keeps_its_mode() throws Exception {
         Files.writeString(path, "one");
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw-r--"));
@@ -80,6 +83,7 @@ class AtomicFileTest {
     }
 
     @Test
+    @NeedsPosix
     void target_of_a_symbolic_link_is_replaced() throws Exception {
         Path target = Files.createDirectory(directory.resolve("real")).resolve("file");
         Files.createSymbolicLink(directory.resolve("between"), Path.of("real", "file"));
@@ -95,6 +99,7 @@ class AtomicFileTest {
     }
 
     @Test
+    @NeedsPosix
     void circular_symbolic_links_are_an_error() throws Exception {
         Files.createSymbolicLink(path, directory.resolve("other"));
         Files.createSymbolicLink(directory.resolve("other"), path);

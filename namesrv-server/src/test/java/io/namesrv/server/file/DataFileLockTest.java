@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.namesrv.core.testing.NeedsPosix;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -38,6 +39,7 @@ final class DataFileLockTest {
     }
 
     @Test
+    @NeedsPosix
     void lock_file_contains_the_process_id_and_is_private() throws Exception {
         Path file = home.resolve("data/kvConfig.json");
         try (DataFileLock lock = DataFileLock.tryLock(file, "kvConfigPath", "nothing is written here")) {
@@ -53,6 +55,7 @@ final class DataFileLockTest {
     }
 
     @Test
+    @NeedsPosix
     void file_and_symbolic_link_share_the_lock() throws Exception {
         Path file = Files.createDirectory(home.resolve("data")).resolve("kvConfig.json");
         Path link = Files.createSymbolicLink(home.resolve("link.json"), file);
@@ -120,6 +123,7 @@ final class DataFileLockTest {
     }
 
     @Test
+    @NeedsPosix
     void lock_holds_if_the_process_id_cannot_be_written() throws Exception {
         Path full = Path.of("/dev/full");
         assumeTrue(Files.isWritable(full), "requires /dev/full");
@@ -154,6 +158,7 @@ final class DataFileLockTest {
     }
 
     @Test
+    @NeedsPosix
     void device_gets_no_lock_file() throws Exception {
         Path device = home.resolve("null");
         try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {

@@ -2,10 +2,9 @@ package io.namesrv.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.NeedsPosix;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,7 +16,7 @@ class ShellQuotingTest {
     }
 
     @ParameterizedTest
-    @DisabledOnOs(OS.WINDOWS)
+    @NeedsPosix
     @ValueSource(strings = {"", "a|b", "a;b", "a b", "a'b", "a\"b", "$HOME", "~", "*", "#a", "a\\", "a\nb", "[::1]:1"})
     void shell_passes_the_text_as_one_argument(String text) throws Exception {
         Process shell = new ProcessBuilder("sh", "-c", "printf '<%s>' " + ShellQuoting.quote(text) + " end").start();

@@ -2,6 +2,7 @@ package io.namesrv.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.support.Checkout;
 import io.namesrv.server.support.DaemonConnection;
@@ -12,12 +13,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts the built jars with {@code bin/mqnamesrv}, as README does. The system tests cover the scripts in depth. */
-@DisabledOnOs(OS.WINDOWS)
+@NeedsPosix
 final class QuickStartIT {
     @Test
     void script_starts_a_server_that_serves_routes_and_stops_on_sigterm(@TempDir Path home) throws Exception {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.PausedSnapshotLoad;
 import io.namesrv.server.support.TestDaemon;
@@ -24,6 +25,7 @@ class LoadingDaemonTest {
     private final Http http = new Http(PORT);
 
     @Test
+    @NeedsPosix
     void status_pages_show_the_progress_of_loading() throws Exception {
         daemon.register(master());
 

@@ -3,6 +3,7 @@ package io.namesrv.server.route.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.file.DataFileLock;
 import io.namesrv.server.file.Quarantine;
 import java.io.IOException;
@@ -168,6 +169,7 @@ class KVConfigFileTest {
     }
 
     @Test
+    @NeedsPosix
     void files_are_written_next_to_the_target_of_a_symbolic_link() throws Exception {
         Path link = Files.createSymbolicLink(
                 Files.createDirectory(directory.resolve("read-only")).resolve("kvConfig.json"), path);
@@ -179,6 +181,7 @@ class KVConfigFileTest {
     }
 
     @Test
+    @NeedsPosix
     void device_gets_no_checksum_file() throws Exception {
         Path device = directory.resolve("null");
         try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.cli.output.Terminal;
@@ -171,6 +172,7 @@ class TypedNamesDaemonTest {
     }
 
     @Test
+    @NeedsPosix
     void unreadable_saved_changes_fail_only_the_check_of_the_configuration() throws Exception {
         Path saved = daemon.home().resolve("changed.properties");
         Files.createSymbolicLink(saved, saved); // unlike permissions, this also stops root
