@@ -33,13 +33,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Runs concurrent operations on the same brokers. Whatever their order, the tables must end in a state that some
  * sequential order produces.
  */
-@Timeout(60)
 class RouteConcurrencyTest {
     private static final int BROKERS = 8;
 

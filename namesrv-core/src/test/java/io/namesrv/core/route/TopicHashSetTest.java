@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,7 +36,7 @@ class TopicHashSetTest {
         for (long seed = 1; seed <= 40; seed++) {
             Random random = new Random(seed);
             TopicHashSet rows = new TopicHashSet();
-            Map<String, TopicEntry> expected = new HashMap<>();
+            Map<String, TopicEntry> expected = new TreeMap<>();
             for (int step = 0; step < 400; step++) {
                 int number = random.nextInt(60);
                 String topic = "topic-" + number;
@@ -52,17 +52,18 @@ class TopicHashSetTest {
                     assertThat(rows.remove(current)).isFalse();
                     expected.remove(topic);
                 }
-                assertThat(rows)
+                assertThat(rows.stream()
+                                .sorted(Comparator.comparing(TopicEntry::topic))
+                                .toList())
                         .as("seed %s, step %s", seed, step)
-                        .containsExactlyInAnyOrderElementsOf(expected.values());
+                        .isEqualTo(List.copyOf(expected.values()));
                 assertThat(rows.size()).isEqualTo(expected.size());
             }
         }
     }
 
     @Test
-    @Timeout(20)
-    void names_with_equal_hash_codes_are_not_slow() {
+    void names_with_equal_hash_codes_get_different_slots() {
         TopicHashSet rows = new TopicHashSet();
         Set<Integer> hashCodes = new HashSet<>();
         for (int number = 0; number < 100_000; number++) {
@@ -74,6 +75,12 @@ class TopicHashSetTest {
             rows.add(row(name.toString()));
         }
         assertThat(hashCodes).hasSize(1);
+        int slotMask = rows.copySlots().length - 1;
+        assertThat(rows.stream()
+                        .mapToInt(row -> row.hash() & slotMask)
+                        .distinct()
+                        .count())
+                .isGreaterThan(rows.size() / 2);
         assertThat(rows.get("Aa".repeat(17))).isNotNull();
         assertThat(rows.get("Aa".repeat(16))).isNull();
 

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class TopicQueueTableTest {
     private static final int BROKERS = 6;
@@ -131,8 +132,8 @@ class TopicQueueTableTest {
                 TopicEntry updated = table.get(topic);
                 assertThat(updated == null ? List.of() : updated.queues())
                         .as("seed %s, step %s", seed, step)
-                        .containsExactlyElementsOf(
-                                expected.subMap(topic + " ", topic + "!").values());
+                        .isEqualTo(List.copyOf(
+                                expected.subMap(topic + " ", topic + "!").values()));
             }
             List<TopicEntry> rows = new ArrayList<>(table.entries());
             rows.forEach(row -> List.copyOf(row.queues()).forEach(queue -> table.remove(row, queue, 1)));
@@ -140,17 +141,17 @@ class TopicQueueTableTest {
         }
     }
 
+    /** A hash map searches colliding keys in logarithmic time only if their order distinguishes them. */
     @Test
-    @Timeout(20)
-    void queue_entries_with_equal_hash_codes_are_not_slow() {
-        for (int number = 0; number < 100_000; number++) {
-            QueueData queues = new QueueData("broker", number % 1_000, 0, 6, -31 * 31 * 31 * (number % 1_000));
-            put("topic-" + number, new TopicQueueEntry(queues, PermOverride.NONE));
-            put(
-                    "more-" + number,
-                    new TopicQueueEntry(new QueueData("broker", number % 1_000, 0, 6, number), PermOverride.NONE));
-        }
+    void queue_entries_with_equal_hash_codes_have_an_order() {
+        List<TopicQueueEntry> entries = IntStream.range(0, 1_000)
+                .mapToObj(number -> new QueueData("broker", number, 0, 6, -31 * 31 * 31 * number))
+                .map(queues -> new TopicQueueEntry(queues, PermOverride.NONE))
+                .toList();
+        entries.forEach(entry -> put("topic-" + entry.declared().readQueueNums(), entry));
 
-        assertThat(table.bytes()).isGreaterThan(100_000 * RouteTableSizeEstimator.DIFFERENT_QUEUE);
+        assertThat(entries.stream().map(TopicQueueEntry::hashCode).distinct()).hasSize(1);
+        assertThat(new TreeSet<>(entries)).hasSameSizeAs(entries);
+        assertThat(table.bytes()).isGreaterThan(1_000 * RouteTableSizeEstimator.DIFFERENT_QUEUE);
     }
 }

@@ -43,6 +43,10 @@ class ManagedConnectionTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration SHORT = Duration.ofMillis(150);
 
+    /** On a busy machine, the first handshake of a JVM takes longer than the default timeout. */
+    private static final ClientOptions PATIENT = new ClientOptions(
+            PATIENCE, Duration.ofMinutes(1), 256, 1 << 24, SerializeType.JSON, 479, true, Optional.empty());
+
     private final List<AutoCloseable> resources = new ArrayList<>();
 
     @AfterEach
@@ -405,9 +409,9 @@ class ManagedConnectionTest {
         TlsOptions defaults = TlsOptions.DEFAULT;
         ReloadingSslContexts contexts = new ReloadingSslContexts(new TlsOptions(
                 TlsMode.ENFORCING, true, defaults.clientAuth(), defaults.server(), true, defaults.client()));
-        TestOptions options = TestOptions.handshake(Optional.of(contexts), CidrSet.NONE, Duration.ofSeconds(10));
+        TestOptions options = TestOptions.handshake(Optional.of(contexts), CidrSet.NONE, PATIENCE);
         TestServer server = open(new TestServer(options));
-        RemotingClient tlsClient = open(new RemotingClient(ClientOptions.DEFAULT, contexts::client));
+        RemotingClient tlsClient = open(new RemotingClient(PATIENT, contexts::client));
 
         TimedResponse response = tlsClient
                 .connection(address(server))

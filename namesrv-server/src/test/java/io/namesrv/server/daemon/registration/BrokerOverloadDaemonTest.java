@@ -70,7 +70,7 @@ final class BrokerOverloadDaemonTest {
         for (int i = 0; i < 2; i++) {
             clock.advance(70_000);
             attempt.run();
-            await().until(() -> daemon.routes().membersOfGroup("b1").get(0).silentMillis(clock.millis()) < 70_000);
+            await().until(() -> daemon.routes().membersOfGroup("b1").get(0).silentMillis(clock.millis()) == 0);
             daemon.internals().scanNow();
         }
         assertThat(daemon.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1"))
@@ -103,7 +103,12 @@ final class BrokerOverloadDaemonTest {
             assertThat(burst.register(5, BROKER_TIMEOUT.multipliedBy(4))).isZero();
             assertThat(burst.groupsWithQueues(5)).isEqualTo(12);
         }
-        await().until(() -> daemon.brokerGroups().isEmpty());
+        // After a slow response, the server cannot know whether a broker has stopped or has given up waiting.
+        await().untilAsserted(() -> {
+            clock.advance(1_000);
+            daemon.internals().scanNow();
+            assertThat(daemon.brokerGroups()).isEmpty();
+        });
     }
 
     @Test

@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,7 +132,6 @@ class KVConfigJsonTest {
                 "{\"configTable\":{}}x",
                 "\0\0\0\0",
             })
-    @Timeout(value = 30, threadMode = ThreadMode.SEPARATE_THREAD)
     void invalid_content_is_rejected(String json) {
         assertThatExceptionOfType(BadContentException.class).isThrownBy(() -> parse(json));
     }

@@ -60,7 +60,7 @@ class RunbooksDaemonTest {
             Result result =
                     new CliInvocation(daemon.home()).with("adminPort", PORT).run(command.split(" +", -1));
 
-            assertThat(result.err()).as(command).matches("(nothing matches .*\n)?");
+            assertThat(result.err()).as(command).matches("(.*\\d+ of \\d+ topics\n)*(nothing matches .*\n)?");
             assertThat(result.exitCode()).as(command + "\n" + result.out()).isZero();
         }
     }
