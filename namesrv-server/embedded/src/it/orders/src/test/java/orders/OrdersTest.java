@@ -1,19 +1,28 @@
 package orders;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.namesrv.embedded.NameServerExtension;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.common.MQVersion;
+import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.remoting.netty.NettyClientConfig;
+import org.apache.rocketmq.remoting.netty.NettyServerConfig;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,8 +36,10 @@ class OrdersTest {
 
     @Test
     void an_order_arrives() throws Exception {
-        try (TestBroker broker = TestBroker.start("broker-a", namesrv.address(), store)) {
-            broker.createTopic("Orders");
+        BrokerController broker = startBroker();
+        try {
+            broker.getTopicConfigManager().updateTopicConfig(new TopicConfig("Orders"));
+            broker.registerBrokerAll(true, false, true);
             namesrv.server().awaitTopic("Orders");
 
             DefaultMQProducer producer = new DefaultMQProducer("orders-out");
@@ -52,6 +63,34 @@ class OrdersTest {
 
             consumer.shutdown();
             producer.shutdown();
+        } finally {
+            broker.shutdown();
+        }
+    }
+
+    static BrokerController startBroker() throws Exception {
+        // Without this property, name servers treat the broker as version 3.0.
+        System.setProperty("rocketmq.remoting.version", Integer.toString(MQVersion.CURRENT_VERSION));
+        BrokerConfig config = new BrokerConfig();
+        config.setBrokerName("broker-a");
+        config.setBrokerIP1("127.0.0.1");
+        config.setNamesrvAddr(namesrv.address());
+        NettyServerConfig server = new NettyServerConfig();
+        server.setListenPort(freePort());
+        MessageStoreConfig storage = new MessageStoreConfig();
+        storage.setStorePathRootDir(store.toString());
+        storage.setStorePathCommitLog(store.resolve("commitlog").toString());
+        storage.setMappedFileSizeCommitLog(4 << 20);
+        storage.setHaListenPort(freePort());
+        BrokerController broker = new BrokerController(config, server, new NettyClientConfig(), storage);
+        assertTrue(broker.initialize());
+        broker.start();
+        return broker;
+    }
+
+    static int freePort() throws Exception {
+        try (ServerSocket socket = new ServerSocket(0)) {
+            return socket.getLocalPort();
         }
     }
 }
