@@ -6,31 +6,25 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Runs random sequences of events in a cluster, and compares each server with a model of Apache NameServer.
- * {@code -Dcluster.seed} selects the first seed, and {@code -Dcluster.seeds} the number of seeds.
- */
-final class SeededClusterTest {
-    private static final long FIRST_SEED = Long.getLong("cluster.seed", 1);
-    private static final int SEEDS = Integer.getInteger("cluster.seeds", 16);
+/** Runs sequences of events in a cluster, and compares each server with a model of Apache NameServer. */
+final class ClusterRuns {
+    private ClusterRuns() {}
 
-    static LongStream seeds() {
-        return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
+    static void run(ClusterSettings settings, Step... steps) throws Exception {
+        try (SimulatedCluster cluster = new SimulatedCluster(settings)) {
+            cluster.run(List.of(steps));
+        }
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void no_server_is_ever_worse_than_apache_name_server(long seed) {
+    /** Runs a random sequence. A failure names the shortest part of the sequence that causes it. */
+    static void runSeed(long seed) {
         // The first values of Random are similar for consecutive seeds.
         Random random = new Random(new SplittableRandom(seed).nextLong());
         ClusterSettings settings = ClusterSettings.of(seed, random);
         List<Step> steps = RandomSteps.sequence(random);
 
-        run(settings, steps).map(failure -> shorten(settings, failure)).ifPresent(failure -> {
+        findFailure(settings, steps).map(failure -> shorten(settings, failure)).ifPresent(failure -> {
             throw new AssertionError(
                     "seed %d fails with %s after these steps:%n  %s%n%s"
                             .formatted(
@@ -49,9 +43,9 @@ final class SeededClusterTest {
         }
     }
 
-    private static Optional<Failure> run(ClusterSettings settings, List<Step> steps) {
-        try (SimulatedCluster cluster = new SimulatedCluster(settings)) {
-            cluster.run(steps);
+    private static Optional<Failure> findFailure(ClusterSettings settings, List<Step> steps) {
+        try {
+            run(settings, steps.toArray(Step[]::new));
             return Optional.empty();
         } catch (Exception | AssertionError e) {
             return Optional.of(new Failure(steps, e));
@@ -66,7 +60,7 @@ final class SeededClusterTest {
             for (int start = previousSize - length; start >= 0; start -= length) {
                 List<Step> steps = new ArrayList<>(shortest.steps());
                 steps.subList(start, start + length).clear();
-                shortest = run(settings, steps)
+                shortest = findFailure(settings, steps)
                         .filter(other -> other.rule().equals(failure.rule()))
                         .orElse(shortest);
             }

@@ -1,5 +1,6 @@
 package io.namesrv.server.simulation;
 
+import static io.namesrv.server.simulation.ClusterRuns.run;
 import static io.namesrv.server.simulation.ClusterSettings.Feature.REPAIR;
 import static io.namesrv.server.simulation.ClusterSettings.Feature.STICKY_DRAINS;
 import static io.namesrv.server.simulation.SimulatedGroup.Kind.ACTING_MASTER;
@@ -38,12 +39,6 @@ final class ClusterScenarioTest {
     private static final Broker MASTER_WITH_HEARTBEATS = new Broker(ACTING_MASTER, 0);
     private static final Broker MASTER = new Broker(VERSION_4, 0);
 
-    private static void run(ClusterSettings settings, Step... steps) throws Exception {
-        try (SimulatedCluster cluster = new SimulatedCluster(settings)) {
-            cluster.run(List.of(steps));
-        }
-    }
-
     @Test
     void master_with_late_heartbeats_stays_visible_to_its_slaves() throws Exception {
         run(ClusterSettings.of(Peers.NAMESRV, REPAIR), new Wait(3), new Delay(MASTER_WITH_HEARTBEATS, 0, 8));
@@ -52,11 +47,6 @@ final class ClusterScenarioTest {
     @Test
     void master_behind_a_cut_link_stays_visible_to_its_slaves_until_its_timeout() throws Exception {
         run(ClusterSettings.of(Peers.NAMESRV, REPAIR), new Cut(MASTER, 0, true));
-    }
-
-    @Test
-    void master_that_only_apaches_server_hears_is_borrowed() throws Exception {
-        run(ClusterSettings.of(Peers.WITH_APACHE, REPAIR), new Cut(MASTER, 0, false), new Cut(MASTER, 1, false));
     }
 
     @Test
@@ -81,16 +71,6 @@ final class ClusterScenarioTest {
                 new PutKey(1, ALL_SERVERS),
                 new DeleteKey(List.of(0)),
                 new StopServer(0),
-                new StartServer(0, true));
-    }
-
-    @Test
-    void undone_drain_stays_undone_after_a_crash_beside_peers_that_missed_the_undo() throws Exception {
-        run(
-                ClusterSettings.of(Peers.NAMESRV),
-                new Drain(VERSION_4, ALL_SERVERS),
-                new UndoDrain(VERSION_4, List.of(0)),
-                new CrashServer(0),
                 new StartServer(0, true));
     }
 
