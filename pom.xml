@@ -47,8 +47,9 @@
     <skipInterop>${skipITs}</skipInterop>
     <!-- -Pfull -DskipFastTests runs only the tests that a build without the profile omits. -->
     <skipFastTests>${skipTests}</skipFastTests>
-    <!-- The tests are short and often wait. Without the optimizing compiler, they need half of the CPU time. -->
-    <test.forks>3</test.forks>
+    <!-- Each new JVM costs seconds of CPU time, so only the modules whose tests often wait use several. -->
+    <test.forks>1</test.forks>
+    <!-- The tests are short. Without the optimizing compiler, they need half of the CPU time. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
     <!-- Without these options, newer JDKs warn about Mockito's agent, Netty's native code and fastjson2's use of Unsafe. -->
     <test.access>-XX:+IgnoreUnrecognizedVMOptions -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.access>
@@ -682,7 +683,6 @@
       <id>fuzz</id>
       <properties>
         <fuzz>true</fuzz>
-        <test.forks>1</test.forks>
         <test.jvm></test.jvm>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <surefire.timeout>0</surefire.timeout>

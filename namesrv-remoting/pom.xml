@@ -13,6 +13,10 @@
   <name>namesrv-remoting</name>
   <description>The RocketMQ remoting protocol: codec, connections and request dispatch</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.netty</groupId>

@@ -13,6 +13,10 @@
   <name>namesrv-server</name>
   <description>The name server with its HTTP API and web console</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <!-- Part of the distribution. Programs that depend on this module choose their own logging backend. -->
     <dependency>

@@ -16,8 +16,7 @@
 
   <properties>
     <server.target>${project.basedir}/../target</server.target>
-    <!-- The tests of commands wait for servers more than those of other modules. -->
-    <test.forks>5</test.forks>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>

@@ -1,6 +1,7 @@
 package io.namesrv.server;
 
 import io.namesrv.core.Guarded;
+import io.namesrv.core.PauseAwareClock;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.event.Event;
@@ -18,6 +19,7 @@ import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.Future;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,6 +147,18 @@ public record ServerInternals(NamesrvController controller) {
     /** Updates the clock for broker timeouts, as the timer of the server does. */
     public void tick() {
         controller.pauseMonitor.run();
+    }
+
+    /** Replaces all ticks until a later time, so that a test can skip days in one step that is no pause. */
+    public void tickUntil(long millis) throws ReflectiveOperationException {
+        PauseAwareClock clock = controller.context.clock();
+        Field state = PauseAwareClock.class.getDeclaredField("state");
+        Method tickedAt = state.getType().getDeclaredMethod("tickedAt", long.class);
+        state.setAccessible(true);
+        tickedAt.setAccessible(true);
+        synchronized (clock) {
+            state.set(clock, tickedAt.invoke(state.get(clock), millis));
+        }
     }
 
     public long pauses() {

@@ -39,6 +39,7 @@ public final class ConfigKey<T> {
 
     private final int index = NEXT_INDEX.getAndIncrement();
     private final String name;
+    private final String variableSuffix;
     private final ValueType<T> type;
     private final String defaultText;
     private Optional<String> defaultProperty = Optional.empty();
@@ -51,6 +52,7 @@ public final class ConfigKey<T> {
     /** Creates a key. The default is given as in a file; paths can contain {@code ${user.home}}. */
     ConfigKey(String name, ValueType<T> type, Object defaultValue) {
         this.name = name;
+        this.variableSuffix = CAPITAL.matcher(name).replaceAll("_$0").toUpperCase(Locale.ROOT);
         this.type = type;
         this.defaultText = defaultValue.toString();
     }
@@ -184,15 +186,11 @@ public final class ConfigKey<T> {
 
     /** Returns the environment variable for this setting, such as {@code NAMESRV_CONF_LISTEN_PORT}. */
     String environmentName() {
-        return variable(ConfigSource.ENVIRONMENT_PREFIX);
+        return ConfigSource.ENVIRONMENT_PREFIX + variableSuffix;
     }
 
     /** Returns the environment variable that changes the default, as the container image does. */
     String defaultVariable() {
-        return variable(ConfigSource.DEFAULT_PREFIX);
-    }
-
-    private String variable(String prefix) {
-        return prefix + CAPITAL.matcher(name).replaceAll("_$0").toUpperCase(Locale.ROOT);
+        return ConfigSource.DEFAULT_PREFIX + variableSuffix;
     }
 }

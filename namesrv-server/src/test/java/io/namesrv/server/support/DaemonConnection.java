@@ -123,17 +123,22 @@ public final class DaemonConnection implements AutoCloseable {
             Request request = unanswered.remove(response.opaque());
             assertThat(indexes).containsKey(response.opaque());
             assertThat(request).isNotNull();
-            replies[indexes.get(response.opaque())] = verifiedReply(response, request);
+            replies[indexes.get(response.opaque())] = Reply.of(verified(response, request));
         }
         return List.of(replies);
     }
 
     /** Returns the next response, whichever request it belongs to. */
     public Reply nextReply() throws IOException {
+        return Reply.of(nextResponse());
+    }
+
+    /** Like {@link #nextReply}, but does not parse the body. */
+    public Frame nextResponse() throws IOException {
         Frame response = Frame.read(input);
         Request request = unanswered.remove(response.opaque());
-        assertThat(request).as("the request of " + response).isNotNull();
-        return verifiedReply(response, request);
+        assertThat(request).as(() -> "the request of " + response).isNotNull();
+        return verified(response, request);
     }
 
     /** Returns all responses until the connection is closed. */
@@ -151,7 +156,7 @@ public final class DaemonConnection implements AutoCloseable {
     /**
      * Checks the header fields that every response has: format and opaque of the request, language, version and flag.
      */
-    private static Reply verifiedReply(Frame response, Request request) {
+    private static Frame verified(Frame response, Request request) {
         Frame expected = new Frame(
                 request.serializeType(),
                 response.code(),
@@ -163,7 +168,7 @@ public final class DaemonConnection implements AutoCloseable {
                 response.fields(),
                 response.body());
         assertThat(response).isEqualTo(expected);
-        return Reply.of(response);
+        return response;
     }
 
     /** Waits for the next byte and returns whether the server closed the connection instead. */

@@ -41,7 +41,7 @@ public record Frame(
         SerializeType serializeType = SerializeType.ofCode(headWord >>> 24).orElseThrow();
         byte[] header = new byte[headWord & 0xFFFFFF];
         bytes.get(header);
-        String body = UTF_8.decode(bytes).toString();
+        String body = new String(frame, bytes.position(), bytes.remaining(), UTF_8);
         return serializeType == SerializeType.JSON ? json(header, body) : binary(ByteBuffer.wrap(header), body);
     }
 

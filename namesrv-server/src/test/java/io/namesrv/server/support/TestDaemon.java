@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -47,6 +48,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * directory. After the test it checks the invariants of the route tables.
  */
 public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
+    private static @Nullable ReloadingSslContexts defaultTlsContexts;
+
     private final Map<String, String> settings = new HashMap<>(Map.of(
             "listenPort", "0",
             "adminPort", "0",
@@ -147,10 +150,18 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     public NamesrvController newController() throws Exception {
         return new NamesrvController(
                 loadConfig(),
-                new ReloadingSslContexts(tls),
+                tls.equals(TlsOptions.DEFAULT) ? defaultTlsContexts() : new ReloadingSslContexts(tls),
                 ServerClocks.of(wallClock, monotonicClock),
                 SerializeType.JSON,
                 fatalErrors::add);
+    }
+
+    /** Returns shared contexts, so that their key is generated only once. */
+    private static synchronized ReloadingSslContexts defaultTlsContexts() throws IOException {
+        if (defaultTlsContexts == null) {
+            defaultTlsContexts = new ReloadingSslContexts(TlsOptions.DEFAULT);
+        }
+        return defaultTlsContexts;
     }
 
     private LoadedConfig loadConfig() throws ConfigException, IOException {

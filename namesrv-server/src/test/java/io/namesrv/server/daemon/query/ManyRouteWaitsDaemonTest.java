@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.Frame;
+import io.namesrv.server.support.Json;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker.Topic;
@@ -15,7 +17,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -46,11 +50,13 @@ final class ManyRouteWaitsDaemonTest {
 
     /** Reads {@code number} responses. Each must contain a route. */
     private static void readAll(DaemonConnection peer, int number) throws IOException {
+        Set<String> bodies = new HashSet<>();
         for (int i = 0; i < number; i++) {
-            Reply reply = peer.nextReply();
-            assertThat(reply.code()).isZero();
-            assertThat(reply.body()).isNotEmpty();
+            Frame response = peer.nextResponse();
+            assertThat(response.code()).isZero();
+            bodies.add(response.body());
         }
+        assertThat(bodies).map(Json::sorted).allMatch(body -> body.contains("queueDatas"));
     }
 
     private static long threads() {

@@ -1,5 +1,6 @@
 package io.namesrv.server.request.query;
 
+import static io.namesrv.server.ServerInternals.indexedTopics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -165,7 +166,7 @@ class RouteVersionPropertyTest {
                     watch(topic);
                 }
             }
-            assertThat(List.of(watchers.watcherCount(), watchers.monitor().topicCount()))
+            assertThat(List.of(watchers.watcherCount(), indexedTopics(watchers.monitor())))
                     .as(description)
                     .containsOnly(TOPICS.size());
         }

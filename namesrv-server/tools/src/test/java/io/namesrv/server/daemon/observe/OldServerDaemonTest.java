@@ -77,6 +77,7 @@ class OldServerDaemonTest {
         join(oldServer);
         DaemonConnection proxy = oldServer.connect();
         playYear(proxy);
+        assertThat(oldServer.internals().pauses()).isZero();
         join(newServer);
         startBroker("pay", 0, newAddress(), "payments", "idle");
         sendHeartbeats(25);
@@ -193,8 +194,12 @@ class OldServerDaemonTest {
         return previous.addr();
     }
 
-    private void skipWeek() throws IOException {
-        clock.advance(Duration.ofDays(7).toMillis());
+    private void skipWeek() throws Exception {
+        long week = Duration.ofDays(7).toMillis();
+        for (TestDaemon server : servers) {
+            server.internals().tickUntil(clock.millis() + week);
+        }
+        clock.pause(week);
         sendHeartbeats(1);
     }
 
