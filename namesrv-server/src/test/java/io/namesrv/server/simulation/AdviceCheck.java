@@ -11,9 +11,11 @@ import io.namesrv.server.simulation.SimulatedGroup.Kind;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Compares the verdicts and the suggested commands of each server with what the brokers really do. */
 final class AdviceCheck {
@@ -21,7 +23,7 @@ final class AdviceCheck {
     /** The time after which the heartbeat of any broker is late, and one poll of the peers. */
     private static final long NOTICE_MILLIS = 70_000 + SimulatedCluster.POLL_MILLIS;
 
-    private static final Pattern DRAIN = Pattern.compile("mqnamesrv drain (\\w+) (?!.*--undo).*");
+    private static final Pattern DRAIN = Pattern.compile("mqnamesrv drain ([\\w ]+) -n (?!.*--undo).*");
 
     private final SimulatedCluster cluster;
 
@@ -73,16 +75,18 @@ final class AdviceCheck {
                         .doesNotStartWith("Producers can send");
             }
         });
-        inspector.withReport(ProblemList::of).join().items().stream()
-                .flatMap(problem -> problem.commands().stream())
+        ProblemList problems = inspector.withReport(ProblemList::of).join();
+        Stream.concat(
+                        problems.items().stream().flatMap(problem -> problem.commands().stream()),
+                        problems.outage().stream().flatMap(outage -> outage.commands().stream()))
                 .map(DRAIN::matcher)
                 .filter(Matcher::matches)
-                .map(command -> command.group(1))
-                .forEach(group -> assertThat(writers)
-                        .as("topics that lose their last group if %s is drained, as %s suggests", group, server)
+                .map(command -> Set.of(command.group(1).split(" ")))
+                .forEach(groups -> assertThat(writers)
+                        .as("topics that lose their last group if %s is drained, as %s suggests", groups, server)
                         .noneSatisfy((topic, masters) -> {
-                            assertThat(TopicKind.of(topic, group::equals)).isEqualTo(TopicKind.NORMAL);
-                            assertThat(masters).containsOnlyKeys(group);
+                            assertThat(TopicKind.of(topic, groups::contains)).isEqualTo(TopicKind.NORMAL);
+                            assertThat(masters.keySet()).isNotEmpty().isSubsetOf(groups);
                         }));
     }
 

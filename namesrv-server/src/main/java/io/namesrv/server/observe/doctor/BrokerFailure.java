@@ -47,10 +47,9 @@ record BrokerFailure(Outage outage, Location location, Instant since) {
         return outage.group();
     }
 
-    /** Returns the incidents, oldest first. In an incident, several groups fail together, and not by a shutdown. */
+    /** Returns the incidents, oldest first. In an incident, several groups fail together. */
     static List<List<BrokerFailure>> incidents(List<BrokerFailure> failures) {
         List<BrokerFailure> sorted = failures.stream()
-                .filter(failure -> !failure.isShutdown())
                 .sorted(Comparator.comparing(BrokerFailure::since))
                 .toList();
         List<List<BrokerFailure>> incidents = new ArrayList<>();

@@ -50,9 +50,11 @@ record BrokerFailures(List<BrokerFailure> items, List<Location> brokers) {
         return new BrokerFailures(items, List.copyOf(brokers.values()));
     }
 
-    /** Returns the names of the brokers that are part of an {@linkplain BrokerFailure#incidents incident}. */
+    /** Returns the names of the brokers that are part of an {@linkplain BrokerFailure#incidents incident}, without shutdowns. */
     Set<String> failedTogether() {
-        return BrokerFailure.incidents(items).stream()
+        List<BrokerFailure> unplanned =
+                items.stream().filter(failure -> !failure.isShutdown()).toList();
+        return BrokerFailure.incidents(unplanned).stream()
                 .flatMap(List::stream)
                 .map(failure -> failure.outage().name())
                 .collect(Collectors.toSet());

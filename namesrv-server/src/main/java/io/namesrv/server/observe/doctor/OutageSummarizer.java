@@ -71,6 +71,7 @@ final class OutageSummarizer {
         List<BrokerFailure> failures = Stream.concat(
                         all.items().stream().filter(failure -> !failure.isShutdown()), shutdowns.stream())
                 .toList();
+        // Groups are often shut down one by one, so their shutdowns belong together however far apart they are.
         return Stream.concat(
                         BrokerFailure.incidents(failures).stream(),
                         Stream.of(shutdowns).filter(BrokerFailure::hasSeveralGroups))

@@ -268,7 +268,8 @@ export const outageCard = ({severity, cause, since, evidence, routing, advice, c
     h.div(
       h.h2(severityBadge(severity), ' ', phrase(cause)),
       h.p(phrase(evidence), ' ', h.small({class: 'nowrap'}, t`since ${time(since)}`)),
+      h.p(phrase(routing)),
     ),
-    h.dl(h.dt(t`Effect`), h.dd(phrase(routing)), h.dt(t`Action`), h.dd(phrase(advice))),
+    h.dl(h.dt(t`Action`), h.dd(phrase(advice))),
     commandBlock(commands, t`Brokers`),
   );

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.observe.doctor.finding.CheckReport;
 import io.namesrv.server.observe.metrics.AlertRules;
 import io.namesrv.server.observe.metrics.GrafanaBoard;
 import io.namesrv.server.observe.metrics.MetricsPage;
@@ -66,6 +67,7 @@ class MetricFamiliesDaemonTest {
             "job_failures_total counter [job]",
             "log_events_dropped_total counter []",
             "memory_limit_bytes gauge []",
+            "outage_brokers gauge [advice, cause, command, headline, place, scope, state]",
             "outbound_pending_bytes gauge []",
             "processors gauge []",
             "queue_capacity gauge [lane]",
@@ -179,6 +181,12 @@ class MetricFamiliesDaemonTest {
     void dashboard_and_alert_rules_use_existing_metrics(@TempDir Path directory) throws Exception {
         Path views = Files.writeString(directory.resolve("views.yml"), "views: []");
         daemon.with("addressViewsFile", views).restart();
+        // A lost broker gives problem_since_seconds a series.
+        TestBroker lost = TestBroker.numbered(9);
+        daemon.register(lost);
+        daemon.request(lost.unregister());
+        await().until(() ->
+                daemon.internals().inspector().withReport(CheckReport::total).join() > 0);
         Set<String> names = MetricsPage.samples(scrape()).keySet().stream()
                 .map(series -> series.split("\\{", 2)[0])
                 .collect(Collectors.toCollection(TreeSet::new));

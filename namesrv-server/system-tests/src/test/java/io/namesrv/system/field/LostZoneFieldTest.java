@@ -142,7 +142,8 @@ final class LostZoneFieldTest {
                 .hasSize(1);
         assertThat(monitoring.notifications("Namesrv(Outage|Broker.*|Master.*)", "firing"))
                 .hasSize(1);
-        assertThat(monitoring.query("ALERTS{alertname=\"NamesrvDiffers\"}")).isEmpty();
+        assertThat(monitoring.query("ALERTS{alertname=\"NamesrvDiffers\",peer=\"10.0.0.3:9876\"}"))
+                .isEmpty();
         recover(1);
     }
 

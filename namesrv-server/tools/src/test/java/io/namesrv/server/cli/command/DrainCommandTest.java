@@ -123,7 +123,8 @@ class DrainCommandTest {
             assertThat(end.exitCode()).isEqualTo(1);
             // The clock is read after the request (0 s), for the output (25 s) and for the countdown (50 s and 75 s).
             assertThat(end.out()).contains(", in 35 s.");
-            assertThat(end.err()).isEqualTo("10 s left\n");
+            // A slow machine also prints the progress.
+            assertThat(end.err().replace("1 of 1 topics\n", "")).isEqualTo("10 s left\n");
         }
     }
 }

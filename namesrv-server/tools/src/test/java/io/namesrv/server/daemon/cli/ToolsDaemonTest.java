@@ -99,9 +99,9 @@ final class ToolsDaemonTest {
                 """);
         assertThat(out("brokers").lines().map(line -> line.replaceAll(" +", " ").replaceAll("\\d+ m?s ", "AGE ")))
                 .containsExactly(
-                        "CLUSTER NAME ID ROLE ADDRESS STATE SEEN TIMEOUT TOPICS VERSION WRITABLE RELEASE SERVICE",
-                        "c1 b1 0 master 10.0.0.1:10911 ALIVE AGE 2m 0s 2 1 yes 5.3.3 in_service",
-                        "c1 b1 1 slave 10.0.0.2:10911 ALIVE AGE 2m 0s 2 1 yes 5.3.3 in_service");
+                        "CLUSTER NAME ID ROLE ADDRESS STATE SEEN TIMEOUT TOPICS VERSION WRITABLE RELEASE SERVICE ZONE",
+                        "c1 b1 0 master 10.0.0.1:10911 ALIVE AGE 2m 0s 2 1 yes 5.3.3 in_service -",
+                        "c1 b1 1 slave 10.0.0.2:10911 ALIVE AGE 2m 0s 2 1 yes 5.3.3 in_service -");
         assertThat(out("brokers", "10.0.0.2").lines()).hasSize(2);
         assertThat(out("topics")).isEqualTo("""
                 TOPIC  KIND    PERM  WRITE  READ  BROKERS
@@ -124,7 +124,7 @@ final class ToolsDaemonTest {
         List<String> lines = out("brokers").lines().toList();
         assertThat(lines).hasSize(3);
         assertThat(lines.get(1)).startsWith("c1       b1").containsPattern(" no +5.3.3 +drained +-$");
-        assertThat(lines.get(2)).matches("c1 +b2 +0 +master +10\\.1\\.0\\.3:10911 +OFFLINE +\\d+ m?s( +-){5} +lost");
+        assertThat(lines.get(2)).matches("c1 +b2 +0 +master +10\\.1\\.0\\.3:10911 +OFFLINE +\\d+ m?s( +-){5} +lost +-");
         assertThat(out("brokers", "B2").lines()).hasSize(2);
         assertThat(out("brokers", "b1").lines()).hasSize(2);
         assertThat(out("brokers", "--limit", "1").lines()).hasSize(2);

@@ -173,7 +173,9 @@ class PeerComparisonDaemonTest {
                 .with("comparePeers", "127.0.0.1:" + PEER)
                 .restart();
         PeerComparisonJob job = comparing.internals().comparisons();
-        await().atMost(Duration.ofSeconds(30)).until(() -> differences(job).equals(Optional.of(1L)));
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> job.peers().values().stream().anyMatch(result -> result.failures() > 0));
+        assertThat(differences(job)).isEmpty();
 
         Files.writeString(comparing.home().resolve("conf/tools.yml"), "accessKey: reader\nsecretKey: made-up-secret\n");
 
