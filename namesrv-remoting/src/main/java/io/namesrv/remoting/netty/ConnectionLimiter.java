@@ -82,11 +82,13 @@ final class ConnectionLimiter {
     /** The connections that wait for their first request, oldest first. */
     private final Map<Permit, Excess> waiting = new LinkedHashMap<>();
 
-    /** The admitted connections, including {@link #brokers} and {@link #guests}. */
+    /** The admitted connections, including those that have passed the gate. */
     private int open;
 
+    /** The connections that have passed the gate, and have not yet got the place of a closed connection. */
+    private int inReserve;
+
     private long openBytes;
-    private int brokers;
     private int guests;
     private int displaced;
 
@@ -108,7 +110,7 @@ final class ConnectionLimiter {
             setState(permit, State.ADMITTED);
             return Optional.empty();
         }
-        int usedReserve = waiting.size() + Math.min(brokers + guests, Math.max(0, open - capacity.connections()));
+        int usedReserve = waiting.size() + Math.min(inReserve, Math.max(0, open - capacity.connections()));
         if (usedReserve >= reserve(capacity.connections())) {
             if (waiting.isEmpty() || displaced >= DISPLACED_MAX) {
                 return Optional.of(new Excess(limit.get(), CompletableFuture.completedFuture(true)));
@@ -219,10 +221,12 @@ final class ConnectionLimiter {
 
     private void count(Permit permit, int delta) {
         State state = permit.state;
-        brokers += state == State.BROKER ? delta : 0;
         guests += state == State.GUEST ? delta : 0;
         displaced += state == State.DISPLACED ? delta : 0;
         if (state == State.ADMITTED || state == State.BROKER || state == State.GUEST) {
+            if (delta < 0 || state != State.ADMITTED) {
+                inReserve = Math.max(0, inReserve + delta);
+            }
             open += delta;
             openBytes += (long) delta * permit.bytes;
             if (permit.address != null) {

@@ -146,4 +146,15 @@ final class ConnectionLimiterTest {
         assertThat(limiter.surplus()).isEqualTo(500);
         assertThat(fillReserve(Caller.BROKER, -1)).isEqualTo(25);
     }
+
+    @Test
+    void brokers_that_have_replaced_clients_do_not_use_the_reserve_when_the_tables_grow() {
+        fill(client -> client);
+        assertThat(fillReserve(Caller.BROKER, -1)).isEqualTo(50);
+        permits.subList(0, 50).forEach(limiter::release);
+
+        memory.set(memory.get() * 92 / 100);
+
+        assertThat(fillReserve(Caller.BROKER, -1)).isEqualTo(46);
+    }
 }

@@ -4,28 +4,29 @@ import java.util.List;
 
 /** Estimates the memory of a TLS connection. Both providers keep the client's certificates until it disconnects. */
 public enum TlsCost {
-    /** The cost covers the larger of the heap and the native memory, so each of them stays within the budget. */
-    BORINGSSL(8 << 10, 1, 1),
+    /**
+     * Uses about 5.5 KiB of heap plus the encoded chain and its names, and 7 KiB of native memory. The cost covers the
+     * larger part, so each of them stays within the budget.
+     */
+    BORINGSSL(8 << 10, 0, 1),
 
-    /** The JDK keeps parsed certificates. Connections share those of the authorities. */
-    JDK(12 << 10, 8, 1);
+    /** Uses 10 KiB of heap, and 22 KiB with a parsed certificate of 1 KiB. Connections share the parsed authorities. */
+    JDK(12 << 10, 4 << 10, 6);
 
     private final int baseBytes;
-    private final int clientFactor;
-    private final int authorityFactor;
+    private final int parsedBytes;
+    private final int parsedFactor;
 
-    TlsCost(int baseBytes, int clientFactor, int authorityFactor) {
+    /** The parsed parts of a client's certificate need {@code parsedBytes} plus {@code parsedFactor} times its size. */
+    TlsCost(int baseBytes, int parsedBytes, int parsedFactor) {
         this.baseBytes = baseBytes;
-        this.clientFactor = clientFactor;
-        this.authorityFactor = authorityFactor;
+        this.parsedBytes = parsedBytes;
+        this.parsedFactor = parsedFactor;
     }
 
     /** Returns the cost for the encoded sizes of the client's certificate and of its authorities, in this order. */
     public int bytes(List<Integer> chain) {
-        int bytes = baseBytes;
-        for (int i = 0; i < chain.size(); i++) {
-            bytes += chain.get(i) * (i == 0 ? clientFactor : authorityFactor);
-        }
-        return bytes;
+        int parsed = chain.isEmpty() ? 0 : parsedBytes + parsedFactor * chain.get(0);
+        return baseBytes + parsed + chain.stream().mapToInt(Integer::intValue).sum();
     }
 }
