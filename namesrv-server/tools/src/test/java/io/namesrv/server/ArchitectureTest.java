@@ -113,6 +113,8 @@ final class ArchitectureTest {
             .and()
             .doNotHaveFullyQualifiedName("io.namesrv.server.startup.StartupConsole")
             .and()
+            .doNotHaveFullyQualifiedName("io.namesrv.server.startup.ProcessExit")
+            .and()
             .resideOutsideOfPackage("io.namesrv.server.cli..")
             .should(ACCESS_STANDARD_STREAMS);
 
