@@ -259,24 +259,31 @@ groups:
     interval: 10s
     rules:
       # One alert for all servers with the same labels job, namespace and cluster. Size and place are no labels, because
-      # they change during an outage. A report counts if the peers confirm it, or if most scraped servers make one.
+      # they change during an outage. A further incident changes the label incident, and so notifies again.
+      # An unconfirmed report needs most of the scraped servers, and half of all, because Prometheus can be cut off too.
+      # The alert ends 90 seconds late, after the alerts that it inhibits.
       - alert: NamesrvOutage
         expr: |-
-          max by (job, namespace, cluster) (rocketmq_namesrv_outage_brokers{state=~"down|shut_down"})
-          or max by (job, namespace, cluster) (rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"})
-            and count by (job, namespace, cluster) (rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"})
-              > count by (job, namespace, cluster) (rocketmq_namesrv_up) / 2
+          topk by (job, namespace, cluster) (1,
+            max by (job, namespace, cluster, incident) (max_over_time(rocketmq_namesrv_outage_brokers{state=~"down|shut_down"}[90s]))
+            or on (job, namespace, cluster)
+            max by (job, namespace, cluster, incident) (max_over_time(rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"}[90s]))
+              and on (job, namespace, cluster) count by (job, namespace, cluster) (
+                  max by (job, namespace, cluster, instance) (max_over_time(rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"}[90s])))
+                > count by (job, namespace, cluster) (rocketmq_namesrv_up) / 2
+                >= (count by (job, namespace, cluster) (up{job="namesrv"}) or count by (job, namespace, cluster) (rocketmq_namesrv_up)) / 2)
         labels:
           severity: critical
         annotations:
           summary: |-
-            {{ $reports := printf "rocketmq_namesrv_outage_brokers{job=%q,namespace=%q,cluster=%q" $labels.job $labels.namespace $labels.cluster -}}
-            {{ with query (printf "%s,state!='cut_off'} == %v" $reports $value) | sortByLabel "state" }}{{ with (first .).Labels -}}
+            {{ $reports := printf "rocketmq_namesrv_outage_brokers{job=%q,namespace=%q,cluster=%q,state!='cut_off'}" $labels.job $labels.namespace $labels.cluster -}}
+            {{ with query (printf "%[1]s == %[2]v or on () max_over_time(%[1]s[90s]) == %[2]v" $reports $value) | sortByLabel "state" }}{{ with (first .).Labels -}}
             Outage{{ if .place }} in {{ .scope }} {{ .place }}{{ else if .scope }} at {{ .scope }} level{{ end }}: {{ .headline }}
             {{- end }}{{ end }}
           description: |-
-            {{ $reports := printf "rocketmq_namesrv_outage_brokers{job=%q,namespace=%q,cluster=%q" $labels.job $labels.namespace $labels.cluster -}}
-            {{ with query (printf "%s,state!='cut_off'} == %v" $reports $value) | sortByLabel "state" }}{{ with (first .).Labels -}}
-            {{ with .cause }}{{ . }} {{ end }}{{ with .advice }}{{ . }} {{ end }}{{ with .command }}Command: `{{ . }}`. {{ end -}}
+            {{ $reports := printf "rocketmq_namesrv_outage_brokers{job=%q,namespace=%q,cluster=%q,state!='cut_off'}" $labels.job $labels.namespace $labels.cluster -}}
+            {{ with query (printf "%[1]s == %[2]v or on () max_over_time(%[1]s[90s]) == %[2]v" $reports $value) | sortByLabel "state" }}{{ with (first .).Labels -}}
+            {{ with .cause }}{{ . }} {{ end }}{{ with .routing }}{{ . }} {{ end }}{{ if eq .state "unconfirmed" }}No peer has confirmed this. {{ end -}}
+            {{ with .advice }}{{ . }} {{ end }}{{ with .command }}Command: `{{ . }}`. {{ end -}}
             Run mqnamesrv status on {{ .instance }} for all names and commands.
             {{- end }}{{ end }}

@@ -833,7 +833,38 @@ tests:
         exp_alerts:
           - exp_labels: {job: j, severity: critical}
             exp_annotations: {summary: "Outage in zone z3: 40 lost", description: "Run mqnamesrv status on a for all names and commands."}
-      - {eval_time: 3m, alertname: NamesrvOutage, exp_alerts: []}
+      - eval_time: 3m
+        alertname: NamesrvOutage
+        exp_alerts:
+          - exp_labels: {job: j, severity: critical}
+            exp_annotations: {summary: "Outage in zone z3: 40 lost", description: "Run mqnamesrv status on a for all names and commands."}
+      - {eval_time: 4m, alertname: NamesrvOutage, exp_alerts: []}
+  - name: a zone fails during an older outage
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_outage_brokers{instance="a",state="down",incident="1"}
+        values: 2 stale
+      - series: rocketmq_namesrv_outage_brokers{instance="a",state="down",incident="2"}
+        values: _ 42
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count by (incident) (ALERTS{alertname="NamesrvOutage"})
+        exp_samples: [{labels: '{incident="2"}', value: 1}]
+  - name: Prometheus is cut off together with one of three servers
+    interval: 1m
+    input_series:
+      - series: up{instance="a",job="namesrv"}
+        values: 1 1
+      - series: up{instance="b",job="namesrv"}
+        values: 0 0
+      - series: up{instance="c",job="namesrv"}
+        values: 0 0
+      - series: rocketmq_namesrv_up{instance="a",job="namesrv"}
+        values: 1 1
+      - series: rocketmq_namesrv_outage_brokers{instance="a",job="namesrv",state="unconfirmed"}
+        values: 80 80
+    alert_rule_test:
+      - {eval_time: 1m, alertname: NamesrvOutage, exp_alerts: []}
   - name: only one server is cut off, with or without its peers
     interval: 1m
     input_series:
@@ -868,7 +899,7 @@ tests:
         alertname: NamesrvOutage
         exp_alerts:
           - exp_labels: {job: j, severity: critical}
-            exp_annotations: {summary: "Outage at zone level: 40 silent", description: "Run mqnamesrv status on a for all names and commands."}
+            exp_annotations: {summary: "Outage at zone level: 40 silent", description: "No peer has confirmed this. Run mqnamesrv status on a for all names and commands."}
   - name: two installations have an outage
     interval: 1m
     input_series:

@@ -47,7 +47,7 @@ record BrokerFailure(Outage outage, Location location, Instant since) {
         return outage.group();
     }
 
-    /** Returns the incidents, oldest first. In an incident, several groups fail together. */
+    /** Returns the incidents, oldest first. An incident consists of the brokers that have failed together. */
     static List<List<BrokerFailure>> incidents(List<BrokerFailure> failures) {
         List<BrokerFailure> sorted = failures.stream()
                 .sorted(Comparator.comparing(BrokerFailure::since))
@@ -61,7 +61,7 @@ record BrokerFailure(Outage outage, Location location, Instant since) {
             incidents.get(incidents.size() - 1).add(failure);
             previous = failure.since();
         }
-        return incidents.stream().filter(BrokerFailure::hasSeveralGroups).toList();
+        return incidents;
     }
 
     static boolean hasSeveralGroups(List<BrokerFailure> failures) {

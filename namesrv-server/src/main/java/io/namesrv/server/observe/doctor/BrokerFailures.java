@@ -50,11 +50,12 @@ record BrokerFailures(List<BrokerFailure> items, List<Location> brokers) {
         return new BrokerFailures(items, List.copyOf(brokers.values()));
     }
 
-    /** Returns the names of the brokers that are part of an {@linkplain BrokerFailure#incidents incident}, without shutdowns. */
+    /** Returns the names of the brokers that have failed together with another group, and not by a shutdown. */
     Set<String> failedTogether() {
         List<BrokerFailure> unplanned =
                 items.stream().filter(failure -> !failure.isShutdown()).toList();
         return BrokerFailure.incidents(unplanned).stream()
+                .filter(BrokerFailure::hasSeveralGroups)
                 .flatMap(List::stream)
                 .map(failure -> failure.outage().name())
                 .collect(Collectors.toSet());

@@ -52,7 +52,7 @@ final class OutageSummarizer {
         this.brokers = all.brokers();
         this.failures = failures;
         this.incident = incident;
-        this.since = startOf(incident);
+        this.since = incident.get(0).since();
         this.exposed = new HashSet<>(brokers);
         all.items().stream()
                 .filter(failure -> failure.isShutdown() || failure.since().isBefore(since))
@@ -61,7 +61,8 @@ final class OutageSummarizer {
     }
 
     /**
-     * Returns the summary; empty unless several groups have failed together, or their shutdown has cost topics.
+     * Returns the summary; empty unless several groups have failed together, or one by one until topics are
+     * unavailable.
      *
      * @param isolated see {@link OutageChecks#seemsIsolated}
      */
@@ -71,12 +72,20 @@ final class OutageSummarizer {
         List<BrokerFailure> failures = Stream.concat(
                         all.items().stream().filter(failure -> !failure.isShutdown()), shutdowns.stream())
                 .toList();
-        // Groups are often shut down one by one, so their shutdowns belong together however far apart they are.
-        return Stream.concat(
-                        BrokerFailure.incidents(failures).stream(),
-                        Stream.of(shutdowns).filter(BrokerFailure::hasSeveralGroups))
-                .max(Comparator.comparing(OutageSummarizer::startOf))
-                .map(latest -> new OutageSummarizer(all, failures, latest).describe(topics, masters, isolated));
+        if (!BrokerFailure.hasSeveralGroups(failures)) {
+            return Optional.empty();
+        }
+        List<List<BrokerFailure>> incidents = BrokerFailure.incidents(failures);
+        long number = Math.max(
+                1, incidents.stream().filter(BrokerFailure::hasSeveralGroups).count());
+        boolean severalShutdowns = BrokerFailure.hasSeveralGroups(shutdowns);
+        return incidents.stream()
+                .filter(incident -> BrokerFailure.hasSeveralGroups(incident)
+                        || (severalShutdowns && incident.stream().anyMatch(BrokerFailure::isShutdown)))
+                .reduce((earlier, later) -> later)
+                .or(() ->
+                        topics.unavailable() > 0 ? Optional.of(incidents.get(incidents.size() - 1)) : Optional.empty())
+                .map(latest -> new OutageSummarizer(all, failures, latest).describe(number, topics, masters, isolated));
     }
 
     /** A shutdown is to blame only for the topics that no later failure has made unavailable. */
@@ -95,15 +104,11 @@ final class OutageSummarizer {
                 .toList();
     }
 
-    private static Instant startOf(List<BrokerFailure> failures) {
-        return Collections.min(failures.stream().map(BrokerFailure::since).toList());
-    }
-
     private static List<Location> locationsOf(List<BrokerFailure> failures) {
         return failures.stream().map(BrokerFailure::location).toList();
     }
 
-    private OutageSummary describe(Topics topics, UnresponsiveMasters masters, boolean isolated) {
+    private OutageSummary describe(long number, Topics topics, UnresponsiveMasters masters, boolean isolated) {
         Condition mostFrequent = Collections.max(
                 List.of(Condition.values()),
                 Comparator.comparingInt(candidate -> outagesIn(candidate).size()));
@@ -115,13 +120,14 @@ final class OutageSummarizer {
                 .or(() -> condition == Condition.DOWN ? CommonCause.onlyMachine(affected, exposed) : Optional.empty());
         boolean everywhere = isolated || CommonCause.isNearlyAll(incident.size(), exposed.size());
         boolean sendsFail = topics.unavailable() > 0 || (masters.routed() > 0 && condition == Condition.DOWN);
-        Phrase advice = advise(common.orElse(null), condition, everywhere);
-        if (!masters.commands().isEmpty()) {
+        Phrase advice = masters.addAdvice(advise(common.orElse(null), condition, everywhere));
+        if ((condition == Condition.DOWN || condition == Condition.UNCONFIRMED)
+                && incident.stream().allMatch(failure -> failure.outage().kind().isRemoval())) {
             advice = Phrase.of(
-                    "{} The command moves producers to the other groups, which changes the queue of a message key.",
-                    advice);
+                    "{} If brokers were removed on purpose, run mqnamesrv dismiss on each name server.", advice);
         }
         var diagnosis = new OutageSummary.Diagnosis(
+                number,
                 condition.label(),
                 common.map(cause -> cause.scope().label()),
                 common.map(CommonCause::names).orElse(List.of()),
@@ -194,7 +200,6 @@ final class OutageSummarizer {
             return describePlaces(common);
         } else if (condition == Condition.CUT_OFF) {
             return Phrase.of("The brokers run, but do not reach this name server.");
-
         } else if (!everywhere) {
             return Phrase.of("No common cause was found: no single machine, zone or cluster explains the failures.");
         }

@@ -18,9 +18,10 @@ import java.util.stream.Collectors;
  * The masters that are in the routes although they do not respond.
  *
  * @param routed the number of these masters to which producers are still routed
+ * @param irreplaceable the number of routed masters whose group is the last of a topic
  * @param commands the one drain that moves producers to working groups; empty if no drain is safe and useful
  */
-record UnresponsiveMasters(int total, int routed, List<String> commands) {
+record UnresponsiveMasters(int total, int routed, long irreplaceable, List<String> commands) {
 
     static UnresponsiveMasters of(List<Outage> outages, GroupStates states, CommandSuggester suggester) {
         List<Outage> masters = outages.stream()
@@ -37,7 +38,10 @@ record UnresponsiveMasters(int total, int routed, List<String> commands) {
                 routed.stream().filter(replaceable::contains).sorted().toList();
         boolean mayDrain = groups.stream().anyMatch(states::hasTopics) && !OutageChecks.seemsIsolated(states);
         return new UnresponsiveMasters(
-                masters.size(), routed.size(), mayDrain ? drain(groups, states, suggester) : List.of());
+                masters.size(),
+                routed.size(),
+                routed.stream().filter(states::isLastWriter).count(),
+                mayDrain ? drain(groups, states, suggester) : List.of());
     }
 
     private static Set<String> groupsOf(List<Outage> masters, Predicate<Outage> condition) {
@@ -53,6 +57,21 @@ record UnresponsiveMasters(int total, int routed, List<String> commands) {
                 .toList();
         List<String> byZone = ofZone.equals(groups) ? suggester.drainZone(zone) : List.of();
         return byZone.isEmpty() ? suggester.drainGroups(groups) : byZone;
+    }
+
+    /** Appends what the command does, and which groups it omits. */
+    Phrase addAdvice(Phrase advice) {
+        Phrase text = commands.isEmpty()
+                ? advice
+                : Phrase.of(
+                        "{} The command moves producers to the other groups, which changes the queue of a message key.",
+                        advice);
+        return irreplaceable == 0
+                ? text
+                : Phrase.of(
+                        "{} No drain is suggested for {} of the groups, because some of their topics have no other working group.",
+                        text,
+                        irreplaceable);
     }
 
     Phrase describe() {

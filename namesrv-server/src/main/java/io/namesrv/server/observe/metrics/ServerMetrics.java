@@ -32,7 +32,7 @@ public final class ServerMetrics {
     private static final int PROBLEMS_PER_CHECK = 5;
 
     private static final List<String> OUTAGE_LABELS =
-            List.of("state", "scope", "place", "headline", "cause", "advice", "command");
+            List.of("incident", "state", "scope", "place", "headline", "routing", "cause", "advice", "command");
 
     private ServerMetrics() {}
 
@@ -162,10 +162,12 @@ public final class ServerMetrics {
     private static List<String> labelsOf(OutageSummary outage, boolean withNames) {
         OutageSummary.Diagnosis diagnosis = outage.diagnosis();
         return List.of(
+                Long.toString(diagnosis.incident()),
                 diagnosis.state(),
                 diagnosis.scope().orElse(""),
                 withNames ? String.join(", ", diagnosis.places()) : "",
                 outage.headline().text(),
+                outage.routing().text(),
                 withNames ? diagnosis.cause().text() : "",
                 withNames ? outage.advice().text() : "",
                 withNames ? String.join("; ", outage.commands()) : "");

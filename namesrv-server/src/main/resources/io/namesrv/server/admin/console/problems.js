@@ -183,7 +183,10 @@ function affectedNames({affected, phrase: {values}}) {
 
 /** This command is not among the commands of the finding, because it repairs nothing. */
 const dismissal = broker =>
-  hint(t`If it was removed on purpose, run on each name server: `, copyable(`mqnamesrv dismiss ${shellQuoted(broker)}`, t`command`));
+  hint(
+    t`If it was removed on purpose, run on each name server: `,
+    copyable(`mqnamesrv dismiss ${shellQuoted(broker)}`, t`command`),
+  );
 
 const findingItem = (check, finding) =>
   h.li(

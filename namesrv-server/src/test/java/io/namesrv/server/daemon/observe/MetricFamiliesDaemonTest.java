@@ -67,7 +67,7 @@ class MetricFamiliesDaemonTest {
             "job_failures_total counter [job]",
             "log_events_dropped_total counter []",
             "memory_limit_bytes gauge []",
-            "outage_brokers gauge [advice, cause, command, headline, place, scope, state]",
+            "outage_brokers gauge [advice, cause, command, headline, incident, place, routing, scope, state]",
             "outbound_pending_bytes gauge []",
             "processors gauge []",
             "queue_capacity gauge [lane]",

@@ -183,6 +183,30 @@ class OutageSummarizerTest {
         topics.add(topic("invoices", IntStream.of(1, 4)));
 
         assertThat(summarize(hang(ZONE)).orElseThrow().commands()).containsExactly("mqnamesrv drain g10 g13 g16 -n ns");
+        assertThat(summarize(hang(ZONE)).orElseThrow().advice().text())
+                .contains("No drain is suggested for 2 of the groups");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SHUT_DOWN", "DISCONNECTED"})
+    void groups_that_leave_one_by_one_are_an_outage_from_the_loss_of_a_topic(Kind kind) {
+        causes.add(Set.of("g0", "g1"));
+
+        OutageSummary summary = summarize(new Loss(".*:100", kind, 0), new Loss(".*:101", kind, 60))
+                .orElseThrow();
+
+        assertThat(summary.since()).isEqualTo(Instant.ofEpochSecond(3_600));
+        assertThat(summary.advice().text()).contains("dismiss", "on each name server");
+    }
+
+    @Test
+    void only_a_joint_failure_is_a_further_incident() {
+        assertThat(Stream.of(ONE_MASTER, ZONE)
+                        .map(later -> summarize(crash(MACHINE, 0), crash(later, 60))
+                                .orElseThrow()
+                                .diagnosis()
+                                .incident()))
+                .containsExactly(1L, 2L);
     }
 
     private static RouteSnapshot.Topic topic(String name, IntStream groups) {

@@ -112,7 +112,7 @@ final class LostZoneFieldTest {
 
         Files.createFile(root.resolve("g16"));
         Files.createFile(root.resolve("g19"));
-        Thread.sleep(40_000); // a run of the checks, a scrape and an evaluation
+        Thread.sleep(85_000); // a run of the checks, a scrape and an evaluation
         assertThat(servers.command("status")).contains("g16/0", "g19/0").doesNotContain("OUTAGE");
         assertThat(monitoring.query("max_over_time(ALERTS{alertstate=\"firing\"}[1h])"))
                 .isEmpty();
@@ -140,11 +140,11 @@ final class LostZoneFieldTest {
         assertThat(monitoring.query("changes(ALERTS_FOR_STATE{alertname=\"NamesrvOutage\"}[1h]) == 0"))
                 .as("the alert has started only once")
                 .hasSize(1);
-        assertThat(monitoring.notifications("Namesrv(Outage|Broker.*|Master.*)", "firing"))
-                .hasSize(1);
+
         assertThat(monitoring.query("ALERTS{alertname=\"NamesrvDiffers\",peer=\"10.0.0.3:9876\"}"))
                 .isEmpty();
         recover(1);
+        assertThat(monitoring.notifications("NamesrvBroker.*", "firing")).isEmpty();
     }
 
     private void loseZoneAndDrain() throws Exception {

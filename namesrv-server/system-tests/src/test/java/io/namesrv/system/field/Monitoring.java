@@ -29,7 +29,6 @@ final class Monitoring {
                 BuildPaths.home().resolve("namesrv-server/distribution/prometheus/alerts.yml"),
                 root.resolve("alerts.yml"));
         Files.writeString(root.resolve("prometheus.yml"), manual.remove().replaceAll("ns(\\d):", "10.0.0.$1:") + """
-                global: {evaluation_interval: 15s}
                 alerting: {alertmanagers: [{static_configs: [{targets: ["127.0.0.1:9093"]}]}]}
                 """);
         Files.writeString(root.resolve("alertmanager.yml"), manual.remove() + """

@@ -44,8 +44,10 @@ public final class BrokerDrain implements AutoCloseable {
      *
      * @param unreliable the brokers of other groups that do not count as a replacement
      * @param failures the failed queries for these brokers, by server address
+     * @param readOnly the selected groups that are read-only before the drain
      */
-    public record Preview(Impact impact, TruncatedNames unreliable, Map<String, ProbeFailure> failures) {}
+    public record Preview(
+            Impact impact, TruncatedNames unreliable, Map<String, ProbeFailure> failures, List<String> readOnly) {}
 
     private static final ProbeFailure AWAITED = ProbeFailure.of(
             new IOException(
@@ -150,7 +152,11 @@ public final class BrokerDrain implements AutoCloseable {
         TruncatedNames others = sample(unreliable.names().stream()
                 .filter(name -> groups.stream().noneMatch(group -> name.startsWith(group + "/"))));
         Impact impact = routes.impact(Set.copyOf(groups), clustersOf(server), orderConfs, unreliable.names());
-        return Optional.of(new Preview(impact, others, unreliable.failures()));
+        return Optional.of(new Preview(
+                impact,
+                others,
+                unreliable.failures(),
+                groups.stream().filter(routes.readOnlyGroups()::contains).toList()));
     }
 
     private ClusterInfo clustersOf(ServerProbe server) {

@@ -80,9 +80,9 @@ final class GroupSelector {
                         : byZone.keySet().stream()
                                 .map(UntrustedText::sanitizeForLog)
                                 .collect(Collectors.joining(", "));
-                throw new IllegalArgumentException(
-                        "no master is registered in zone \"" + UntrustedText.sanitizeForLog(zone)
-                                + "\", nothing was changed (zones with masters: " + known + ")");
+                throw new IllegalArgumentException("no master is registered in zone \""
+                        + UntrustedText.sanitizeForLog(zone) + "\", nothing was changed (zones with masters: " + known
+                        + "). Masters that have expired need no drain.");
             }
             selected.addAll(ofZone);
         }

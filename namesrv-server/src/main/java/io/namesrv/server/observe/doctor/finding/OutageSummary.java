@@ -29,11 +29,13 @@ public record OutageSummary(
     /**
      * What is known about the latest incident.
      *
+     * @param incident its number among the continuing incidents of several groups, from 1
      * @param state what holds for nearly all of its brokers: down, shut_down, cut_off, rejected or unconfirmed
      * @param scope machine, zone or cluster; empty if no place explains the incident
      * @param places the names of these places
      * @param cause what the affected brokers share, or that no common cause is known
      * @param evidence what the brokers or the peers have reported
      */
-    public record Diagnosis(String state, Optional<String> scope, List<String> places, Phrase cause, Phrase evidence) {}
+    public record Diagnosis(
+            long incident, String state, Optional<String> scope, List<String> places, Phrase cause, Phrase evidence) {}
 }

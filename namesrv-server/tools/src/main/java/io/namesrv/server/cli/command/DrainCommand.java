@@ -76,6 +76,11 @@ public final class DrainCommand extends ClusterCommand {
                 return ExitCode.of(drain.reached(), false);
             }
             List<String> groups = drain.select(brokers, zones, undo);
+            if (undo && !zones.isEmpty()) {
+                terminal()
+                        .error(
+                                "note: --zone omits groups whose master is down or has moved; mqnamesrv status lists the remaining drains");
+            }
             if (!undo && !noImpact) {
                 reviewImpact(drain, groups);
             }
@@ -157,6 +162,11 @@ public final class DrainCommand extends ClusterCommand {
                     .forEach((server, failure) -> terminal()
                             .error("warning: cannot read the states of the brokers at " + server + ": "
                                     + failure.summary()));
+            if (!namesOneGroup() && !preview.readOnly().isEmpty()) {
+                terminal()
+                        .error("already read-only, omit from the undo to keep an earlier drain: "
+                                + String.join(", ", preview.readOnly()));
+            }
             TruncatedNames unreliable = preview.unreliable();
             if (impact.loss() && unreliable.total() > 0) {
                 terminal()

@@ -84,7 +84,7 @@ class DrainZoneDaemonTest {
                         new Result(
                                 1,
                                 "",
-                                "no master is registered in zone \"north\", nothing was changed (zones with masters: east, west)\n"));
+                                "no master is registered in zone \"north\", nothing was changed (zones with masters: east, west). Masters that have expired need no drain.\n"));
         assertThat(drain("y\n", "b1 typo"))
                 .isEqualTo(new Result(1, "", "no name server knows a broker typo, nothing was changed\n"));
         assertThat(drain("n\n", "b1 b2").err()).endsWith("cancelled, nothing was changed\n");
@@ -103,6 +103,14 @@ class DrainZoneDaemonTest {
                 .containsExactly("b3");
         assertThat(drain("", "--zone west b1 --undo").out())
                 .startsWith(address() + ": write permission restored, 1 group; 1 had nothing to restore\n");
+    }
+
+    @Test
+    void limits_of_the_undo_of_a_zone_are_stated() {
+        drain("", "b1");
+
+        assertThat(drain("", "--zone east --yes").err()).contains("omit from the undo to keep an earlier drain: b1\n");
+        assertThat(drain("", "--zone east --undo").err()).startsWith("note: --zone omits groups whose master is down");
     }
 
     @Test

@@ -109,7 +109,7 @@ class LargeOutageDaemonTest {
                 .doesNotContain("Start the", "restart it");
         assertThat(run("brokers")).contains(" east-b\n");
         assertThat(new Http(port).get("/metrics").body())
-                .contains("place=\"\",scope=\"zone\",state=\"down\"} 10.0")
+                .contains("place=\"\"", "scope=\"zone\",state=\"down\"} 10.0")
                 .doesNotContain("east-b");
     }
 
