@@ -3,6 +3,9 @@ package io.namesrv.server.startup;
 import io.namesrv.remoting.internal.ListeningSockets;
 import io.namesrv.remoting.internal.SocketErrors;
 import io.namesrv.remoting.netty.HostPort;
+import io.namesrv.remoting.tls.ReloadingSslContexts;
+import io.namesrv.remoting.tls.TlsMode;
+import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.client.NamesrvClient;
 import io.namesrv.server.client.NamesrvClientOptions;
 import io.namesrv.server.config.ConfigKey;
@@ -10,6 +13,7 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigValidator.Finding;
 import io.namesrv.server.config.ConfigValidator.Level;
 import io.namesrv.server.config.NamesrvConfig;
+import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -32,6 +36,9 @@ import java.util.function.Consumer;
 final class PortCheck implements AutoCloseable {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
+    /** The first handshake of a JVM is slow. */
+    private static final Duration TLS_PROBE_TIMEOUT = Duration.ofSeconds(10);
+
     private record Port(String key, InetSocketAddress address) {
         boolean collidesWith(Port other) {
             InetAddress first = address.getAddress();
@@ -45,12 +52,14 @@ final class PortCheck implements AutoCloseable {
     }
 
     private final NamesrvConfig config;
+    private final TlsOptions tls;
     private final Consumer<Finding> findings;
     private final List<Port> ports = new ArrayList<>();
     private final List<ServerSocket> sockets = new ArrayList<>();
 
-    PortCheck(NamesrvConfig config, Consumer<Finding> findings) {
+    PortCheck(NamesrvConfig config, TlsOptions tls, Consumer<Finding> findings) {
         this.config = config;
+        this.tls = tls;
         this.findings = findings;
     }
 
@@ -142,9 +151,22 @@ final class PortCheck implements AutoCloseable {
      * Returns whether a name server responds at the address. This also finds Apache's name server, which writes no pid
      * file.
      */
-    private static boolean isNameServer(String address) {
-        NamesrvClientOptions options = NamesrvClientOptions.DEFAULT.withRequestTimeout(PROBE_TIMEOUT);
-        try (NamesrvClient client = new NamesrvClient(address, options, Optional::empty)) {
+    private boolean isNameServer(String address) {
+        try {
+            return responds(address, Optional.empty(), PROBE_TIMEOUT)
+                    || (tls.mode() == TlsMode.ENFORCING
+                            && responds(
+                                    address,
+                                    Optional.of(ReloadingSslContexts.newClientContext(tls)),
+                                    TLS_PROBE_TIMEOUT));
+        } catch (IOException ignored) {
+            return false; // the client's TLS files are unusable
+        }
+    }
+
+    private static boolean responds(String address, Optional<SslContext> context, Duration timeout) {
+        NamesrvClientOptions options = NamesrvClientOptions.DEFAULT.withRequestTimeout(timeout);
+        try (NamesrvClient client = new NamesrvClient(address, options, () -> context)) {
             return client.askEachForRoute("check-config")
                     .handle((answers, thrown) -> answers != null && answers.complete())
                     .join();

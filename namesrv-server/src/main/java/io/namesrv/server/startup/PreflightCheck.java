@@ -83,8 +83,9 @@ public final class PreflightCheck {
         var check = new PreflightCheck(
                 properties, environment, checked.loaded().get().config());
         check.findings.addAll(checked.findings());
-        Optional<PlannedCapacity> capacity = check.checkCapacity(check.checkTls());
-        return new Report(check.findings(), capacity);
+        TlsOptions tls = check.checkTls();
+        Optional<PlannedCapacity> capacity = check.checkCapacity(tls);
+        return new Report(check.findings(tls), capacity);
     }
 
     /** Returns the TLS options, or the defaults if the options are invalid. */
@@ -111,12 +112,12 @@ public final class PreflightCheck {
         }
     }
 
-    private List<Finding> findings() {
+    private List<Finding> findings(TlsOptions tls) {
         attempt(() -> SerializeType.configured(properties, environment));
         config.accountsFile().ifPresent(file -> attempt(() -> checkAccounts(file)));
         config.get(ConfigKeys.NSADDR_FILE).ifPresent(file -> attempt(() -> NameServerList.open(file)));
         checkFiles();
-        checkPorts();
+        checkPorts(tls);
         return List.copyOf(findings);
     }
 
@@ -207,8 +208,8 @@ public final class PreflightCheck {
 
     // ---- ports
 
-    private void checkPorts() {
-        try (PortCheck ports = new PortCheck(config, findings::add)) {
+    private void checkPorts(TlsOptions tls) {
+        try (PortCheck ports = new PortCheck(config, tls, findings::add)) {
             ports.checkRemoting(ConfigKeys.LISTEN_PORT.name(), config.get(ConfigKeys.LISTEN_PORT));
             if (config.get(ConfigKeys.ADMIN_PORT) > 0) {
                 ports.checkHttp(ConfigKeys.ADMIN_PORT, ConfigKeys.ADMIN_BIND_ADDRESS);
