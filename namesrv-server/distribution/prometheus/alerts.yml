@@ -256,7 +256,7 @@ groups:
           description: *problems
   # This group has its own interval, because Prometheus evaluates rules only once a minute by default.
   - name: namesrv-outage
-    interval: 10s
+    interval: 5s
     rules:
       # One alert for all servers with the same labels job, namespace and cluster. Size and place are no labels, because
       # they change during an outage. A further incident changes the label incident, and so notifies again.
@@ -272,6 +272,8 @@ groups:
                   max by (job, namespace, cluster, instance) (max_over_time(rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"}[90s])))
                 > count by (job, namespace, cluster) (rocketmq_namesrv_up) / 2
                 >= (count by (job, namespace, cluster) (up{job="namesrv"}) or count by (job, namespace, cluster) (rocketmq_namesrv_up)) / 2)
+        # The notification has the text of the first firing. One more scrape lets the peers confirm all failures.
+        for: 15s
         labels:
           severity: critical
         annotations:

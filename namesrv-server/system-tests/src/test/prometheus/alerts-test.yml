@@ -814,7 +814,7 @@ tests:
       - series: rocketmq_namesrv_up{instance="c",job="j"}
         values: 1+0x4
       - series: rocketmq_namesrv_outage_brokers{instance="a",job="j",state="down",scope="zone",place="z3",headline="40 silent",cause="Cause.",advice="Action.",command="drain"}
-        values: _ 40 stale
+        values: 40 40 stale
       - series: rocketmq_namesrv_outage_brokers{instance="a",job="j",state="down",scope="zone",place="z3",headline="40 lost"}
         values: _ _ 40 stale
       - series: rocketmq_namesrv_outage_brokers{instance="b",job="j",state="down",headline="38 silent"}
@@ -845,9 +845,9 @@ tests:
       - series: rocketmq_namesrv_outage_brokers{instance="a",state="down",incident="1"}
         values: 2 stale
       - series: rocketmq_namesrv_outage_brokers{instance="a",state="down",incident="2"}
-        values: _ 42
+        values: _ 42 42
     promql_expr_test:
-      - eval_time: 1m
+      - eval_time: 2m
         expr: count by (incident) (ALERTS{alertname="NamesrvOutage"})
         exp_samples: [{labels: '{incident="2"}', value: 1}]
   - name: Prometheus is cut off together with one of three servers
@@ -875,11 +875,11 @@ tests:
       - series: rocketmq_namesrv_up{instance="c",job="j"}
         values: 1+0x4
       - series: rocketmq_namesrv_outage_brokers{instance="a",job="j",state="cut_off"}
-        values: 120 stale
+        values: 120 120 stale
       - series: rocketmq_namesrv_outage_brokers{instance="a",job="j",state="unconfirmed"}
-        values: _ 120
+        values: _ _ 120 120
     alert_rule_test:
-      - {eval_time: 0m, alertname: NamesrvOutage, exp_alerts: []}
+      - {eval_time: 3m, alertname: NamesrvOutage, exp_alerts: []}
       - {eval_time: 1m, alertname: NamesrvOutage, exp_alerts: []}
   - name: most servers report an outage, without peers and without names
     interval: 1m
@@ -891,11 +891,11 @@ tests:
       - series: rocketmq_namesrv_up{instance="c",job="j"}
         values: 1+0x4
       - series: rocketmq_namesrv_outage_brokers{instance="a",job="j",state="unconfirmed",scope="zone",headline="40 silent"}
-        values: 40
+        values: 40 40
       - series: rocketmq_namesrv_outage_brokers{instance="b",job="j",state="unconfirmed"}
-        values: 39
+        values: 39 39
     alert_rule_test:
-      - eval_time: 0m
+      - eval_time: 1m
         alertname: NamesrvOutage
         exp_alerts:
           - exp_labels: {job: j, severity: critical}
