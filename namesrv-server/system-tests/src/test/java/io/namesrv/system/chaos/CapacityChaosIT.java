@@ -5,38 +5,89 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.server.support.Request;
+import io.namesrv.system.peers.BuildPaths;
+import io.namesrv.system.peers.ChildProcess;
 import io.namesrv.system.peers.FakeBroker;
 import io.namesrv.system.peers.NamesrvProcess;
 import io.namesrv.system.peers.RawQuery;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.netty.pkitesting.CertificateBuilder.Algorithm;
+import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Offers a server more clients and topics than its heap allows, and prints its resident memory. */
+/**
+ * Offers a server more clients, topics and watches than its heap allows, and prints its memory. Each client signs its
+ * requests and has its own topics. If the server asks for certificates, each client has its own.
+ */
 @Tag("chaos")
 final class CapacityChaosIT {
 
-    private static final int BATCH = 500;
+    private static final int BATCH = 200;
     private static final int TOPICS_PER_GROUP = 5_000;
-    private static final List<String> QUERIED =
-            IntStream.range(0, 20).mapToObj(number -> topic(0, number)).toList();
+    private static final int TOPICS_PER_CLIENT = 20;
+    private static final long KERNEL_BYTES_PER_SOCKET = 2 << 10;
+    private static final long COMMAND_BYTES = 55 << 20;
 
-    /** Unlike real clients, these do not poll. On a slow machine, their connections would be closed as idle. */
-    private static final Map<String, String> SETTINGS = Map.of("serverChannelMaxIdleTimeSeconds", "3600");
+    /** The heap and the memory of a pod with TLS in MiB, as in the sizing table of install.md. */
+    private static final Map<Integer, Integer> POD_BY_HEAP = Map.of(256, 640, 384, 896);
+
+    private static final String ACCOUNTS = """
+            accounts: [{accessKey: clients, secretKey: made-up-secret}]
+            trusted: [{address: 127.0.0.1, namesrvPerm: ANY}]
+            """;
+
+    /** Shared by all cases, because thousands of signatures take a minute. */
+    private static final Map<Algorithm, ClientCertificates> CERTIFICATES = new EnumMap<>(Algorithm.class);
+
+    /** The steps of security.md, with each TLS provider. */
+    enum Setup {
+        PLAIN("none", false),
+        BORINGSSL("none", false),
+        JDK("none", true),
+        OPTIONAL_CERTIFICATES("optional", true),
+        BORINGSSL_CERTIFICATES("require", false),
+        JDK_CERTIFICATES("require", true);
+
+        final String clientAuth;
+        final boolean jdk;
+
+        Setup(String clientAuth, boolean jdk) {
+            this.clientAuth = clientAuth;
+            this.jdk = jdk;
+        }
+    }
 
     private final List<Socket> brokers = new ArrayList<>();
+    private final int port = FreePorts.forServer();
+    private Setup setup;
+    private ClientCertificates certificates;
+    private SocketFactory sockets;
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
     @AfterEach
@@ -46,76 +97,254 @@ final class CapacityChaosIT {
         }
     }
 
-    /** The third case has more topics, so that its clients need fewer than 20,000 open files. */
+    /** The case with 40 groups has so many topics that its clients need fewer than 20,000 open files. */
     @ParameterizedTest
-    @CsvSource({"64, false, 1", "64, true, 1", "256, false, 40", "256, true, 1", "384, true, 1"})
-    void full_server_rejects_clients_serves_brokers_and_operators_and_recovers(int heapMib, boolean tls, int groups)
-            throws Exception {
-        String options = "-Xmx" + heapMib + "m " + String.join(" ", ClientCrowd.writeServerCertificate(directory));
-        int port = FreePorts.forServer();
-        try (NamesrvProcess namesrv = NamesrvProcess.start(directory, port, SETTINGS, options, tls)) {
+    @CsvSource({
+        "64, PLAIN, rsa2048, 1",
+        "64, JDK, rsa2048, 1",
+        "64, OPTIONAL_CERTIFICATES, rsa2048, 1",
+        "64, BORINGSSL_CERTIFICATES, rsa2048, 1",
+        "64, JDK_CERTIFICATES, rsa4096, 1",
+        "256, PLAIN, rsa2048, 40",
+        "256, BORINGSSL, rsa2048, 1",
+        "256, BORINGSSL_CERTIFICATES, rsa4096, 1",
+        "256, JDK_CERTIFICATES, rsa2048, 1",
+        "384, BORINGSSL, rsa2048, 1"
+    })
+    void full_server_rejects_clients_serves_brokers_and_operators_and_recovers(
+            int heapMib, Setup setup, Algorithm authorityKeys, int groups) throws Exception {
+        prepareClients(setup, authorityKeys);
+        try (NamesrvProcess namesrv = start(heapMib)) {
             while (brokers.size() < groups) {
-                assertThat(addGroup(namesrv)).isTrue();
+                assertThat(addGroup()).isTrue();
             }
-            try (ClientCrowd crowd = new ClientCrowd(namesrv.endpoint(), QUERIED)) {
+            try (ClientCrowd crowd = newCrowd(namesrv)) {
                 int clients = fill(crowd);
-                System.out.printf(
-                        "heap %d MiB, TLS %s: %d clients, %d topics, %d MiB resident%n",
-                        heapMib, tls, clients, groups * TOPICS_PER_GROUP, namesrv.residentBytes() >> 20);
-                assertThat(addGroup(namesrv)).isTrue();
+                if (groups == 1) { // its topics and the places for other addresses take up to a tenth
+                    assertThat(clients).isGreaterThan(printedCapacity(namesrv) * 85 / 100);
+                }
+                checkMemory(namesrv, heapMib, clients);
+                assertThat(addGroup()).isTrue();
+                drain(0);
                 assertThat(namesrv.output()).doesNotContain("closing idle clients");
 
-                while (addGroup(namesrv)) {
-                    crowd.connect(BATCH / 10).get();
+                while (addGroup()) {
+                    connect(crowd, BATCH / 10);
                 }
                 await().until(() -> namesrv.output().contains("closing idle clients"));
-                System.out.printf(
-                        "then %d topics, %d MiB resident%n",
-                        (brokers.size() - 1) * TOPICS_PER_GROUP, namesrv.residentBytes() >> 20);
-                assertThat(namesrv.send(RawQuery.of(RequestCode.GET_BROKER_CLUSTER_INFO, Map.of()))
-                                .body())
+                fillWatches(namesrv);
+                fill(crowd);
+                addGroup();
+                drain(1);
+                checkMemory(namesrv, heapMib, clients);
+                assertThat(send(RawQuery.clusters()).body())
                         .contains(IntStream.range(0, brokers.size())
                                 .mapToObj(group -> "\"group-" + group + "\"")
                                 .toList());
             }
-            try (ClientCrowd crowd = new ClientCrowd(namesrv.endpoint(), QUERIED)) {
-                await().until(() -> crowd.connect(100).get() == 100);
+            try (ClientCrowd crowd = newCrowd(namesrv)) {
+                await().until(() -> connect(crowd, 20) == 20);
             }
-            assertThat(namesrv.output()).doesNotContain("OutOfMemoryError");
+            assertThat(namesrv.output()).doesNotContain("OutOfMemoryError", "memory is low");
             assertThat(namesrv.stop()).isZero();
         }
-        try (NamesrvProcess restarted = NamesrvProcess.start(directory, port, SETTINGS, options, tls)) {
-            assertThat(restarted
-                            .send(RawQuery.route(topic(brokers.size() - 2, 0)))
-                            .code())
+        try (NamesrvProcess restarted = start(heapMib)) {
+            assertThat(send(RawQuery.route(topic(brokers.size() - 3, 0))).code())
+                    .as(restarted.output())
                     .isZero();
         }
     }
+
+    private void prepareClients(Setup setup, Algorithm authorityKeys) throws Exception {
+        if (!CERTIFICATES.containsKey(authorityKeys)) {
+            CERTIFICATES.put(authorityKeys, new ClientCertificates(authorityKeys));
+        }
+        this.setup = setup;
+        certificates = CERTIFICATES.get(authorityKeys);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(
+                certificates.operator().toKeyManagerFactory().getKeyManagers(),
+                InsecureTrustManagerFactory.INSTANCE.getTrustManagers(),
+                null);
+        sockets = setup == Setup.PLAIN ? SocketFactory.getDefault() : context.getSocketFactory();
+    }
+
+    private NamesrvProcess start(int heapMib) throws Exception {
+        // These clients and brokers do not repeat their requests. On a slow machine, they would expire.
+        Map<String, String> settings = Map.of(
+                "serverChannelMaxIdleTimeSeconds",
+                "3600",
+                "scanNotActiveBrokerInterval",
+                "3600000",
+                "adminPort",
+                "0",
+                "clientAllowCidrs",
+                "127.0.0.0/8",
+                "aclEnable",
+                "true",
+                "aclFile",
+                write("accounts.yml", ACCOUNTS));
+        String options = String.join(
+                " ",
+                "-Xmx" + heapMib + "m",
+                "-Dio.netty.handler.ssl.noOpenSsl=" + setup.jdk,
+                "-Dtls.server.mode=" + (setup == Setup.PLAIN ? "disabled" : "enforcing"),
+                "-Dtls.server.need.client.auth=" + setup.clientAuth,
+                "-Dtls.server.authClient=true",
+                identityOptions("server"));
+        return NamesrvProcess.start(directory, port, settings, options, setup != Setup.PLAIN);
+    }
+
+    private String identityOptions(String side) throws IOException {
+        X509Bundle identity = certificates.operator();
+        return String.join(
+                " -Dtls." + side + ".",
+                "-Dtls.test.mode.enable=false",
+                "keyPath=" + write(side + ".key", identity.getPrivateKeyPEM()),
+                "certPath=" + write(side + ".pem", identity.getCertificatePathPEM()),
+                "trustCertPath=" + write(side + "-ca.pem", identity.getRootCertificatePEM()));
+    }
+
+    private String write(String name, String content) throws IOException {
+        return Files.writeString(directory.resolve(name), content).toString();
+    }
+
+    private int printedCapacity(NamesrvProcess namesrv) {
+        String figure = switch (setup) {
+            case PLAIN -> "up to (\\d+) connections";
+            case JDK, JDK_CERTIFICATES -> "without BoringSSL (\\d+)";
+            default -> "(\\d+) with TLS";
+        };
+        return Integer.parseInt(Pattern.compile(figure)
+                .matcher(namesrv.output())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1));
+    }
+
+    /** Prints the memory of the server, and asserts that it fits into its pod beside its sockets and a command. */
+    private void checkMemory(NamesrvProcess namesrv, int heapMib, int clients) throws Exception {
+        assertThat(namesrv.output()).doesNotContain("OutOfMemoryError");
+        long resident = namesrv.residentBytes();
+        long podMib = (resident + clients * KERNEL_BYTES_PER_SOCKET + COMMAND_BYTES) >> 20;
+        System.out.printf(
+                "heap %d MiB, %s: up to %d clients, %d groups, %d MiB resident, %d MiB in a pod%n",
+                heapMib, setup, clients, brokers.size(), resident >> 20, podMib);
+
+        if (POD_BY_HEAP.containsKey(heapMib)) {
+            int limitMib = setup == Setup.PLAIN ? 2 * heapMib : POD_BY_HEAP.get(heapMib);
+            assertThat(podMib).isLessThan(limitMib);
+            assertThat(resident >> 20).as("the threshold of NamesrvMemoryHigh").isLessThan(limitMib * 8L / 10);
+        }
+    }
+
+    // ---- clients
 
     private static String topic(int group, int number) {
         return "group-" + group + "-events-" + number;
     }
 
+    private ClientCrowd newCrowd(NamesrvProcess namesrv) throws IOException {
+        certificates.rewind();
+        return new ClientCrowd(
+                namesrv.endpoint(), SslContextBuilder.forClient().keyManager(certificates), CapacityChaosIT::queries);
+    }
+
+    private static Stream<Request> queries(int client) {
+        return new Random(client)
+                .ints(0, TOPICS_PER_GROUP)
+                .distinct()
+                .limit(TOPICS_PER_CLIENT)
+                .mapToObj(number -> ClientCrowd.query(topic(0, number)).signed("clients", "made-up-secret"));
+    }
+
+    private int connect(ClientCrowd crowd, int count) throws Exception {
+        certificates.prepare(setup.clientAuth.equals("none") ? 0 : count);
+        return crowd.connect(count).get();
+    }
+
     /** Returns the number of clients that the server admits. */
-    private static int fill(ClientCrowd crowd) throws Exception {
+    private int fill(ClientCrowd crowd) throws Exception {
         int total = 0;
         int served;
         do {
-            served = crowd.connect(BATCH).get();
+            served = connect(crowd, BATCH);
             total += served;
         } while (served > 0);
         return total;
     }
 
+    /** Adds watches until the server has no memory for more. Uses the brokers' connections, which are never closed. */
+    private void fillWatches(NamesrvProcess namesrv) throws IOException {
+        watch(0).write(
+                        brokers.get(0),
+                        IntStream.range(0, 500)
+                                .mapToObj(number -> topic(2, number) + " 0\n")
+                                .collect(Collectors.joining()));
+        String versions = RawQuery.readResponse(brokers.get(0)).body();
+        for (int id = 1; !namesrv.output().contains("too many route watchers"); id++) {
+            assertThat(id).as("watches").isLessThan(1_000);
+            Socket socket = brokers.get(id % brokers.size());
+            watch(id).write(socket, versions);
+            RawQuery.clusters().send(socket); // waits for the server
+        }
+    }
+
+    private static RawQuery watch(int id) {
+        return RawQuery.of(
+                RequestCode.GET_ROUTEINFO_BY_TOPIC,
+                Map.of("topic", "RMQ_SYS_ROUTE_WATCH", "routeWatch", Integer.toString(id), "routeWaitMillis", "30000"));
+    }
+
+    // ---- brokers and operators
+
+    private Socket open() throws IOException {
+        Socket socket = sockets.createSocket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout(60_000);
+        socket.setTcpNoDelay(true);
+        return socket;
+    }
+
+    private RawQuery.Response send(RawQuery query) throws IOException {
+        try (Socket socket = open()) {
+            return query.send(socket);
+        }
+    }
+
+    private void drain(int group) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                BuildPaths.home().resolve("bin/mqnamesrv").toString(),
+                "drain",
+                "group-" + group,
+                "--topic",
+                topic(group, 0),
+                "--no-impact",
+                "--on",
+                "127.0.0.1:" + port));
+        if (setup != Setup.PLAIN) {
+            command.add("--tls");
+        }
+        Map<String, String> environment = Map.of(
+                "PATH", System.getenv("PATH"),
+                "JAVA_HOME", BuildPaths.jdk().toString(),
+                "JAVA_OPT_EXT", "-Duser.home=" + directory + " " + identityOptions("client"));
+        try (ChildProcess drain = ChildProcess.start("drain-" + group, directory, environment, command)) {
+            assertThat(drain.awaitExit(Duration.ofMinutes(5)))
+                    .as(drain.output())
+                    .isZero();
+        }
+    }
+
     /** Registers a group over a new connection, and returns whether a sample of its topics has routes. */
-    private boolean addGroup(NamesrvProcess namesrv) throws IOException {
+    private boolean addGroup() throws IOException {
         int group = brokers.size();
         Map<String, Integer> topics = IntStream.range(0, TOPICS_PER_GROUP)
                 .boxed()
                 .collect(Collectors.toMap(number -> topic(group, number), number -> 4));
-        Socket broker =
-                new FakeBroker("group-" + group, "127.0.0.1:" + (group + 1), topics).register(namesrv.endpoint(), 1);
+        Socket broker = open();
         brokers.add(broker);
+        new FakeBroker("group-" + group, "127.0.0.1:" + (group + 1), topics).register(broker, 1);
         for (int number = 0; number < TOPICS_PER_GROUP; number += 250) {
             if (RawQuery.route(topic(group, number)).send(broker).code() != 0) {
                 return false;

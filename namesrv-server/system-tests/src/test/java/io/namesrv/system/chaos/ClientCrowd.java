@@ -33,25 +33,35 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** Thousands of clients on one thread. Each sends its queries, and keeps its connection until the crowd is closed. */
 final class ClientCrowd implements AutoCloseable {
 
     private final EventLoopGroup thread = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    private final SslContext context = SslContextBuilder.forClient()
-            .trustManager(InsecureTrustManagerFactory.INSTANCE)
-            .endpointIdentificationAlgorithm(null)
-            .build();
+    private final SslContext context;
     private final NamesrvAddress server;
-    private final byte[][] queries;
+    private final IntFunction<Stream<Request>> requests;
+    private int clients;
 
+    /** Creates clients without certificates that all query the same topics. */
     ClientCrowd(NamesrvAddress server, List<String> topics) throws IOException {
+        this(server, SslContextBuilder.forClient(), client -> topics.stream().map(ClientCrowd::query));
+    }
+
+    /** Creates clients whose requests depend on their number. */
+    ClientCrowd(NamesrvAddress server, SslContextBuilder tls, IntFunction<Stream<Request>> requests)
+            throws IOException {
         this.server = server;
-        this.queries = topics.stream()
-                .map(topic -> Request.of(RequestCode.GET_ROUTEINFO_BY_TOPIC)
-                        .with("topic", topic)
-                        .frame())
-                .toArray(byte[][]::new);
+        this.requests = requests;
+        this.context = tls.trustManager(InsecureTrustManagerFactory.INSTANCE)
+                .endpointIdentificationAlgorithm(null)
+                .build();
+    }
+
+    static Request query(String topic) {
+        return Request.of(RequestCode.GET_ROUTEINFO_BY_TOPIC).with("topic", topic);
     }
 
     /** Writes a new RSA key and its certificate, and returns the JVM options with which a server uses them. */
@@ -114,6 +124,7 @@ final class ClientCrowd implements AutoCloseable {
     private final class Client extends SimpleChannelInboundHandler<ByteBuf> {
 
         final CompletableFuture<Boolean> served = new CompletableFuture<>();
+        private final int number = clients++;
 
         @Override
         public void channelActive(ChannelHandlerContext ctx) {
@@ -122,7 +133,8 @@ final class ClientCrowd implements AutoCloseable {
                 tls.setHandshakeTimeoutMillis(0);
                 ctx.pipeline().addFirst(tls);
             }
-            var ignored = ctx.writeAndFlush(Unpooled.wrappedBuffer(queries));
+            var ignored = ctx.writeAndFlush(Unpooled.wrappedBuffer(
+                    requests.apply(number).map(Request::frame).toArray(byte[][]::new)));
         }
 
         @Override

@@ -210,9 +210,9 @@ final class MigrateDocFieldTest {
             assertThat(runWithTls("Replace a name server", traffic))
                     .contains("equal: ", "brokers      1 (ALIVE 1)")
                     .doesNotContain("cannot be queried");
-            assertThat(clients.withJvmOptions(ApachePeers.QUICK_REBALANCE)
-                            .run("new-client", "PeerClient", home.address(), Clusters.TOPIC, "1"))
-                    .contains("received 1 of 1");
+            try (Traffic fresh = Traffic.start(clients, "fresh", home.address())) {
+                assertThat(fresh.finish().lost()).isZero();
+            }
             assertThat(runWithTls("Go back", traffic)).contains("equal: ");
             assertThat(traffic.finish().lost()).isZero();
         }
