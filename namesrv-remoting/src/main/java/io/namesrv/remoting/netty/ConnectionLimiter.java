@@ -194,10 +194,16 @@ final class ConnectionLimiter {
         setState(permit, State.NONE);
     }
 
-    /** Returns how many connections must close because their memory has shrunk. A margin absorbs small changes. */
+    /**
+     * Returns how many connections must close because their memory has shrunk, or because brokers have used up the
+     * reserve of that memory. A margin absorbs small changes.
+     */
     synchronized int surplus() {
-        int capacity = capacity().connections();
-        return open - capacity > 2L * reserve(capacity) ? open - capacity : 0;
+        Capacity capacity = capacity();
+        int excess = open - capacity.connections();
+        int reserve = reserve(capacity.connections());
+        boolean reserveUsed = capacity.bound() == Capacity.Bound.HEAP && Math.min(inReserve, excess) >= reserve;
+        return excess > 2L * reserve || reserveUsed ? excess : 0;
     }
 
     synchronized int open() {

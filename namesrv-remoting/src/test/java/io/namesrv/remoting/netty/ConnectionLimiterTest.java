@@ -148,9 +148,10 @@ final class ConnectionLimiterTest {
     }
 
     @Test
-    void brokers_that_have_replaced_clients_do_not_use_the_reserve_when_the_tables_grow() {
+    void brokers_that_fill_the_reserve_replace_clients_and_then_leave_it_to_others() {
         fill(client -> client);
         assertThat(fillReserve(Caller.BROKER, -1)).isEqualTo(50);
+        assertThat(limiter.surplus()).isEqualTo(50);
         permits.subList(0, 50).forEach(limiter::release);
 
         memory.set(memory.get() * 92 / 100);

@@ -16,7 +16,7 @@ import java.util.Optional;
  * The capacity of a server that has no brokers and clients yet.
  *
  * @param plain the capacity if no client uses TLS
- * @param tls the capacity if all clients use TLS with BoringSSL
+ * @param tls the capacity if all clients use TLS, with BoringSSL unless certificates are optional
  * @param jdkTls the capacity if the server uses the JDK for TLS
  * @param clientCertificates whether the capacities with TLS include a certificate chain for each client
  * @param topics the approximate number of topics, if each is on four broker groups
@@ -41,6 +41,9 @@ public record PlannedCapacity(
     public static PlannedCapacity of(NamesrvConfig config, TlsOptions tls) {
         boolean clientCertificates = !tls.testMode() && tls.clientAuth() != TlsOptions.ClientAuth.NONE;
         List<Integer> chain = clientCertificates ? CHAIN_BYTES : List.of();
+        TlsCost preferred = clientCertificates && tls.clientAuth() == TlsOptions.ClientAuth.OPTIONAL
+                ? TlsCost.JDK
+                : TlsCost.BORINGSSL;
         ConnectionPolicy policy = MemoryBudget.of(config).connectionPolicy(() -> 0, () -> 0);
         int maxByOpenFiles = FileDescriptorLimit.maxConnections();
         long topics = config.get(LimitKeys.ROUTE_TABLES_MAX) / TOPIC_BYTES;
@@ -52,7 +55,7 @@ public record PlannedCapacity(
         return new PlannedCapacity(
                 Runtime.getRuntime().maxMemory(),
                 policy.capacity(ConnectionPolicy.PLAIN_BYTES, maxByOpenFiles),
-                policy.capacity(TlsCost.BORINGSSL.bytes(chain), maxByOpenFiles),
+                policy.capacity(preferred.bytes(chain), maxByOpenFiles),
                 policy.capacity(TlsCost.JDK.bytes(chain), maxByOpenFiles),
                 clientCertificates,
                 topics,

@@ -196,7 +196,7 @@ final class ConfigDocs {
               three suites of TLS 1.3.
             - Client certificates are `optional`, or a trusted authority has a key other than RSA, P-256 or P-384.
             - Client certificates are required, and a handshake from the same address has failed. A client with
-              another type of key therefore gets in when it retries. Without such clients, the address returns to BoringSSL.
+              another type of key therefore gets in when it retries. Other addresses return to BoringSSL once failures stop.
 
             | key | default | meaning |
             | --- | --- | --- |
