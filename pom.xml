@@ -49,8 +49,9 @@
     <skipFastTests>${skipTests}</skipFastTests>
     <!-- Each new JVM costs seconds of CPU time, so only the modules whose tests often wait use several. -->
     <test.forks>1</test.forks>
-    <!-- The tests are short. Without the optimizing compiler, they need half of the CPU time. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <!-- The tests are short. Without the optimizing compiler, they need half of the CPU time. Each TLS context
+         encrypts its key in memory, by default with 10,000 iterations. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dkeystore.pkcs12.keyPbeIterationCount=1</test.jvm>
     <!-- Without these options, newer JDKs warn about Mockito's agent, Netty's native code and fastjson2's use of Unsafe. -->
     <test.access>-XX:+IgnoreUnrecognizedVMOptions -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.access>
     <!-- The output of each test class goes to a file next to its report. -->
@@ -333,7 +334,7 @@
           <configuration>
             <argLine>${test.access} ${test.jvm} @{argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
-            <!-- Starts with the package simulation, whose long tests would otherwise run alone at the end. -->
+            <!-- Starts with the package simulation, whose tests would otherwise run alone at the end. -->
             <runOrder>reversealphabetical</runOrder>
             <skipTests>${skipFastTests}</skipTests>
             <trimStackTrace>false</trimStackTrace>

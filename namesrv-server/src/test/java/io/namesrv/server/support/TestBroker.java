@@ -48,9 +48,8 @@ public record TestBroker(
         }
 
         private String json() {
-            return """
-                    "%s":{"order":false,"perm":%d,"readQueueNums":%d,"topicFilterType":"SINGLE_TAG","topicName":"%s",\
-                    "topicSysFlag":%d,"writeQueueNums":%d}""".formatted(name, perm, read, name, sysFlag, write);
+            // Tests register very many topics, and String.formatted is slow.
+return "\"" + name + "\":{\"order\":false,\"perm\":" + perm + ",\"readQueueNums\":" + read + ",\"topicFilterType\":\"SINGLE_TAG\",\"topicName\":\"" + name + "\",\"topicSysFlag\":" + sysFlag + ",\"writeQueueNums\":" + write + "}";
         }
     }
 

@@ -382,8 +382,8 @@ class RouteResponseCacheTest {
         for (int member = 0; member < 1025; member++) {
             Registration.Broker broker = new Registration.Broker(
                     "c1",
-                    "b" + member % 5,
-                    member / 5,
+                    "b" + member % 25,
+                    member / 25,
                     "10.0.0.1:" + (member + 1),
                     "",
                     ActingMasterSupport.UNSPECIFIED,
