@@ -7,6 +7,7 @@ import io.namesrv.server.admin.http.AdminHttpServer;
 import io.namesrv.server.admin.http.AdminLimits;
 import io.namesrv.server.admin.http.BearerToken;
 import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.EventLog;
@@ -108,7 +109,9 @@ public final class AdminService implements AutoCloseable {
      */
     public static Optional<String> token(NamesrvConfig settings) throws IOException {
         if (settings.get(ConfigKeys.ADMIN_TOKEN_FILE).isEmpty()) {
-            return Optional.of(settings.get(ConfigKeys.ADMIN_TOKEN)).filter(token -> !token.isEmpty());
+            // Everybody knows the placeholder, so it must allow neither changes nor a public address.
+            return Optional.of(settings.get(ConfigKeys.ADMIN_TOKEN))
+                    .filter(token -> !token.isEmpty() && !token.equals(ConfigKey.SECRET_PLACEHOLDER));
         }
         Path file = settings.get(ConfigKeys.ADMIN_TOKEN_FILE).get();
         String token;

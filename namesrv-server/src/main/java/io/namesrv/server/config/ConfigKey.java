@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public final class ConfigKey<T> {
     /** The placeholder that is shown instead of a secret value. */
-    static final String SECRET_PLACEHOLDER = "***";
+    public static final String SECRET_PLACEHOLDER = "***";
 
     private static final AtomicInteger NEXT_INDEX = new AtomicInteger();
     private static final Pattern CAPITAL = Pattern.compile("[A-Z]");

@@ -52,7 +52,7 @@ final class EntryChecker {
         if (key.isSecret() && entry.value().equals(ConfigKey.SECRET_PLACEHOLDER)) {
             problems.warning(
                     key.name()
-                            + ": the secret is the placeholder that mqnamesrv -p prints; replace it or remove the line",
+                            + ": the placeholder that mqnamesrv -p prints counts as empty; replace it or remove the line",
                     file.atLine(entry.lineNumber()));
         }
     }

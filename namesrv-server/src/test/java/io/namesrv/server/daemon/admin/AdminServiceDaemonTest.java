@@ -53,9 +53,10 @@ class AdminServiceDaemonTest {
         }
     }
 
-    @Test
-    void non_loopback_address_without_a_token_stops_the_startup() throws Exception {
-        daemon.with("adminBindAddress", "0.0.0.0").with("adminToken", "");
+    @ParameterizedTest
+    @ValueSource(strings = {"", "***"})
+    void non_loopback_address_without_a_token_stops_the_startup(String token) throws Exception {
+        daemon.with("adminBindAddress", "0.0.0.0").with("adminToken", token);
 
         try (NamesrvController second = daemon.newController()) {
             assertThatThrownBy(second::start)
