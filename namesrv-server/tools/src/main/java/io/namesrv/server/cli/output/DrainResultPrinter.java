@@ -69,7 +69,7 @@ public final class DrainResultPrinter {
         if (!result.everywhere()) {
             lines.add(describePartial(List.of(result), broker));
         }
-        if (result.reached() && !result.known()) {
+        if (result.lastSuccess().isPresent() && !result.known()) {
             lines.add("No name server knows a broker " + broker + ", check the name.");
         }
         String storing = addresses(List.of(result), server -> server.stored() && !server.registered());
@@ -132,7 +132,7 @@ public final class DrainResultPrinter {
     }
 
     private static Stream<String> problemsOf(DrainResult result) {
-        if (result.reached() && !result.known()) {
+        if (result.lastSuccess().isPresent() && !result.known()) {
             return Stream.of("not registered at any name server");
         }
         return result.servers().stream()

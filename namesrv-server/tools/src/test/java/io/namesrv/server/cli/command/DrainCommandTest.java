@@ -97,7 +97,9 @@ class DrainCommandTest {
             Result end = drain(server);
 
             assertThat(end.exitCode()).isEqualTo(1);
-            assertThat(end.out()).startsWith(server.address() + ": rejected with NO_PERMISSION, access denied\n");
+            assertThat(end.out())
+                    .startsWith(server.address() + ": rejected with NO_PERMISSION, access denied\n")
+                    .doesNotContain("check the name");
         }
     }
 
