@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
 import io.namesrv.system.peers.BuildPaths;
 import io.namesrv.system.peers.ChildProcess;
@@ -83,6 +84,11 @@ final class CapacityChaosIT {
 
     private final List<Socket> brokers = new ArrayList<>();
     private final int port = FreePorts.forServer();
+    private final int metricsPort = FreePorts.forServer();
+
+    /** The used part of the heap after each batch of clients. */
+    private final List<Double> heapUsage = new ArrayList<>();
+
     private Setup setup;
     private ClientCertificates certificates;
     private SocketFactory sockets;
@@ -123,6 +129,13 @@ final class CapacityChaosIT {
                 if (groups == 1) { // its topics and the places for other addresses take up to a tenth
                     assertThat(clients).isGreaterThan(printedCapacity(namesrv) * 85 / 100);
                 }
+                if (POD_BY_HEAP.containsKey(heapMib)) {
+                    // The manual plans for 80 % of the capacity. The alert fires only if no collection lowers the
+                    // usage.
+                    assertThat(heapUsage.subList(heapUsage.size() * 8 / 10, heapUsage.size()))
+                            .as("the threshold of NamesrvMemoryHigh")
+                            .anyMatch(usage -> usage < 0.8);
+                }
                 checkMemory(namesrv, heapMib, clients);
                 assertThat(addGroup()).isTrue();
                 drain(0);
@@ -133,6 +146,7 @@ final class CapacityChaosIT {
                 }
                 await().until(() -> namesrv.output().contains("closing idle clients"));
                 fillWatches(namesrv);
+                checkMemory(namesrv, heapMib, clients);
                 fill(crowd);
                 addGroup();
                 drain(1);
@@ -178,6 +192,8 @@ final class CapacityChaosIT {
                 "3600000",
                 "adminPort",
                 "0",
+                "metricsPort",
+                Integer.toString(metricsPort),
                 "clientAllowCidrs",
                 "127.0.0.0/8",
                 "aclEnable",
@@ -215,12 +231,7 @@ final class CapacityChaosIT {
             case JDK, JDK_CERTIFICATES -> "without BoringSSL (\\d+)";
             default -> "(\\d+) with TLS";
         };
-        return Integer.parseInt(Pattern.compile(figure)
-                .matcher(namesrv.output())
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1));
+        return Integer.parseInt(firstGroup(figure, namesrv.output()));
     }
 
     /** Prints the memory of the server, and asserts that it fits into its pod beside its sockets and a command. */
@@ -237,6 +248,21 @@ final class CapacityChaosIT {
             assertThat(podMib).isLessThan(limitMib);
             assertThat(resident >> 20).as("the threshold of NamesrvMemoryHigh").isLessThan(limitMib * 8L / 10);
         }
+    }
+
+    private double heapUsage() throws Exception {
+        String metrics = new Http(metricsPort).get("/metrics").body();
+        return Double.parseDouble(firstGroup("jvm_memory_used_bytes\\{area=\"heap\"} (\\S+)", metrics))
+                / Double.parseDouble(firstGroup("jvm_memory_max_bytes\\{area=\"heap\"} (\\S+)", metrics));
+    }
+
+    private static String firstGroup(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 
     // ---- clients
@@ -271,6 +297,7 @@ final class CapacityChaosIT {
         do {
             served = connect(crowd, BATCH);
             total += served;
+            heapUsage.add(heapUsage());
         } while (served > 0);
         return total;
     }
