@@ -501,7 +501,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Adds the system tests, Error Prone, NullAway and the format check (docs/contributing.md). -->
+    <!-- Adds the system tests, the long runs of simulations, Error Prone, NullAway and the format check (docs/contributing.md). -->
     <profile>
       <id>full</id>
       <modules>
@@ -558,6 +558,29 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <!-- Runs the tests that are marked with @HasLongRun, even with -DskipFastTests. -->
+              <execution>
+                <id>long-runs</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <forkCount>1</forkCount>
+                  <groups>long-run</groups>
+                  <reportsDirectory>${project.build.directory}/long-run-reports</reportsDirectory>
+                  <skipTests>${skipTests}</skipTests>
+                  <systemPropertyVariables>
+                    <test.longRun>true</test.longRun>
+                    <test.reports>${project.build.directory}/long-run-reports</test.reports>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>

@@ -14,7 +14,7 @@
   <description>The name server with its HTTP API and web console</description>
 
   <properties>
-    <test.forks>2</test.forks>
+    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>

@@ -16,7 +16,7 @@
 
   <properties>
     <server.target>${project.basedir}/../target</server.target>
-    <test.forks>2</test.forks>
+    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>
@@ -179,11 +179,6 @@
           <artifactId>namesrv-server</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit6</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

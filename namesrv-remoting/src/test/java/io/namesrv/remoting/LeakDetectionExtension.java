@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Fails a test class that leaks Netty buffers. All buffers are tracked while its tests run. */
 public final class LeakDetectionExtension implements BeforeAllCallback, AfterAllCallback {
     private final ListAppender<ILoggingEvent> reports = new ListAppender<>();
+    private final ResourceLeakDetector.Level previousLevel = ResourceLeakDetector.getLevel();
 
     @Override
     public void beforeAll(ExtensionContext context) {
@@ -31,6 +32,7 @@ public final class LeakDetectionExtension implements BeforeAllCallback, AfterAll
             System.gc();
             PooledByteBufAllocator.DEFAULT.directBuffer(1).release();
         }
+        ResourceLeakDetector.setLevel(previousLevel);
         detectorLog().detachAppender(reports);
 
         List<String> found =

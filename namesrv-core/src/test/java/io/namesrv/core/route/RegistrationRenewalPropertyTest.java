@@ -27,6 +27,8 @@ import io.namesrv.core.route.RandomRouteOperations.Unregister;
 import io.namesrv.core.route.RandomRouteOperations.Wipe;
 import io.namesrv.core.route.RandomRouteOperations.Withhold;
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.HasLongRun;
+import io.namesrv.core.testing.Rounds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -41,12 +43,13 @@ import org.junit.jupiter.api.Test;
  */
 class RegistrationRenewalPropertyTest {
     /** The number of random sequences; raise it with {@code -Dproperty.sequences=5000}. */
-    private static final int SEQUENCES = Integer.getInteger("property.sequences", 150);
+    private static final int SEQUENCES = Integer.getInteger("property.sequences", Rounds.of(15, 150));
 
     private static final int OPERATIONS = 150;
     private static final ConnectionId OPERATOR = new ConnectionId(99);
 
     @Test
+    @HasLongRun
     void renewal_has_the_same_result_as_a_full_registration() {
         int renewals = 0;
         for (long seed = 1; seed <= SEQUENCES; seed++) {

@@ -51,6 +51,8 @@ import io.namesrv.core.route.RandomRouteOperations.Withhold;
 import io.namesrv.core.route.RouteTableModel.Outcome;
 import io.namesrv.core.route.RouteTableModel.Removal;
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.HasLongRun;
+import io.namesrv.core.testing.Rounds;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -68,12 +70,13 @@ import org.junit.jupiter.api.Test;
  */
 class RouteInfoManagerPropertyTest {
     /** The number of random sequences; raise it with {@code -Dproperty.sequences=5000}. */
-    private static final int SEQUENCES = Integer.getInteger("property.sequences", 60);
+    private static final int SEQUENCES = Integer.getInteger("property.sequences", Rounds.of(10, 60));
 
     private static final int OPERATIONS = 100;
     private static final ConnectionId OPERATOR = new ConnectionId(99);
 
     @Test
+    @HasLongRun
     void tables_match_the_model_after_random_operations() {
         for (long seed = 1; seed <= SEQUENCES; seed++) {
             new Run(seed).execute();

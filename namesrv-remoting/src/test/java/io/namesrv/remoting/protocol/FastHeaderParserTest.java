@@ -2,6 +2,8 @@ package io.namesrv.remoting.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.HasLongRun;
+import io.namesrv.core.testing.Rounds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
@@ -81,9 +83,11 @@ class FastHeaderParserTest {
      */
     @ParameterizedTest
     @EnumSource(SerializeType.class)
+    @HasLongRun
     void supported_headers_are_parsed_like_by_the_codec(SerializeType type) {
         int supported = 0;
-        for (int round = 0; round < 200_000; round++) {
+        int rounds = Rounds.of(20_000, 200_000);
+        for (int round = 0; round < rounds; round++) {
             byte[] header = type == SerializeType.JSON && random.nextBoolean() ? shuffled() : encoded(command(type));
             byte[] changed = random.nextInt(4) == 0 ? header : changed(header);
             HeaderLimits limits = random.nextInt(4) == 0 ? NARROW : HeaderLimits.DEFAULT;
@@ -91,7 +95,7 @@ class FastHeaderParserTest {
                 supported++;
             }
         }
-        assertThat(supported).isGreaterThan(20_000);
+        assertThat(supported).isGreaterThan(rounds / 10);
     }
 
     private static byte[] encoded(RemotingCommand command) {

@@ -2,6 +2,8 @@ package io.namesrv.remoting.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.HasLongRun;
+import io.namesrv.core.testing.Rounds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
@@ -56,9 +58,10 @@ class PreparedResponseEncoderTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
+    @HasLongRun
     void frames_equal_those_of_the_codec_for_any_remark_code_and_version(SerializeType type) {
         Random random = new Random(17);
-        for (int i = 0; i < 5_000; i++) {
+        for (int i = 0; i < Rounds.of(500, 5_000); i++) {
             int letters = random.nextBoolean() ? PLAIN : LETTERS.length();
             String remark = random.ints(random.nextInt(900), 0, letters)
                     .mapToObj(offset -> LETTERS.substring(offset, offset + 1))

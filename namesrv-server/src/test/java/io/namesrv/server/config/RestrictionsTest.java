@@ -7,6 +7,8 @@ import static io.namesrv.server.config.ConfigFixtures.properties;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.namesrv.core.testing.HasLongRun;
+import io.namesrv.core.testing.Rounds;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
@@ -19,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class RestrictionsTest {
     private static final long SEED = Long.getLong("layout.seed", 1);
-    private static final int LAYOUTS = 1_000;
+    private static final int LAYOUTS = Rounds.of(100, 1_000);
     private static final String VARIABLE = "NAMESRV_CONF_ADMIN_ALLOW_CIDRS";
 
     @TempDir
@@ -30,6 +32,7 @@ final class RestrictionsTest {
     }
 
     @Test
+    @HasLongRun
     void each_layout_gives_the_intended_list_or_an_error() throws Exception {
         Random random = new Random(SEED);
         Path empty = file(home, "empty.properties");

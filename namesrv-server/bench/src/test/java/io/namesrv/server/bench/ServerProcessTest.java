@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.MostlyWaits;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
@@ -64,6 +65,7 @@ final class ServerProcessTest {
     }
 
     @Test
+    @MostlyWaits
     void command_that_opens_no_port_times_out() throws Exception {
         assertStartFails(target(), SHORT_TIMEOUT, "exec sleep 120", "s: no connection 2000 ms after the start");
     }
@@ -80,6 +82,7 @@ final class ServerProcessTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"sleep 120 &", "trap '' TERM; sleep 120 &"})
+    @MostlyWaits
     void cancelled_start_stops_the_children_of_the_command(String command, @TempDir Path directory) throws Exception {
         Path pidFile = Files.createFile(directory.resolve("pid"));
         ProcessHandle child;

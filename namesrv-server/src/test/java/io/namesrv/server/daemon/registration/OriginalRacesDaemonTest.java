@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.HasLongRun;
+import io.namesrv.core.testing.Rounds;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
@@ -31,11 +33,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests the race conditions among the bugs of {@link OriginalFaultsDaemonTest}, with hundreds of rounds each.
+ * Tests the race conditions among the bugs of {@link OriginalFaultsDaemonTest}, with many rounds each.
  * NameServer 5.3.3 fails in one of three to one of fifty rounds.
  */
+@HasLongRun
 final class OriginalRacesDaemonTest {
-    private static final int ROUNDS = 300;
+    private static final int ROUNDS = Rounds.of(60, 300);
     private static final RouteTableSizes EMPTY = new RouteTableSizes(0, 0, 0, 0);
 
     private final FakeMonotonicClock ticker = new FakeMonotonicClock();

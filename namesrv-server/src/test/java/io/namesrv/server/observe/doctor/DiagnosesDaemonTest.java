@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.CheckDescription;
@@ -429,6 +430,7 @@ class DiagnosesDaemonTest extends ProblemsFixture {
         final TestDaemon peer = new TestDaemon();
 
         @Test
+        @MostlyWaits
         void misspelt_topic_is_reported_if_its_client_uses_a_peer() throws Exception {
             daemon.register(broker(1, "orders"));
             peer.with("comparePeers", "127.0.0.1:" + daemon.port())
@@ -443,6 +445,7 @@ class DiagnosesDaemonTest extends ProblemsFixture {
         }
 
         @Test
+        @MostlyWaits
         void empty_server_and_stopped_peer_are_reported() throws Exception {
             daemon.with("comparePeers", "127.0.0.1:" + peer.port()).restart();
             peer.register(broker(1));

@@ -17,6 +17,8 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.testing.CallingThreadPool;
+import io.namesrv.core.testing.HasLongRun;
+import io.namesrv.core.testing.Rounds;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.DeferredResponse;
 import io.namesrv.remoting.RequestExecutor;
@@ -56,7 +58,7 @@ import org.mockito.Mockito;
  * Makes random changes of route tables, key/value configuration and settings while there is a watcher for each topic.
  */
 class RouteVersionPropertyTest {
-    private static final int SEQUENCES = Integer.getInteger("property.sequences", 20);
+    private static final int SEQUENCES = Integer.getInteger("property.sequences", Rounds.of(3, 20));
     private static final int STEPS = 80;
     private static final List<String> TOPICS = List.of("t1", "t2", "t3");
     private static final List<String> NAMES = List.of("b1", "b2", "b3");
@@ -70,6 +72,7 @@ class RouteVersionPropertyTest {
     Path home;
 
     @Test
+    @HasLongRun
     void equal_versions_have_equal_responses_and_watchers_learn_each_new_version() throws Exception {
         for (long seed = 1; seed <= SEQUENCES; seed++) {
             Run run = new Run(seed, Files.createDirectory(home.resolve("seed" + seed)));

@@ -18,6 +18,8 @@ import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.route.RouteInvariants;
+import io.namesrv.core.testing.HasLongRun;
+import io.namesrv.core.testing.Rounds;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.file.FaultyFileSystem;
 import java.io.IOException;
@@ -273,10 +275,11 @@ final class SnapshotTest {
     }
 
     @Test
+    @HasLongRun
     void random_changes_are_restored() throws Exception {
         Random random = new Random(7);
         SnapshotWriter writer = newWriter();
-        for (int round = 0; round < 300; round++) {
+        for (int round = 0; round < Rounds.of(60, 300); round++) {
             int number = 1 + random.nextInt(5);
             switch (random.nextInt(8)) {
                 case 0 ->

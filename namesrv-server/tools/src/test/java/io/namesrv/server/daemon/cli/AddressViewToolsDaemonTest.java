@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.support.TestDaemon;
@@ -67,6 +68,7 @@ final class AddressViewToolsDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void compare_uses_registered_addresses_or_the_named_view() throws Exception {
         restart(peer, VIEWS.replace(".mq", ".other"));
         String servers = "127.0.0.1:" + daemon.port() + ";127.0.0.1:" + peer.port();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
@@ -119,6 +120,7 @@ class TypedNamesDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void blank_after_a_topic_is_removed_unless_a_client_queries_the_name_with_it() throws Exception {
         daemon.register(TestBroker.master());
         assertThat(run("explain", "t1 ").out()).startsWith("Producers can send to t1,");

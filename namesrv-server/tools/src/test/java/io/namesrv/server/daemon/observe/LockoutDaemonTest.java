@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.config.TlsOptionsLoader;
@@ -382,6 +383,7 @@ class LockoutDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void repeated_comparison_without_the_admin_permission_is_no_lockout() throws Exception {
         restartWithAccounts(ACCOUNTS + "trusted: [{address: 127.0.0.1, namesrvPerm: READ}]");
 

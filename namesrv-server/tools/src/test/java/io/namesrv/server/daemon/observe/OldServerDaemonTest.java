@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.HasLongRun;
+import io.namesrv.core.testing.Rounds;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.ServerInternals;
 import io.namesrv.server.cli.CliInvocation;
@@ -28,9 +30,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Plays a year of routine changes, and tests that the server then reports the same as a new one. */
+/** Plays up to a year of routine changes, and tests that the server then reports the same as a new one. */
 class OldServerDaemonTest {
-    private static final int WEEKS = 52;
+    private static final int WEEKS = Rounds.of(4, 52);
 
     /** In a year, these are more names than the usage record of a connection can hold. */
     private static final int TOPICS_PER_WEEK = 650;
@@ -72,11 +74,12 @@ class OldServerDaemonTest {
     }
 
     @Test
+    @HasLongRun
     void old_server_reports_the_same_as_a_new_one() throws Exception {
         servers.add(peer);
         join(oldServer);
         DaemonConnection proxy = oldServer.connect();
-        playYear(proxy);
+        playWeeks(proxy);
         assertThat(oldServer.internals().pauses()).isZero();
         join(newServer);
         startBroker("pay", 0, newAddress(), "payments", "idle");
@@ -102,7 +105,7 @@ class OldServerDaemonTest {
                 .doesNotContain("cut off");
     }
 
-    private void playYear(DaemonConnection proxy) throws Exception {
+    private void playWeeks(DaemonConnection proxy) throws Exception {
         for (int id = 0; id < 3; id++) {
             startBroker("shop", id, newAddress(), "orders");
         }

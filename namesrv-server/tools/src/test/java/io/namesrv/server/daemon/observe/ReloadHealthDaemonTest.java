@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.tls.TlsMode;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.remoting.tls.TlsOptions.Identity;
@@ -27,6 +28,7 @@ class ReloadHealthDaemonTest {
     final TestDaemon daemon = new TestDaemon().with("adminPort", port);
 
     @Test
+    @MostlyWaits
     void invalid_list_of_name_servers_is_reported() throws Exception {
         Path file = Files.writeString(daemon.home().resolve("nsaddr"), "10.0.0.1:9876\n");
         daemon.with("nsaddrFile", file).restart();
@@ -39,6 +41,7 @@ class ReloadHealthDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void invalid_accounts_are_reported_without_their_secrets() throws Exception {
         String accounts = "accounts:\n  - accessKey: operators\n    secretKey: hunter2hunter2\n    admin: true\n";
         Path file = Files.writeString(daemon.home().resolve("acl.yml"), accounts);
@@ -65,6 +68,7 @@ class ReloadHealthDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void invalid_certificate_is_reported() throws Exception {
         Path home = daemon.home();
         TestAuthority.write(

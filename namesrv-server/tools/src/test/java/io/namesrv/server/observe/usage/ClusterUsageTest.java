@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.cli.CommandResult;
 import io.namesrv.server.client.NamesrvClient;
@@ -129,6 +130,7 @@ class ClusterUsageTest {
     }
 
     @Test
+    @MostlyWaits
     void peers_that_deny_access_or_do_not_record_or_respond_are_not_covered() throws Exception {
         Path accounts = Files.writeString(peer.home().resolve("acl.yml"), """
                 accounts:

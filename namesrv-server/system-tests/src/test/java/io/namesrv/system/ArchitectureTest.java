@@ -1,4 +1,4 @@
-package io.namesrv.server;
+package io.namesrv.system;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
