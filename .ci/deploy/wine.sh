@@ -75,12 +75,19 @@ stale_pid_file_stops_nothing() {
     prints '^No mqnamesrv running' script mqshutdown.cmd namesrv
 }
 
+# Starts Maven as mvn.cmd does. Wine's cmd cannot run that script.
+mvn() {
+    timeout 30m wine "$JAVA_HOME\\bin\\java.exe" @.mvn/jvm.config -classpath 'C:\maven\boot\*' '-Dmaven.home=C:\maven' \
+        '-Dclassworlds.conf=C:\maven\bin\m2.conf' '-Dmaven.multiModuleProjectDirectory=C:\my clone' \
+        org.codehaus.plexus.classworlds.launcher.Launcher "$@" </dev/null
+}
+
 clone_prints_its_build_command_and_then_serves_a_route() {
     rm -rf "$drive/my clone"
     git clone -q "$checkout" "$drive/my clone"
     cd "$drive/my clone"
     command=$(prints 'not built yet' script 'bin\mqnamesrv.cmd' | sed 's/.* run: //; s/\r//')
-    WINEPATH='C:\maven\bin' timeout 30m wine cmd /c "$command -B --offline" </dev/null
+    $command -B --offline
     cd bin
     start_server
     simulate_broker 127.0.0.1 127.0.0.1:10921 &

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Plays up to a year of routine changes, and tests that the server then reports the same as a new one. */
 class OldServerDaemonTest {
-    private static final int WEEKS = Rounds.of(4, 52);
+    /** The short run removes just enough topics to fill the history of removals. */
+    private static final int WEEKS = Rounds.of(17, 52);
 
     /** In a year, these are more names than the usage record of a connection can hold. */
     private static final int TOPICS_PER_WEEK = 650;
