@@ -71,6 +71,8 @@ prepare_wine() {
     # Debian's Maven has no script for Windows. The build on Linux downloads all that the offline build in Wine needs.
     [ -d "$work/maven" ] || (cd "$work" && mvn -B -ntp dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.8.8:zip:bin \
         -DoutputDirectory="$work/maven" -DmarkersDirectory="$work/maven")
+    # Maven's optional library for colours crashes in Wine.
+    rm -f "$work"/maven/*/lib/jansi-*.jar
     [ ! -f "$work/windows/Library/lib/jvm/bin/java.exe" ] || return 0
     HOME=$work micromamba create -y -r "$work/mamba" -p "$work/windows" --platform win-64 --no-deps -c conda-forge openjdk=17
 }
