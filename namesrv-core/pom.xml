@@ -13,6 +13,10 @@
   <name>namesrv-core</name>
   <description>Route tables and key/value configuration, without dependencies</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <build>
     <plugins>
       <!-- The test helpers that all modules use. -->
