@@ -24,7 +24,6 @@
     <!-- All tests of this module need the distribution, so Failsafe runs them. -->
     <skipFastTests>true</skipFastTests>
     <excludedTags>interop | field | browser | chaos</excludedTags>
-    <test.forks>3</test.forks>
     <interopGroups>interop</interopGroups>
     <interopParallelism>4</interopParallelism>
     <!-- The timeout of each test. The first test with real brokers downloads them. -->
@@ -135,7 +134,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>${test.access} ${test.jvm}</argLine>
           <includes>
             <include>**/*IT.java</include>
             <include>**/*Test.java</include>
@@ -143,7 +141,6 @@
           <systemPropertyVariables>
             <field.besideApaches>${besideApaches}</field.besideApaches>
             <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
-            <test.fork>fork-${surefire.forkNumber}</test.fork>
             <namesrv.home>${maven.multiModuleProjectDirectory}</namesrv.home>
             <namesrv.version>${project.version}</namesrv.version>
             <maven.home>${maven.home}</maven.home>
@@ -158,7 +155,6 @@
             </goals>
             <configuration>
               <excludedGroups>${excludedTags}</excludedGroups>
-              <forkCount>${test.forks}</forkCount>
             </configuration>
           </execution>
           <execution>
@@ -182,7 +178,7 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <forkCount>2</forkCount>
+              <argLine>${test.jvm}</argLine>
               <groups>browser</groups>
               <includes>
                 <include>**/*BrowserTest.java</include>
@@ -215,9 +211,6 @@
       <id>chaos</id>
       <properties>
         <excludedTags>interop | field | browser</excludedTags>
-        <!-- Chaos tests need the whole machine, and generate their load in the JVM of the test. -->
-        <test.forks>1</test.forks>
-        <test.jvm></test.jvm>
         <test.timeout>2h</test.timeout>
       </properties>
     </profile>
