@@ -49,7 +49,7 @@ final class EntryChecker {
         checkRepetition(Optional.ofNullable(previous.put(entry.key(), entry)), entry);
         checkBackslashes(key, entry);
         checkComments(key, entry);
-        if (key.isSecret() && entry.value().equals(ConfigKey.SECRET_PLACEHOLDER)) {
+        if (key.equals(ConfigKeys.ADMIN_TOKEN) && entry.value().equals(ConfigKey.SECRET_PLACEHOLDER)) {
             problems.warning(
                     key.name()
                             + ": the placeholder that mqnamesrv -p prints counts as empty; replace it or remove the line",

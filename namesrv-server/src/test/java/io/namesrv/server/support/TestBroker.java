@@ -49,7 +49,9 @@ public record TestBroker(
 
         private String json() {
             // Tests register very many topics, and String.formatted is slow.
-return "\"" + name + "\":{\"order\":false,\"perm\":" + perm + ",\"readQueueNums\":" + read + ",\"topicFilterType\":\"SINGLE_TAG\",\"topicName\":\"" + name + "\",\"topicSysFlag\":" + sysFlag + ",\"writeQueueNums\":" + write + "}";
+            return "\"" + name + "\":{\"order\":false,\"perm\":" + perm + ",\"readQueueNums\":" + read
+                    + ",\"topicFilterType\":\"SINGLE_TAG\",\"topicName\":\"" + name + "\",\"topicSysFlag\":" + sysFlag
+                    + ",\"writeQueueNums\":" + write + "}";
         }
     }
 
