@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.server.observe.metrics.MetricsPage;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
 import io.namesrv.system.peers.BuildPaths;
@@ -231,7 +232,12 @@ final class CapacityChaosIT {
             case JDK, JDK_CERTIFICATES -> "without BoringSSL (\\d+)";
             default -> "(\\d+) with TLS";
         };
-        return Integer.parseInt(firstGroup(figure, namesrv.output()));
+        return Integer.parseInt(Pattern.compile(figure)
+                .matcher(namesrv.output())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1));
     }
 
     /** Prints the memory of the server, and asserts that it fits into its pod beside its sockets and a command. */
@@ -251,18 +257,9 @@ final class CapacityChaosIT {
     }
 
     private double heapUsage() throws Exception {
-        String metrics = new Http(metricsPort).get("/metrics").body();
-        return Double.parseDouble(firstGroup("jvm_memory_used_bytes\\{area=\"heap\"} (\\S+)", metrics))
-                / Double.parseDouble(firstGroup("jvm_memory_max_bytes\\{area=\"heap\"} (\\S+)", metrics));
-    }
-
-    private static String firstGroup(String pattern, String text) {
-        return Pattern.compile(pattern)
-                .matcher(text)
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
+        Map<String, Double> metrics =
+                MetricsPage.samples(new Http(metricsPort).get("/metrics").body());
+        return metrics.get("jvm_memory_used_bytes{area=\"heap\"}") / metrics.get("jvm_memory_max_bytes{area=\"heap\"}");
     }
 
     // ---- clients

@@ -69,7 +69,7 @@ public final class DrainResultPrinter {
         if (!result.everywhere()) {
             lines.add(describePartial(List.of(result), broker));
         }
-        if (result.lastSuccess().isPresent() && !result.known()) {
+        if (isUnknownGroup(result)) {
             lines.add("No name server knows a broker " + broker + ", check the name.");
         }
         String storing = addresses(List.of(result), server -> server.stored() && !server.registered());
@@ -131,8 +131,13 @@ public final class DrainResultPrinter {
                 + (failed.isEmpty() ? "" : "; " + failed.size() + " failed: " + reason);
     }
 
+    /** A failed request does not show whether its server knows the group. */
+    private static boolean isUnknownGroup(DrainResult result) {
+        return result.lastSuccess().isPresent() && !result.known();
+    }
+
     private static Stream<String> problemsOf(DrainResult result) {
-        if (result.lastSuccess().isPresent() && !result.known()) {
+        if (isUnknownGroup(result)) {
             return Stream.of("not registered at any name server");
         }
         return result.servers().stream()
