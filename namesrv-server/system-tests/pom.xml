@@ -24,6 +24,7 @@
     <!-- All tests of this module need the distribution, so Failsafe runs them. -->
     <skipFastTests>true</skipFastTests>
     <excludedTags>interop | field | browser | chaos</excludedTags>
+    <test.forks>3</test.forks>
     <interopGroups>interop</interopGroups>
     <interopParallelism>4</interopParallelism>
     <!-- The timeout of each test. The first test with real brokers downloads them. -->
@@ -134,6 +135,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <argLine>${test.access} ${test.jvm}</argLine>
           <includes>
             <include>**/*IT.java</include>
             <include>**/*Test.java</include>
@@ -141,6 +143,7 @@
           <systemPropertyVariables>
             <field.besideApaches>${besideApaches}</field.besideApaches>
             <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+            <test.fork>fork-${surefire.forkNumber}</test.fork>
             <namesrv.home>${maven.multiModuleProjectDirectory}</namesrv.home>
             <namesrv.version>${project.version}</namesrv.version>
             <maven.home>${maven.home}</maven.home>
@@ -155,6 +158,7 @@
             </goals>
             <configuration>
               <excludedGroups>${excludedTags}</excludedGroups>
+              <forkCount>${test.forks}</forkCount>
             </configuration>
           </execution>
           <execution>
@@ -178,7 +182,7 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <argLine>${test.jvm}</argLine>
+              <forkCount>2</forkCount>
               <groups>browser</groups>
               <includes>
                 <include>**/*BrowserTest.java</include>
@@ -204,6 +208,8 @@
         <interopGroups>interop | field</interopGroups>
         <!-- A scenario starts up to twelve processes. -->
         <interopParallelism>3</interopParallelism>
+        <!-- Some scenarios generate their load in the JVM of the test. -->
+        <test.jvm></test.jvm>
         <test.timeout>2h</test.timeout>
       </properties>
     </profile>
@@ -211,6 +217,9 @@
       <id>chaos</id>
       <properties>
         <excludedTags>interop | field | browser</excludedTags>
+        <!-- Chaos tests need the whole machine, and generate their load in the JVM of the test. -->
+        <test.forks>1</test.forks>
+        <test.jvm></test.jvm>
         <test.timeout>2h</test.timeout>
       </properties>
     </profile>

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The distribution archive of this build, unpacked once for all tests. */
+/** The distribution archive of this build, unpacked once for all tests of a JVM. */
 public final class Distribution {
     private static final Path UNPACKED = unpack();
 
@@ -41,7 +41,9 @@ public final class Distribution {
     }
 
     private static Path unpack() {
-        Path folder = checkout().resolve("namesrv-server/system-tests/target/unpacked");
+        Path folder = checkout()
+                .resolve("namesrv-server/system-tests/target/unpacked")
+                .resolve(System.getProperty("test.fork", "fork-1"));
         try {
             deleteAll(folder);
             Files.createDirectories(folder);
