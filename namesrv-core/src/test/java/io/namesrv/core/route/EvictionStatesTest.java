@@ -7,6 +7,7 @@ import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
 import static io.namesrv.core.route.SampleBrokers.ORDERS;
 import static io.namesrv.core.route.SampleBrokers.OTHER_BROKER;
 import static io.namesrv.core.route.SampleBrokers.SLAVE_ADDR;
+import static io.namesrv.core.route.SampleBrokers.actingMaster;
 import static io.namesrv.core.route.SampleBrokers.master;
 import static io.namesrv.core.route.SampleBrokers.otherMaster;
 import static io.namesrv.core.route.SampleBrokers.slave;
@@ -271,10 +272,6 @@ class EvictionStatesTest {
 
     private static RegistrationBuilder slaveOne() {
         return slave().acting();
-    }
-
-    private static RegistrationBuilder actingMaster() {
-        return master().acting().haServerAddr("10.0.0.1:10912");
     }
 
     private List<String> members() {

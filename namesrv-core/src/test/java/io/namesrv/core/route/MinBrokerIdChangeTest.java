@@ -7,6 +7,7 @@ import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
 import static io.namesrv.core.route.SampleBrokers.OTHER_CONNECTION;
 import static io.namesrv.core.route.SampleBrokers.SLAVE_ADDR;
 import static io.namesrv.core.route.SampleBrokers.THIRD_ADDR;
+import static io.namesrv.core.route.SampleBrokers.actingMaster;
 import static io.namesrv.core.route.SampleBrokers.master;
 import static io.namesrv.core.route.SampleBrokers.otherMaster;
 import static io.namesrv.core.route.SampleBrokers.slave;
@@ -35,10 +36,6 @@ class MinBrokerIdChangeTest {
 
     private static RegistrationBuilder slaveOne() {
         return slave().acting().haServerAddr("10.0.0.2:10912");
-    }
-
-    private static RegistrationBuilder actingMaster() {
-        return master().acting().haServerAddr("10.0.0.1:10912");
     }
 
     @Test

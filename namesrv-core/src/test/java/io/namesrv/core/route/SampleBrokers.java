@@ -59,6 +59,10 @@ final class SampleBrokers {
         return new RegistrationBuilder();
     }
 
+    static RegistrationBuilder actingMaster() {
+        return master().acting().haServerAddr("10.0.0.1:10912");
+    }
+
     /** Returns the registration of the slave of broker-a with id 1. */
     static RegistrationBuilder slave() {
         return new RegistrationBuilder().id(1).addr(SLAVE_ADDR);

@@ -53,6 +53,10 @@ public record Request(
         return new Request(SerializeType.JSON, code, V5_3_3, 0, 0, Map.of(), "");
     }
 
+    public static Request route(String topic) {
+        return of(RequestCode.GET_ROUTEINFO_BY_TOPIC).with("topic", topic);
+    }
+
     public static Request putKey(String namespace, String key, String value) {
         return of(RequestCode.PUT_KV_CONFIG)
                 .with("namespace", namespace)

@@ -265,6 +265,10 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
         await().untilAsserted(() -> assertThat(routes().sizes()).isEqualTo(sizes));
     }
 
+    public void awaitWatchers(int number) {
+        await().until(() -> controller.routeWatchers().watcherCount() == number);
+    }
+
     public Path home() {
         return home;
     }
@@ -276,6 +280,10 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
 
     public int port() {
         return controller.port();
+    }
+
+    public String address() {
+        return "127.0.0.1:" + port();
     }
 
     /** Opens a connection, which is closed after the test at the latest. */

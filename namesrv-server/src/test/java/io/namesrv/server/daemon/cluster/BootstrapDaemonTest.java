@@ -62,10 +62,6 @@ final class BootstrapDaemonTest {
             .with("routeSnapshotEnable", true)
             .with("supportActingMaster", true);
 
-    private static String address(TestDaemon server) {
-        return "127.0.0.1:" + server.port();
-    }
-
     private static long remainingMillis(BrokerLiveInfo row) {
         return row.lease().deadlineMillis() - row.lastSeen();
     }
@@ -94,7 +90,7 @@ final class BootstrapDaemonTest {
                 numbered(6).id(1).with("enableActingMaster", true).topics(topics));
         put(peer, "custom");
 
-        bootstrapFrom(address(peer));
+        bootstrapFrom(peer.address());
 
         for (Request query : List.of(
                 ROUTE,
@@ -117,7 +113,7 @@ final class BootstrapDaemonTest {
         peer.with("addressViewsFile", views).restart();
         peer.register(master());
 
-        bootstrapFrom(address(peer));
+        bootstrapFrom(peer.address());
 
         assertThat(daemon.routes().brokers())
                 .extracting(BrokerLiveInfo::brokerAddr)
@@ -129,7 +125,7 @@ final class BootstrapDaemonTest {
         FakeMonotonicClock clock = new FakeMonotonicClock();
         peer.register(master(), numbered(5));
         daemon.with(clock).with("brokerExpiredTimeMillis", 3000);
-        bootstrapFrom(address(peer));
+        bootstrapFrom(peer.address());
         assertThat(daemon.routes().brokers())
                 .extracting(BrokerLiveInfo::state)
                 .containsExactly(BrokerState.PROVISIONAL, BrokerState.PROVISIONAL);
@@ -150,7 +146,7 @@ final class BootstrapDaemonTest {
         peer.register(master());
         assertThat(otherPeer.brokerGroups()).hasSize(2);
 
-        bootstrapFrom(address(otherPeer), address(peer));
+        bootstrapFrom(otherPeer.address(), peer.address());
 
         assertThat(daemon.brokerGroups()).containsExactly("b1");
     }
@@ -161,7 +157,7 @@ final class BootstrapDaemonTest {
         peer.register(master(), numbered(5));
         peer.request(numbered(5).unregister());
 
-        bootstrapFrom(address(otherPeer), address(peer));
+        bootstrapFrom(otherPeer.address(), peer.address());
 
         assertThat(daemon.brokerGroups()).containsExactly("b1");
     }
@@ -197,7 +193,7 @@ final class BootstrapDaemonTest {
 
         try (FakeNamesrv silent = FakeNamesrv.unresponsive()) {
             daemon.with("bootstrapTimeoutSeconds", 20);
-            bootstrapFrom(silent.address(), address(peer));
+            bootstrapFrom(silent.address(), peer.address());
         }
 
         assertThat(daemon.brokerGroups()).containsExactly("b1");
@@ -211,7 +207,7 @@ final class BootstrapDaemonTest {
         clock.advance(100_000);
         peer.register(master());
 
-        bootstrapFrom(address(peer));
+        bootstrapFrom(peer.address());
 
         assertThat(daemon.routes().brokers())
                 .extracting(row -> row.brokerName() + "=" + remainingMillis(row))
@@ -226,7 +222,7 @@ final class BootstrapDaemonTest {
         TestDaemon source = peer;
         for (TestDaemon next : List.of(daemon, otherPeer, peer, daemon)) {
             next.with("routeSnapshotEnable", false)
-                    .with("bootstrapPeers", address(source))
+                    .with("bootstrapPeers", source.address())
                     .with(clock)
                     .restart();
             next.routes().brokers().forEach(row -> timeouts.add(remainingMillis(row)));
@@ -243,7 +239,7 @@ final class BootstrapDaemonTest {
         put(peer, "custom");
         peer.restart();
 
-        bootstrapFrom(address(otherPeer), address(peer));
+        bootstrapFrom(otherPeer.address(), peer.address());
 
         assertThat(daemon.request(ROUTE).body())
                 .isEqualTo(peer.request(ROUTE).body())
@@ -291,7 +287,7 @@ final class BootstrapDaemonTest {
             peer.register(numbered(number).topics(topics));
         }
 
-        bootstrapFrom(address(peer));
+        bootstrapFrom(peer.address());
 
         assertThat(daemon.routes().snapshot().topics())
                 .hasSize(600)
@@ -331,7 +327,7 @@ final class BootstrapDaemonTest {
         signAs("reader");
         daemon.with("repairFromPeers", true);
 
-        bootstrapFrom(address(peer));
+        bootstrapFrom(peer.address());
         daemon.internals().repairNow();
 
         assertThat(daemon.brokerGroups()).isEmpty();
@@ -383,12 +379,12 @@ final class BootstrapDaemonTest {
         clock.advance(20_000);
         otherPeer.register(master().stateVersion(1));
 
-        bootstrapFrom(address(peer), address(otherPeer));
+        bootstrapFrom(peer.address(), otherPeer.address());
         assertThat(daemon.routes().brokers())
                 .extracting(BrokerLiveInfo::brokerAddr)
                 .containsExactly("10.0.0.9:10911");
 
-        bootstrapFrom(address(otherPeer));
+        bootstrapFrom(otherPeer.address());
         assertThat(daemon.routes().brokers())
                 .as("from the snapshot")
                 .extracting(BrokerLiveInfo::brokerAddr)
@@ -402,7 +398,7 @@ final class BootstrapDaemonTest {
         TlsOptions plain = TlsOptions.DEFAULT;
         daemon.with(new TlsOptions(plain.mode(), true, plain.clientAuth(), plain.server(), true, plain.client()));
 
-        bootstrapFrom(address(peer));
+        bootstrapFrom(peer.address());
 
         assertThat(daemon.routes().allTopicList()).containsExactlyInAnyOrder("t1", "t2");
     }
@@ -414,7 +410,7 @@ final class BootstrapDaemonTest {
         otherPeer.request(Request.of(UPDATE_NAMESRV_CONFIG).body("enableAllTopicList=false"));
         peer.register(master());
 
-        bootstrapFrom(address(otherPeer), address(peer));
+        bootstrapFrom(otherPeer.address(), peer.address());
 
         assertThat(daemon.brokerGroups()).containsExactly("b1");
         assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("custom", Map.of("k", "v")));
@@ -424,7 +420,7 @@ final class BootstrapDaemonTest {
     void sticky_drain_lasts_after_the_broker_has_registered() throws Exception {
         peer.register(master());
         peer.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
-        daemon.with("comparePeers", address(peer)).restart();
+        daemon.with("comparePeers", peer.address()).restart();
 
         daemon.register(master());
 
@@ -437,7 +433,7 @@ final class BootstrapDaemonTest {
     void loaded_routes_are_saved_immediately() throws Exception {
         daemon.with("routeSnapshotDir", daemon.home().resolve("saved"));
         peer.register(master());
-        bootstrapFrom(address(peer));
+        bootstrapFrom(peer.address());
         await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
             try (Stream<Path> files = Files.list(daemon.home().resolve("saved"))) {
                 assertThat(files.filter(file -> file.getFileName().toString().matches("full-\\d+\\.json")))
@@ -479,7 +475,7 @@ final class BootstrapDaemonTest {
         peer.register(master());
         daemon.with("bootstrapTimeoutSeconds", 0);
 
-        bootstrapFrom(address(peer));
+        bootstrapFrom(peer.address());
 
         assertThat(daemon.brokerGroups()).isEmpty();
     }

@@ -45,12 +45,8 @@ final class NamesrvClientDaemonTest {
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon().with("orderMessageEnable", "true");
 
-    private String address() {
-        return "127.0.0.1:" + daemon.port();
-    }
-
     private NamesrvClient client() {
-        return new NamesrvClient(address(), PATIENT, Optional::empty);
+        return new NamesrvClient(daemon.address(), PATIENT, Optional::empty);
     }
 
     private void registerBrokers() throws IOException {
@@ -71,15 +67,17 @@ final class NamesrvClientDaemonTest {
         registerBrokers();
         TopicRouteData route = daemon.routes().pickupTopicRouteData("t1", false).orElseThrow();
         NamesrvClientOptions options = PATIENT.withRemoting(ClientOptions.DEFAULT.withSerializeType(serializeType));
-        try (NamesrvClient client = new NamesrvClient(address(), options, Optional::empty)) {
+        try (NamesrvClient client = new NamesrvClient(daemon.address(), options, Optional::empty)) {
             client.putKVConfig("ORDER_TOPIC_CONFIG", "t1", "b2:8").join();
 
             assertThat(client.route("t1").join())
-                    .isEqualTo(new RouteAnswer.Found(address(), new TopicRoute(route, "b2:8"), Optional.empty()));
-            assertThat(client.route("unknown").join()).isEqualTo(new RouteAnswer.NoRoute(address(), Optional.empty()));
+                    .isEqualTo(
+                            new RouteAnswer.Found(daemon.address(), new TopicRoute(route, "b2:8"), Optional.empty()));
+            assertThat(client.route("unknown").join())
+                    .isEqualTo(new RouteAnswer.NoRoute(daemon.address(), Optional.empty()));
             assertThat(client.clusterInfo().join()).isEqualTo(daemon.routes().clusterInfo());
             assertThat(client.topicList().join()).containsExactlyInAnyOrder("t1", "t2", "t3");
-            assertThat(client.askAllForClusterInfo().join().given().get(address()))
+            assertThat(client.askAllForClusterInfo().join().given().get(daemon.address()))
                     .extracting(answer -> answer.value())
                     .isEqualTo(daemon.routes().clusterInfo());
             assertThat(client.askAllForRoute("t1").join().union()).contains(new TopicRoute(route, "b2:8"));
@@ -94,7 +92,7 @@ final class NamesrvClientDaemonTest {
             assertThat(first).isInstanceOf(RouteAnswer.Found.class);
             RouteVersion currentVersion = first.version().orElseThrow();
             assertThat(client.route("t3", currentVersion).join())
-                    .isEqualTo(new RouteAnswer.Unchanged(address(), first.version()));
+                    .isEqualTo(new RouteAnswer.Unchanged(daemon.address(), first.version()));
             RouteAnswer absent = client.route("t4", RouteVersion.NONE).join();
 
             CompletableFuture<RouteAnswer> changed = client.route("t3", currentVersion, Duration.ofSeconds(20));
@@ -122,7 +120,7 @@ final class NamesrvClientDaemonTest {
             KVWrite put = client.putKVConfig("n", "k", large).join();
 
             assertThat(put.everywhere()).isTrue();
-            assertThat(put.acknowledged()).containsOnlyKeys(address());
+            assertThat(put.acknowledged()).containsOnlyKeys(daemon.address());
             assertThat(client.getKVConfig("n", "k").join()).contains(large);
             assertThat(client.getKVListByNamespace("n").join()).contains(new TreeMap<>(Map.of("k", large)));
             assertThat(client.deleteKVConfig("n", "k").join().everywhere()).isTrue();
@@ -136,7 +134,7 @@ final class NamesrvClientDaemonTest {
         Optional<SslContext> context = new ReloadingSslContexts(new TlsOptions(
                         defaults.mode(), true, defaults.clientAuth(), defaults.server(), true, defaults.client()))
                 .client();
-        try (NamesrvClient client = new NamesrvClient(address(), PATIENT, () -> context)) {
+        try (NamesrvClient client = new NamesrvClient(daemon.address(), PATIENT, () -> context)) {
             assertThat(client.topicList().join()).isEmpty();
         }
     }
@@ -144,16 +142,16 @@ final class NamesrvClientDaemonTest {
     @Test
     void client_reconnects_after_a_restart_of_the_daemon() throws Exception {
         daemon.register(master());
-        String previousAddress = address();
+        String previousAddress = daemon.address();
         try (NamesrvClient client = client()) {
             assertThat(client.topicList().join()).hasSize(2);
             daemon.restart();
-            String list = previousAddress + ";" + address();
+            String list = previousAddress + ";" + daemon.address();
             try (NamesrvClient both = new NamesrvClient(list, PATIENT, Optional::empty)) {
                 assertThat(both.topicList().join()).isEmpty();
                 assertThat(both.servers())
                         .extracting(state -> state.server())
-                        .containsExactly(address(), previousAddress);
+                        .containsExactly(daemon.address(), previousAddress);
             }
         }
     }
@@ -165,7 +163,7 @@ final class NamesrvClientDaemonTest {
         PrintStream originalOut = System.out;
         System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
         try {
-            PrintRoute.main(new String[] {address(), "t1"});
+            PrintRoute.main(new String[] {daemon.address(), "t1"});
         } finally {
             System.setOut(originalOut);
         }
@@ -173,7 +171,7 @@ final class NamesrvClientDaemonTest {
         assertThat(printed.toString(StandardCharsets.UTF_8).lines())
                 .satisfiesExactly(
                         line -> assertThat(line).isEqualTo("b1 {0=" + TestBroker.ADDR + "}"),
-                        line -> assertThat(line).matches(address() + " answered in \\d+ ms"),
+                        line -> assertThat(line).matches(daemon.address() + " answered in \\d+ ms"),
                         line -> assertThat(line).isEqualTo("they agree"));
     }
 

@@ -67,10 +67,6 @@ final class PeerRestartDaemonTest {
                 .with("permWipeSticky", true);
     }
 
-    private static String address(TestDaemon server) {
-        return "127.0.0.1:" + server.port();
-    }
-
     private void restartBeside(String... peers) throws Exception {
         daemon.with("bootstrapPeers", String.join(";", peers)).restart();
     }
@@ -134,7 +130,7 @@ final class PeerRestartDaemonTest {
     void peer_replaces_an_outdated_snapshot() throws Exception {
         TestBroker[] liveBrokers = changeOnlyThePeer();
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertRoutesEqualThoseOfThePeer(liveBrokers);
         assertThat(routes(daemon).get("t6a").body()).contains("\"perm\":4");
@@ -158,7 +154,7 @@ final class PeerRestartDaemonTest {
         disableStickyDrains();
         registerAtBoth(master());
         change(peer, DRAIN);
-        restartBeside(address(peer));
+        restartBeside(peer.address());
         assertThat(perm()).isEqualTo(4);
 
         peer.request(master().unregister());
@@ -176,7 +172,7 @@ final class PeerRestartDaemonTest {
         TestBroker drained = master().topics(new Topic("t1"), new Topic("readOnly").perm(4));
         registerAtBoth(drained);
         change(peer, DRAIN);
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         change(daemon, UNDO);
         change(peer, UNDO);
@@ -191,7 +187,7 @@ final class PeerRestartDaemonTest {
         registerAtBoth(master, slave);
         peer.request(master.unregister());
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertRoutesEqualThoseOfThePeer(slave);
         registerAtBoth(master);
@@ -208,7 +204,7 @@ final class PeerRestartDaemonTest {
         peer.register(changed);
         peer.request(Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", "t2"));
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertRoutesEqualThoseOfThePeer(changed);
     }
@@ -224,7 +220,7 @@ final class PeerRestartDaemonTest {
         change(daemon, DRAIN);
         change(peer, UNDO);
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertRoutesEqualThoseOfThePeer(master());
         assertThat(perm()).isEqualTo(6);
@@ -239,7 +235,7 @@ final class PeerRestartDaemonTest {
         put(peer, "unrelated", "1");
 
         try (FakeNamesrv older = version == null ? null : version.relaying(peer)) {
-            restartBeside(older == null ? address(peer) : older.address());
+            restartBeside(older == null ? peer.address() : older.address());
         }
 
         assertThat(perm()).isEqualTo(4);
@@ -263,7 +259,7 @@ final class PeerRestartDaemonTest {
         daemon.with("bootstrapNamespaces", "n");
 
         try (FakeNamesrv older = version == null ? null : version.relaying(peer)) {
-            restartBeside(older == null ? address(peer) : older.address());
+            restartBeside(older == null ? peer.address() : older.address());
         }
         daemon.register(master());
 
@@ -284,7 +280,7 @@ final class PeerRestartDaemonTest {
         change(daemon, delete("deleted"));
         change(daemon, UNDO);
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertThat(daemon.controller().kvConfig().all()).isEmpty();
     }
@@ -296,7 +292,7 @@ final class PeerRestartDaemonTest {
         change(peer, delete("deleted"));
         peer.restart();
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertThat(daemon.controller().kvConfig().all()).isEmpty();
     }
@@ -308,7 +304,7 @@ final class PeerRestartDaemonTest {
         Files.delete(peer.dataFile("kvConfig.json"));
         peer.restart();
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertThat(daemon.controller().kvConfig().getKVConfig("n", "key")).contains("1");
     }
@@ -327,7 +323,7 @@ final class PeerRestartDaemonTest {
             peer.restart();
         }
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("n", Map.of("changed", "new")));
     }
@@ -338,7 +334,7 @@ final class PeerRestartDaemonTest {
         peer.request(master().unregister());
         change(peer, DRAIN);
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
         daemon.register(master());
 
         assertThat(perm()).isEqualTo(4);
@@ -349,7 +345,7 @@ final class PeerRestartDaemonTest {
         peer.with("enableAllTopicList", false).restart();
         changeOnlyThePeer();
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertThat(routes(daemon)).isEqualTo(routes(peer));
     }
@@ -362,7 +358,7 @@ final class PeerRestartDaemonTest {
         put(peer, "changed", "new");
         put(peer, "added", "2");
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertThat(daemon.controller().kvConfig().all())
                 .isEqualTo(Map.of("n", Map.of("own", "1", "changed", "new", "added", "2")));
@@ -378,7 +374,7 @@ final class PeerRestartDaemonTest {
         change(daemon, DRAIN);
         Map<String, Reply> expected = routes(daemon);
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertThat(routes(daemon)).isEqualTo(expected);
         assertThat(daemon.controller().kvConfig().getKVConfig("n", "changed")).contains("new");
@@ -394,7 +390,7 @@ final class PeerRestartDaemonTest {
         Map<String, Reply> expected = routes(daemon);
 
         try (FakeNamesrv older = version == null ? null : version.relaying(peer)) {
-            restartBeside(older == null ? address(peer) : older.address());
+            restartBeside(older == null ? peer.address() : older.address());
         }
 
         assertThat(routes(daemon)).isEqualTo(expected);
@@ -408,7 +404,7 @@ final class PeerRestartDaemonTest {
         daemon.register(slave().id(0).topics(new Topic("t1").queues(8), new Topic("t2"), new Topic("t3")), numbered(5));
         Map<String, Reply> expected = routes(daemon);
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertThat(routes(daemon)).isEqualTo(expected);
     }
@@ -423,7 +419,7 @@ final class PeerRestartDaemonTest {
         registerAtBoth(master());
         daemon.register(numbered(5), numbered(6));
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertThat(daemon.brokerGroups()).containsExactly("b1", "b5", "b6");
     }
@@ -432,10 +428,10 @@ final class PeerRestartDaemonTest {
     void removal_is_passed_on_by_a_peer_that_has_restarted() throws Exception {
         registerAtBoth(master(), numbered(5));
         peer.request(numbered(5).unregister());
-        otherPeer.with("bootstrapPeers", address(peer)).restart();
+        otherPeer.with("bootstrapPeers", peer.address()).restart();
         otherPeer.register(master());
 
-        restartBeside(address(otherPeer));
+        restartBeside(otherPeer.address());
 
         assertThat(daemon.brokerGroups()).containsExactly("b1");
     }
@@ -453,7 +449,7 @@ final class PeerRestartDaemonTest {
             restartBeside(failing.address());
             assertThat(routes(daemon)).isEqualTo(saved);
 
-            restartBeside(failing.address(), address(peer));
+            restartBeside(failing.address(), peer.address());
             assertThat(routes(daemon)).isEqualTo(routes(peer));
         }
     }
@@ -478,7 +474,7 @@ final class PeerRestartDaemonTest {
         change(peer, DRAIN);
         peer.register(master().counter(2).topics(new Topic("new")));
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertRoutesEqualThoseOfThePeer(master().counter(2).topics(new Topic("t1"), new Topic("t2"), new Topic("new")));
         assertThat(perm()).isEqualTo(4);
@@ -491,7 +487,7 @@ final class PeerRestartDaemonTest {
         put(peer, "changed", "new");
         put(peer, "own", "old");
         peer.stop();
-        restartBeside(address(peer));
+        restartBeside(peer.address());
         put(daemon, "own", "new");
 
         peer.restart();
@@ -501,7 +497,7 @@ final class PeerRestartDaemonTest {
 
         assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("n", Map.of("changed", "new", "own", "new")));
         assertThat(daemon.internals().events(EventType.KV_CHANGED))
-                .filteredOn(event -> ("peer " + address(peer)).equals(event.peer()))
+                .filteredOn(event -> ("peer " + peer.address()).equals(event.peer()))
                 .extracting(EventDetails::text)
                 .containsExactly("put namespace=n key=changed before=\"old\" after=\"new\"");
     }
@@ -517,7 +513,7 @@ final class PeerRestartDaemonTest {
         Clock later = Clock.offset(Clock.systemUTC(), Duration.ofDays(2));
         peer.with(later).restart();
         daemon.with(later);
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertThat(daemon.controller().kvConfig().all()).isEqualTo(Map.of("n", Map.of("changed", "new", "added", "1")));
     }
@@ -532,7 +528,7 @@ final class PeerRestartDaemonTest {
         daemon.restart();
         assertThat(daemon.controller().kvConfig().all()).containsOnlyKeys("WRITE_PERM_WIPED");
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertThat(daemon.controller().kvConfig().all()).isEmpty();
     }
@@ -581,7 +577,7 @@ final class PeerRestartDaemonTest {
         change(daemon, DRAIN);
         change(daemon, UNDO);
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
         assertThat(perm()).isEqualTo(6);
 
         daemon.register(master());
@@ -601,7 +597,7 @@ final class PeerRestartDaemonTest {
         daemon.repairDisk();
 
         change(daemon, UNDO);
-        restartBeside(address(peer));
+        restartBeside(peer.address());
 
         assertThat(daemon.controller().kvConfig().all()).isEmpty();
     }
@@ -615,7 +611,7 @@ final class PeerRestartDaemonTest {
         put(peer, "added", "1");
         change(peer, delete("deleted"));
         peer.stop();
-        restartBeside(address(peer));
+        restartBeside(peer.address());
         daemon.internals().stopPeerJobs();
         daemon.breakDisk();
         peer.restart();
@@ -626,7 +622,7 @@ final class PeerRestartDaemonTest {
         put(peer, "changed", "later");
         daemon.internals().repairNow();
         assertThat(daemon.internals().events(EventType.KV_CHANGED))
-                .filteredOn(event -> ("peer " + address(peer)).equals(event.peer()))
+                .filteredOn(event -> ("peer " + peer.address()).equals(event.peer()))
                 .extracting(EventDetails::text)
                 .containsExactlyInAnyOrder(
                         "put namespace=n key=changed before=\"old\" after=\"new\"",
@@ -653,7 +649,7 @@ final class PeerRestartDaemonTest {
         peer.restart();
         peer.register(slave());
 
-        restartBeside(address(peer));
+        restartBeside(peer.address());
         assertThat(perm()).isEqualTo(hasOwnSnapshot ? 6 : 4);
 
         daemon.register(master());

@@ -1,8 +1,8 @@
 package io.namesrv.server.daemon.observe;
 
-import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.server.support.Request.route;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -62,10 +62,6 @@ class WriteStopDaemonTest {
                         .addr(second.address())
                         .topics(new Topic("shared"), new Topic("ordered"), new Topic("lastWritable").perm(4)));
         await().until(() -> first.probes() > 0 && second.probes() > 0);
-    }
-
-    private static Request route(String topic) {
-        return Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", topic);
     }
 
     private String permissions(Request query) throws IOException {

@@ -44,10 +44,6 @@ final class ManyRouteWaitsDaemonTest {
         return ROUTE.with("routeVersion", version).with("routeWaitMillis", "30000");
     }
 
-    private void awaitWatchers(int number) {
-        await().until(() -> daemon.controller().routeWatchers().watcherCount() == number);
-    }
-
     /** Reads {@code number} responses. Each must contain a route. */
     private static void readAll(DaemonConnection peer, int number) throws IOException {
         Set<String> bodies = new HashSet<>();
@@ -81,7 +77,7 @@ final class ManyRouteWaitsDaemonTest {
             int batchSize = Math.min(BATCH, number - count);
             peers.get(turn % peers.size()).sendAll(Collections.nCopies(batchSize, request));
             count += batchSize;
-            awaitWatchers(count);
+            daemon.awaitWatchers(count);
         }
     }
 
@@ -104,9 +100,9 @@ final class ManyRouteWaitsDaemonTest {
                             .code())
                     .isZero();
             first.reset();
-            awaitWatchers(WATCHERS / 2);
+            daemon.awaitWatchers(WATCHERS / 2);
         }
-        awaitWatchers(0);
+        daemon.awaitWatchers(0);
     }
 
     @Test

@@ -47,16 +47,12 @@ final class RouteWaitDaemonTest {
         return route.with("routeVersion", version).with("routeWaitMillis", "30000");
     }
 
-    private void awaitWatchers(int number) {
-        await().until(() -> daemon.controller().routeWatchers().watcherCount() == number);
-    }
-
     /** Returns the response that a waiting query gets after a change. */
     private Reply responseAfter(Request route, Change change) throws Exception {
         Request waiting = watchRequest(route);
         try (DaemonConnection peer = daemon.connect()) {
             peer.send(waiting);
-            awaitWatchers(1);
+            daemon.awaitWatchers(1);
 
             change.apply();
 
@@ -139,7 +135,7 @@ final class RouteWaitDaemonTest {
         Request unknown = watchRequest(UNKNOWN);
         try (DaemonConnection peer = daemon.connect()) {
             peer.sendAll(List.of(known, unknown));
-            awaitWatchers(2);
+            daemon.awaitWatchers(2);
 
             daemon.register(master().counter(2).topics(new Topic("t1"), new Topic("t2").queues(16)));
             daemon.register(TestBroker.numbered(2));
@@ -194,7 +190,7 @@ final class RouteWaitDaemonTest {
             peer.send(current.oneway());
             peer.send(current);
 
-            awaitWatchers(1);
+            daemon.awaitWatchers(1);
             daemon.register(slave());
             assertThat(peer.nextReply().body()).contains("10.0.0.2:10911");
         }
@@ -206,7 +202,7 @@ final class RouteWaitDaemonTest {
         Request current = watchRequest(ROUTE);
         try (DaemonConnection peer = daemon.connect()) {
             peer.send(current);
-            awaitWatchers(1);
+            daemon.awaitWatchers(1);
 
             daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("routeDiffEnable=false"));
 
@@ -223,11 +219,11 @@ final class RouteWaitDaemonTest {
         try (DaemonConnection staying = daemon.connect()) {
             leaving.sendAll(List.of(current, unknown, current));
             staying.send(current);
-            awaitWatchers(4);
+            daemon.awaitWatchers(4);
 
             leaving.reset();
 
-            awaitWatchers(1);
+            daemon.awaitWatchers(1);
             daemon.register(slave());
             assertThat(staying.nextReply().body()).contains("10.0.0.2:10911");
         }
@@ -240,7 +236,7 @@ final class RouteWaitDaemonTest {
         Request current = watchRequest(ROUTE);
         try (DaemonConnection peer = daemon.connect()) {
             peer.sendAll(List.of(current, current));
-            awaitWatchers(2);
+            daemon.awaitWatchers(2);
 
             assertThat(daemon.request(current).fields()).containsEntry("routeUnchanged", "true");
             assertThat(daemon.request(watchRequest(UNKNOWN)).code()).isEqualTo(17);
@@ -249,7 +245,7 @@ final class RouteWaitDaemonTest {
             assertThat(List.of(peer.nextReply().code(), peer.nextReply().code()))
                     .containsOnly(0);
             peer.send(watchRequest(ROUTE));
-            awaitWatchers(1);
+            daemon.awaitWatchers(1);
         }
     }
 
@@ -262,7 +258,7 @@ final class RouteWaitDaemonTest {
             for (int i = 0; i < 100; i++) {
                 peer.sendAll(List.of(current, unknown));
             }
-            awaitWatchers(200);
+            daemon.awaitWatchers(200);
 
             daemon.stop();
 
@@ -283,7 +279,7 @@ final class RouteWaitDaemonTest {
         Request current = watchRequest(ROUTE);
         try (DaemonConnection peer = daemon.connect()) {
             peer.send(current);
-            awaitWatchers(1);
+            daemon.awaitWatchers(1);
             Thread stop = new Thread(daemon.controller()::close, "stop");
             stop.start();
 

@@ -39,10 +39,6 @@ final class RouteWatchDaemonTest {
         return new Reply(0, "", Map.of("routeWatch", "7"), lines);
     }
 
-    private void awaitWatchers(int number) {
-        await().until(() -> daemon.controller().routeWatchers().watcherCount() == number);
-    }
-
     @Test
     void outdated_topics_are_listed_immediately() throws Exception {
         daemon.register(master());
@@ -57,7 +53,7 @@ final class RouteWatchDaemonTest {
         daemon.register(master());
         try (DaemonConnection peer = daemon.connect()) {
             peer.send(WATCH.body(currentLine("t1") + currentLine("t2") + "t8 none\nt9 none\n"));
-            awaitWatchers(1);
+            daemon.awaitWatchers(1);
 
             daemon.register(TestBroker.numbered(5).topics(new Topic("other1"), new Topic("other2")));
             daemon.register(TestBroker.numbered(6).topics(new Topic("t2"), new Topic("t9")));
@@ -77,12 +73,12 @@ final class RouteWatchDaemonTest {
         try (DaemonConnection peer = daemon.connect()) {
             peer.send(WATCH.body("t8 none\n"));
             peer.send(WATCH.with("routeWatch", 8).body("t8 none\n"));
-            awaitWatchers(2);
+            daemon.awaitWatchers(2);
 
             peer.send(WATCH.body("t8 none\nt1 none\n"));
 
             assertThat(peer.nextReply()).isEqualTo(changes(""));
-            awaitWatchers(2);
+            daemon.awaitWatchers(2);
             daemon.register(master());
             assertThat(peer.nextReply()).isEqualTo(changes(currentLine("t1")));
         }
@@ -95,12 +91,12 @@ final class RouteWatchDaemonTest {
         for (int round = 0; round < 2; round++) {
             try (DaemonConnection peer = daemon.connect()) {
                 peer.send(watch);
-                awaitWatchers(1);
+                daemon.awaitWatchers(1);
 
                 assertThat(daemon.request(watch)).isEqualTo(changes(""));
                 peer.reset();
             }
-            awaitWatchers(0);
+            daemon.awaitWatchers(0);
         }
         await().until(() -> indexedTopics(daemon.controller().routeWatchers().monitor()) == 0);
     }
@@ -111,11 +107,11 @@ final class RouteWatchDaemonTest {
         try (DaemonConnection greedy = daemon.connect();
                 DaemonConnection other = daemon.connect()) {
             greedy.sendAll(List.of(large.with("routeWatch", 1), large.with("routeWatch", 2)));
-            awaitWatchers(2);
+            daemon.awaitWatchers(2);
 
             assertThat(greedy.request(large)).isEqualTo(changes(""));
             other.send(large);
-            awaitWatchers(3);
+            daemon.awaitWatchers(3);
         }
     }
 

@@ -123,6 +123,7 @@ class OutageSummarizerTest {
                         0,
                         crash(ZONE, 0),
                         crash(ONE_MASTER, 60)),
+                row("3 of 36" + routed + "3 of them", ON_MACHINE, 0, shutdown(ZONE, 0), hang(MACHINE)),
                 row("3 of 36 brokers are lost", ON_MACHINE, 1, shutdown(ZONE, 0), crash(MACHINE, 1)),
                 row("3 of 36 brokers are lost", ON_MACHINE, 0, crash(MACHINE, 0), shutdown(ZONE, 60)));
     }

@@ -3,15 +3,9 @@ package io.namesrv.server.route.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.namesrv.core.data.ActingMasterSupport;
 import io.namesrv.core.data.ConnectionId;
-import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RegisterTopicResult;
-import io.namesrv.core.data.Registration;
-import io.namesrv.core.data.Registration.FilterServers;
-import io.namesrv.core.data.Registration.TopicTable;
-import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.file.DataFileLock;
@@ -19,6 +13,7 @@ import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.route.snapshot.SnapshotInspector.Counts;
 import io.namesrv.server.route.snapshot.SnapshotInspector.DirectoryReport;
 import io.namesrv.server.route.snapshot.SnapshotInspector.FileReport;
+import io.namesrv.server.support.SampleRegistration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,7 +24,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,21 +55,12 @@ final class SnapshotInspectorTest {
         assertThat(snapshots.load(Duration.ofMinutes(2))).isFalse();
         snapshots.startRecording();
         snapshots.markServing();
-        routes.registerBroker(broker(), CONNECTION, "", false, null);
+        routes.registerBroker(SampleRegistration.withTwoTopics(), CONNECTION, "", false, null);
         snapshots.close();
         SnapshotChangeLog changes = new SnapshotChangeLog(0);
         List<QueueData> queues = List.of(new QueueData("b1", 1, 1, 6, 0));
         changes.add(((RegisterTopicResult.Done) routes.registerTopic("t3", queues, CONNECTION)).change());
         Files.write(directory.inc(1), changes.bytes());
-    }
-
-    private static Registration broker() {
-        List<TopicConfig> topics = List.of(new TopicConfig("t1", 4, 4, 6, 0), new TopicConfig("t2", 4, 4, 6, 0));
-        return new Registration(
-                new Registration.Broker(
-                        "c1", "b1", 0, "10.0.0.1:10911", "10.0.0.1:10912", ActingMasterSupport.ENABLED, "", 120_000),
-                new TopicTable(new DataVersion(0, 7, 1), topics.size(), topics, Set.of(), List.of()),
-                new FilterServers(true, List.of()));
     }
 
     private DirectoryReport verify() throws IOException {

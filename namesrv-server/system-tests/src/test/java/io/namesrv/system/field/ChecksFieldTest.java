@@ -43,14 +43,8 @@ final class ChecksFieldTest {
     Path directory;
 
     private final int adminPort = FreePorts.forServer();
-    private final BrokerSetup a = master("field-a");
-    private final BrokerSetup b = master("field-b");
-
-    private static BrokerSetup master(String name) {
-        return Clusters.master(name)
-                .with("registerNameServerPeriod", "10000")
-                .with("updateNameServerAddrPeriod", "1000");
-    }
+    private final BrokerSetup a = Clusters.responsiveMaster("field-a");
+    private final BrokerSetup b = Clusters.responsiveMaster("field-b");
 
     @ParameterizedTest
     @ValueSource(strings = {"4.9.7", "5.3.3", Clusters.NEWEST})
@@ -81,7 +75,7 @@ final class ChecksFieldTest {
 
     @Test
     void each_problem_is_reported_and_its_command_fixes_it() throws Exception {
-        BrokerSetup added = master("field-c");
+        BrokerSetup added = Clusters.responsiveMaster("field-c");
         BrokerSetup slave = b.slave(1, FreePorts.forBroker());
         try (Processes processes = new Processes()) {
             NamesrvProcess peer = processes.add(NamesrvProcess.start(

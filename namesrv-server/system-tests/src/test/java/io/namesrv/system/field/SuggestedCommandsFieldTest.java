@@ -75,17 +75,11 @@ final class SuggestedCommandsFieldTest {
     private final List<String> servers =
             ports.stream().map(port -> "127.0.0.1:" + port).toList();
     private final String all = String.join(";", servers);
-    private final BrokerSetup a = master("field-a");
-    private final BrokerSetup b = master("field-b");
+    private final BrokerSetup a = Clusters.responsiveMaster("field-a");
+    private final BrokerSetup b = Clusters.responsiveMaster("field-b");
     private Setup setup;
     private ChildProcess brokerB;
     private Path operatorHome;
-
-    private static BrokerSetup master(String name) {
-        return Clusters.master(name)
-                .with("registerNameServerPeriod", "10000")
-                .with("updateNameServerAddrPeriod", "1000");
-    }
 
     @ParameterizedTest
     @EnumSource

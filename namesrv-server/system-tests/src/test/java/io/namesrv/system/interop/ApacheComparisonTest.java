@@ -9,13 +9,13 @@ import static io.namesrv.remoting.protocol.RequestCode.GET_HAS_UNIT_SUB_TOPIC_LI
 import static io.namesrv.remoting.protocol.RequestCode.GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST;
 import static io.namesrv.remoting.protocol.RequestCode.GET_KVLIST_BY_NAMESPACE;
 import static io.namesrv.remoting.protocol.RequestCode.GET_KV_CONFIG;
-import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.remoting.protocol.RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS;
 import static io.namesrv.remoting.protocol.RequestCode.GET_TOPICS_BY_CLUSTER;
 import static io.namesrv.remoting.protocol.RequestCode.GET_UNIT_TOPIC_LIST;
 import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
+import static io.namesrv.server.support.Request.route;
 
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.support.Request;
@@ -189,10 +189,6 @@ final class ApacheComparisonTest {
         String name = pick(TOPICS);
         return new Topic(
                 name, random.nextInt(1, 9), random.nextInt(1, 9), pick(List.of(6, 6, 4, 2)), TOPICS.indexOf(name));
-    }
-
-    private static Request route(String topic) {
-        return Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", topic);
     }
 
     private Request keyRequest(int code) {

@@ -69,6 +69,11 @@ public final class Clusters {
         return BrokerSetup.master(CLUSTER, name, FreePorts.forBroker());
     }
 
+    /** Creates a master that registers every 10 seconds, and applies a new list of name servers within a second. */
+    public static BrokerSetup responsiveMaster(String name) {
+        return master(name).with("registerNameServerPeriod", "10000").with("updateNameServerAddrPeriod", "1000");
+    }
+
     /** Waits until all these brokers have registered. */
     public static void awaitRegistered(NamesrvProcess namesrv, BrokerSetup... brokers) throws InterruptedException {
         namesrv.awaitCondition("registrations of " + Arrays.toString(brokers), REGISTRATION_LIMIT, () -> {

@@ -3,6 +3,7 @@ package io.namesrv.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.cli.command.CliContext;
 import io.namesrv.server.cli.output.Terminal;
@@ -144,6 +145,7 @@ final class NamesrvCliTest {
     }
 
     @Test
+    @NeedsPosix
     void completion_prints_a_valid_bash_script() throws Exception {
         Result end = run("completion");
 

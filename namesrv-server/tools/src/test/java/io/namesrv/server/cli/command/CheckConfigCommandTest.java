@@ -7,6 +7,7 @@ import com.alibaba.fastjson2.JSONObject;
 import com.sun.net.httpserver.HttpServer;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.core.testing.MostlyWaits;
+import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import java.net.InetAddress;
@@ -19,7 +20,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -265,7 +265,7 @@ final class CheckConfigCommandTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @NeedsPosix
     void invalid_accounts_file_is_an_error_and_world_readable_one_a_warning() throws Exception {
         Path accounts =
                 Files.writeString(home.resolve("accounts.yml"), "accounts: [{accessKey: a, secretKey: made-up}]");

@@ -2,13 +2,7 @@ package io.namesrv.server.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.core.data.ActingMasterSupport;
 import io.namesrv.core.data.ConnectionId;
-import io.namesrv.core.data.DataVersion;
-import io.namesrv.core.data.Registration;
-import io.namesrv.core.data.Registration.FilterServers;
-import io.namesrv.core.data.Registration.TopicTable;
-import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
@@ -16,6 +10,7 @@ import io.namesrv.server.event.EventLog;
 import io.namesrv.server.file.DataFileLock;
 import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
+import io.namesrv.server.support.SampleRegistration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +18,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,18 +47,9 @@ final class SnapshotCommandTest {
         assertThat(snapshots.load(Duration.ofMinutes(2))).isFalse();
         snapshots.startRecording();
         snapshots.markServing();
-        routes.registerBroker(broker(), new ConnectionId(1), "", false, null);
+        routes.registerBroker(SampleRegistration.withTwoTopics(), new ConnectionId(1), "", false, null);
         snapshots.close();
         assertThat(full).exists();
-    }
-
-    private static Registration broker() {
-        List<TopicConfig> topics = List.of(new TopicConfig("t1", 4, 4, 6, 0), new TopicConfig("t2", 4, 4, 6, 0));
-        return new Registration(
-                new Registration.Broker(
-                        "c1", "b1", 0, "10.0.0.1:10911", "10.0.0.1:10912", ActingMasterSupport.ENABLED, "", 120_000),
-                new TopicTable(new DataVersion(0, 7, 1), topics.size(), topics, Set.of(), List.of()),
-                new FilterServers(true, List.of()));
     }
 
     private Result run(String... args) {

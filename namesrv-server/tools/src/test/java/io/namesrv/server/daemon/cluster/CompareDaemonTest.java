@@ -43,13 +43,9 @@ class CompareDaemonTest {
     @RegisterExtension
     final TestDaemon third = new TestDaemon();
 
-    private static String address(TestDaemon daemon) {
-        return "127.0.0.1:" + daemon.port();
-    }
-
     private CommandResult compare(String... options) {
         List<String> arguments =
-                new ArrayList<>(List.of("compare", address(first), address(second) + ";" + address(third)));
+                new ArrayList<>(List.of("compare", first.address(), second.address() + ";" + third.address()));
         arguments.addAll(List.of(options));
         return CommandResult.run(arguments.toArray(String[]::new));
     }
@@ -70,14 +66,14 @@ class CompareDaemonTest {
         assertThat(result.err()).isEmpty();
         assertThat(result.lines()).hasSize(7);
         assertThat(result.lines().get(0)).startsWith("SERVER ");
-        assertThat(result.lines().get(1)).matches(address(first) + " +1 +3 +4 +\\d+\\.\\d +\\d+\\.\\d");
+        assertThat(result.lines().get(1)).matches(first.address() + " +1 +3 +4 +\\d+\\.\\d +\\d+\\.\\d");
         assertThat(result.lines().get(4)).matches("together +1 +3 +4");
         assertThat(result.lines().get(6)).matches("equal: 4 topics compared in \\d+ ms");
     }
 
     @Test
     void two_forms_of_one_address_do_not_add_the_local_server() {
-        assertThat(CommandResult.run("compare", address(first), "[::ffff:127.0.0.1]:" + first.port()))
+        assertThat(CommandResult.run("compare", first.address(), "[::ffff:127.0.0.1]:" + first.port()))
                 .isEqualTo(new CommandResult(
                         1, "", "all addresses are the same name server: add the address of another one\n"));
     }
@@ -89,7 +85,7 @@ class CompareDaemonTest {
                     ? CompletableFuture.completedFuture(RemotingCommand.error(ResponseCode.NO_PERMISSION, "denied"))
                     : OlderPeer.EARLIER_RELEASE.respond(second, request));
 
-            CommandResult result = CommandResult.run("compare", address(first), denying.address());
+            CommandResult result = CommandResult.run("compare", first.address(), denying.address());
 
             assertThat(result.out())
                     .contains("\nno difference found: 0 topics compared")
@@ -101,14 +97,14 @@ class CompareDaemonTest {
     void server_with_two_names_is_compared_once_and_never_with_itself() {
         String alias = "localhost:" + first.port();
 
-        assertThat(CommandResult.run("compare", address(first), alias))
+        assertThat(CommandResult.run("compare", first.address(), alias))
                 .isEqualTo(new CommandResult(
                         1,
                         "",
-                        alias + " is the same name server as " + address(first)
+                        alias + " is the same name server as " + first.address()
                                 + ": add the address of another one\n"));
         assertThat(compare("--with", alias).lines())
-                .contains("note: " + alias + " is the same name server as " + address(first))
+                .contains("note: " + alias + " is the same name server as " + first.address())
                 .noneMatch(line -> line.startsWith(alias));
     }
 
@@ -156,7 +152,7 @@ class CompareDaemonTest {
 
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.lines())
-                .contains("b2/0 10.1.0.3:10911 is missing at " + address(second) + ", " + address(third)
+                .contains("b2/0 10.1.0.3:10911 is missing at " + second.address() + ", " + third.address()
                         + "; 2 topics affected: t2a, t2b")
                 .last()
                 .asString()
@@ -180,21 +176,21 @@ class CompareDaemonTest {
 
         assertThat(compare().lines())
                 .contains(
-                        "topic t3 of b1 is missing at " + address(second) + ", " + address(third),
-                        "queues of b1: 8 to read, 8 to write at " + address(first) + "; 4 to read, 4 to write at "
-                                + address(second) + ", " + address(third) + "; 1 topic affected: t1",
-                        "permission of b1: 6 (RW) at " + address(first) + ", " + address(third) + "; 4 (R) at "
-                                + address(second) + "; 2 topics affected: t1, t2",
-                        "namespace ORDER_TOPIC_CONFIG: missing at " + address(first) + ", " + address(second)
-                                + "; 1 keys at " + address(third),
-                        "namespace NS: missing at " + address(first) + ", " + address(second) + "; 1 keys at "
-                                + address(third))
+                        "topic t3 of b1 is missing at " + second.address() + ", " + third.address(),
+                        "queues of b1: 8 to read, 8 to write at " + first.address() + "; 4 to read, 4 to write at "
+                                + second.address() + ", " + third.address() + "; 1 topic affected: t1",
+                        "permission of b1: 6 (RW) at " + first.address() + ", " + third.address() + "; 4 (R) at "
+                                + second.address() + "; 2 topics affected: t1, t2",
+                        "namespace ORDER_TOPIC_CONFIG: missing at " + first.address() + ", " + second.address()
+                                + "; 1 keys at " + third.address(),
+                        "namespace NS: missing at " + first.address() + ", " + second.address() + "; 1 keys at "
+                                + third.address())
                 .last()
                 .asString()
                 .startsWith("5 differences: ");
         assertThat(compare("--topic", "t2").lines())
-                .contains("permission of b1: 6 (RW) at " + address(first) + ", " + address(third) + "; 4 (R) at "
-                        + address(second) + "; 1 topic affected: t2");
+                .contains("permission of b1: 6 (RW) at " + first.address() + ", " + third.address() + "; 4 (R) at "
+                        + second.address() + "; 1 topic affected: t2");
     }
 
     @Test
@@ -209,7 +205,7 @@ class CompareDaemonTest {
         assertThat(json.getIntValue("topics")).isEqualTo(4);
         JSONObject difference = json.getJSONArray("differences").getJSONObject(0);
         assertThat(difference.getString("kind")).isEqualTo("BROKER");
-        assertThat(difference.getJSONObject("said").getString(address(second))).isEqualTo("missing");
+        assertThat(difference.getJSONObject("said").getString(second.address())).isEqualTo("missing");
         assertThat(difference.getIntValue("topics")).isEqualTo(2);
         assertThat(difference.getList("examples", String.class)).containsExactly("t2a", "t2b");
         assertThat(json.getJSONArray("servers").getJSONObject(0).getDoubleValue("medianMs"))
@@ -232,11 +228,12 @@ class CompareDaemonTest {
 
     @Test
     void watch_option_can_precede_the_servers() {
-        CommandResult result = CommandResult.run("compare", "--watch", address(first), address(second));
+        CommandResult result = CommandResult.run("compare", "--watch", first.address(), second.address());
 
         assertThat(result.err()).isEmpty();
         assertThat(result.exitCode()).isZero();
-        assertThat(CommandResult.run("compare", "--watch", "5s", address(first)).err())
+        assertThat(CommandResult.run("compare", "--watch", "5s", first.address())
+                        .err())
                 .startsWith("Invalid value for option '--watch': '5s' is not an int\n");
     }
 
@@ -250,8 +247,8 @@ class CompareDaemonTest {
 
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.lines())
-                .contains("setting supportActingMaster: true at " + address(first) + "; false at " + address(second)
-                        + ", " + address(third));
+                .contains("setting supportActingMaster: true at " + first.address() + "; false at " + second.address()
+                        + ", " + third.address());
     }
 
     @Test
@@ -260,7 +257,7 @@ class CompareDaemonTest {
         registerAtAll(master());
         String down = "127.0.0.1:" + FreePorts.forServer();
 
-        CommandResult oneDown = CommandResult.run("compare", address(first), address(second), "--with", down);
+        CommandResult oneDown = CommandResult.run("compare", first.address(), second.address(), "--with", down);
         CommandResult allDown = CommandResult.run("compare", down, "127.0.0.1:" + FreePorts.forServer());
 
         assertThat(oneDown.exitCode()).isEqualTo(1);
@@ -274,7 +271,7 @@ class CompareDaemonTest {
         assertThat(CommandResult.run("compare", "127.0.0.1:9876"))
                 .isEqualTo(new CommandResult(
                         1, "", "127.0.0.1:9876 is the name server on this machine: add the address of another one\n"));
-        assertThat(CommandResult.run("compare", address(first) + ";" + address(second))
+        assertThat(CommandResult.run("compare", first.address() + ";" + second.address())
                         .out())
                 .doesNotContain("127.0.0.1:9876");
     }
@@ -285,10 +282,10 @@ class CompareDaemonTest {
 
         CliInvocation.Result end = new CliInvocation(Path.of("none"))
                 .with("listenPort", first.port())
-                .run("compare", address(second));
+                .run("compare", second.address());
 
         assertThat(end.exitCode()).isZero();
-        assertThat(end.out()).contains(address(first), address(second));
+        assertThat(end.out()).contains(first.address(), second.address());
     }
 
     @Test
@@ -320,8 +317,8 @@ class CompareDaemonTest {
         first.register(a, b);
         second.register(a, b);
         second.request(Request.of(UPDATE_NAMESRV_CONFIG).body("routeOrder=name"));
-        String one = address(first);
-        String other = address(second);
+        String one = first.address();
+        String other = second.address();
 
         CommandResult result = CommandResult.run("compare", one, other);
 

@@ -37,12 +37,8 @@ class DrainDaemonTest {
     @RegisterExtension
     final TestDaemon second = new TestDaemon();
 
-    private static String address(TestDaemon daemon) {
-        return "127.0.0.1:" + daemon.port();
-    }
-
     private String bothAddresses() {
-        return address(first) + ";" + address(second);
+        return first.address() + ";" + second.address();
     }
 
     private static List<Integer> perms(TestDaemon daemon) {
@@ -61,8 +57,8 @@ class DrainDaemonTest {
         assertThat(drainResult.exitCode()).isZero();
         assertThat(drainResult.lines())
                 .startsWith(
-                        address(first) + ": write permission removed, 2 topics",
-                        address(second) + ": write permission removed, 2 topics")
+                        first.address() + ": write permission removed, 2 topics",
+                        second.address() + ": write permission removed, 2 topics")
                 .anySatisfy(
                         line -> assertThat(line)
                                 .matches(
@@ -77,38 +73,38 @@ class DrainDaemonTest {
         assertThat(undoResult.exitCode()).isZero();
         assertThat(undoResult.lines())
                 .contains(
-                        address(first) + ": write permission restored, 2 topics",
-                        address(second) + ": broker is writable in the routes of 2 topics: t1, t2");
+                        first.address() + ": write permission restored, 2 topics",
+                        second.address() + ": broker is writable in the routes of 2 topics: t1, t2");
         assertThat(perms(first)).containsExactly(6);
         assertThat(CommandResult.run("drain", "b1", "--undo", "--on", bothAddresses())
                         .lines())
                 .startsWith(
-                        address(first) + ": write permission unchanged, nothing to restore",
-                        address(second) + ": write permission unchanged, nothing to restore");
+                        first.address() + ": write permission unchanged, nothing to restore",
+                        second.address() + ": write permission unchanged, nothing to restore");
     }
 
     @Test
     void server_with_two_names_is_reported_once() throws Exception {
         first.register(master());
         String alias = "localhost:" + first.port();
-        String servers = address(first) + "\uFF1B" + alias;
+        String servers = first.address() + "\uFF1B" + alias;
         CommandResult.run("drain", "b1", "--on", servers);
 
         assertThat(CommandResult.run("drain", "b1", "--undo", "--on", servers).lines())
                 .startsWith(
-                        address(first) + ": write permission restored, 2 topics",
-                        alias + " is the same name server as " + address(first));
+                        first.address() + ": write permission restored, 2 topics",
+                        alias + " is the same name server as " + first.address());
     }
 
     @Test
     void named_topic_without_a_route_verifies_nothing() throws Exception {
         first.register(master());
 
-        CommandResult result = CommandResult.run("drain", "b1", "--on", address(first), "--topic", "t1,typo");
+        CommandResult result = CommandResult.run("drain", "b1", "--on", first.address(), "--topic", "t1,typo");
 
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.err()).contains("cannot calculate the impact: no route for typo");
-        assertThat(result.lines()).contains(address(first) + ": not all routes could be checked: no route for typo");
+        assertThat(result.lines()).contains(first.address() + ": not all routes could be checked: no route for typo");
     }
 
     @ParameterizedTest
@@ -119,8 +115,8 @@ class DrainDaemonTest {
         first.register(broker);
         second.register(broker);
         // The drain does not reach the second server.
-        CommandResult.run("drain", "b1", "--on", address(first));
-        CommandResult.run("drain", "b1", "--on", address(first));
+        CommandResult.run("drain", "b1", "--on", first.address());
+        CommandResult.run("drain", "b1", "--on", first.address());
 
         for (int i = 0; i < 2; i++) {
             CommandResult undo = CommandResult.run("drain", "b1", "--undo", "--on", bothAddresses());
@@ -128,8 +124,8 @@ class DrainDaemonTest {
             assertThat(undo.exitCode()).isZero();
             assertThat(undo.lines())
                     .contains(
-                            address(first) + ": broker is writable in the routes of 1 topic: t2",
-                            address(second) + ": broker is writable in the routes of 1 topic: t2")
+                            first.address() + ": broker is writable in the routes of 1 topic: t2",
+                            second.address() + ": broker is writable in the routes of 1 topic: t2")
                     .hasSize(5);
         }
     }
@@ -182,7 +178,7 @@ class DrainDaemonTest {
         clock.advance(71_000);
         second.register(master());
 
-        assertThat(drainTyping("n\n", "b1", "--on", address(second))).isEqualTo(new CliInvocation.Result(1, "", """
+        assertThat(drainTyping("n\n", "b1", "--on", second.address())).isEqualTo(new CliInvocation.Result(1, "", """
                 If you stop b1 after the drain:
                   2 topics would have no writable queue
                     t1
@@ -196,7 +192,7 @@ class DrainDaemonTest {
                 """));
 
         first.register(master(), other);
-        assertThat(drainTyping("", "b1", "--on", address(second)).err())
+        assertThat(drainTyping("", "b1", "--on", second.address()).err())
                 .isEqualTo("If you stop b1 after the drain:\n  every topic would keep at least half of its queues\n");
         assertThat(perms(second)).containsExactly(4, 6);
     }
@@ -221,12 +217,12 @@ class DrainDaemonTest {
         first.restart();
         CliInvocation cli = new CliInvocation(first.home()).maxPauses(2);
 
-        CliInvocation.Result early = cli.run("drain", "b1", "-n", address(first));
+        CliInvocation.Result early = cli.run("drain", "b1", "-n", first.address());
         assertThat(early.exitCode()).isOne();
         assertThat(early.out()).contains("its registration will end the drain. Repeat the command in a minute.\n");
 
         cli.duringPauses(() -> assertThatNoException().isThrownBy(() -> first.register(master())));
-        assertThat(cli.run("drain", "b1", "-n", address(first)).exitCode()).isZero();
+        assertThat(cli.run("drain", "b1", "-n", first.address()).exitCode()).isZero();
         first.register(master());
         assertThat(perms(first)).containsExactly(4);
     }
@@ -242,7 +238,7 @@ class DrainDaemonTest {
 
         assertThat(drainTyping("n\n", "b1").err())
                 .contains(
-                        "warning: cannot read the states of the brokers at " + address(first) + ": no response: ",
+                        "warning: cannot read the states of the brokers at " + first.address() + ": no response: ",
                         "warning: producers cannot send to 2 topics without b1");
     }
 
@@ -258,7 +254,7 @@ class DrainDaemonTest {
     }
 
     private CliInvocation.Result drainTyping(String input, String... arguments) {
-        Stream<String> all = Stream.concat(Stream.of("drain", "--on", address(first)), Stream.of(arguments));
+        Stream<String> all = Stream.concat(Stream.of("drain", "--on", first.address()), Stream.of(arguments));
         return new CliInvocation(first.home()).typing(input).run(all.toArray(String[]::new));
     }
 
@@ -267,7 +263,7 @@ class DrainDaemonTest {
         first.register(master());
         String down = "127.0.0.1:" + FreePorts.forServer();
 
-        CommandResult drainResult = CommandResult.run("drain", "b1", "--on", address(first) + ";" + down);
+        CommandResult drainResult = CommandResult.run("drain", "b1", "--on", first.address() + ";" + down);
 
         assertThat(drainResult.exitCode()).isEqualTo(1);
         assertThat(drainResult.lines())
@@ -297,15 +293,15 @@ class DrainDaemonTest {
     void undo_succeeds_for_a_lost_broker_but_not_for_a_mistyped_name(boolean sticky) throws Exception {
         first.with("permWipeSticky", sticky).restart();
         first.register(master());
-        assertThat(CommandResult.run("drain", "b1", "--on", address(first)).exitCode())
+        assertThat(CommandResult.run("drain", "b1", "--on", first.address()).exitCode())
                 .isZero();
         first.request(master().unregister());
         await().until(() -> first.brokerGroups().isEmpty());
 
-        await().untilAsserted(() -> assertThat(CommandResult.run("drain", "b1", "--undo", "--on", address(first))
+        await().untilAsserted(() -> assertThat(CommandResult.run("drain", "b1", "--undo", "--on", first.address())
                         .exitCode())
                 .isZero());
-        assertThat(CommandResult.run("drain", "b2", "--undo", "--on", address(first))
+        assertThat(CommandResult.run("drain", "b2", "--undo", "--on", first.address())
                         .exitCode())
                 .isOne();
     }
@@ -321,8 +317,8 @@ class DrainDaemonTest {
         assertThat(drainResult.lines())
                 .contains("The name a|b is stored (permWipeSticky): if a broker with this name registers, producers"
                         + " cannot use it. To remove the name, run: mqnamesrv drain 'a|b' --undo --on "
-                        + address(first));
-        CommandResult undo = CommandResult.run("drain", "a|b", "--undo", "--on", address(first));
+                        + first.address());
+        CommandResult undo = CommandResult.run("drain", "a|b", "--undo", "--on", first.address());
         assertThat(undo.exitCode()).isZero();
         assertThat(undo.out()).doesNotContain("check the name");
         assertThat(first.controller().kvConfig().getKVListByNamespace("WRITE_PERM_WIPED"))
@@ -335,13 +331,13 @@ class DrainDaemonTest {
         first.register(master());
         second.register(master());
 
-        assertThat(CommandResult.run("drain", "b1", "--on", address(first)).lines())
+        assertThat(CommandResult.run("drain", "b1", "--on", first.address()).lines())
                 .last()
                 .asString()
                 .startsWith("All producers will have refreshed");
         assertThat(CommandResult.run("drain", "b1", "--on", bothAddresses()).out())
                 .contains("without permWipeSticky");
-        String withUnreachable = address(first) + ";127.0.0.1:" + FreePorts.forServer();
+        String withUnreachable = first.address() + ";127.0.0.1:" + FreePorts.forServer();
         assertThat(CommandResult.run("drain", "b1", "--on", withUnreachable).out())
                 .contains("PARTIAL: 1 of 2")
                 .doesNotContain("without permWipeSticky");
@@ -351,14 +347,14 @@ class DrainDaemonTest {
     void undo_after_a_bootstrap_from_an_earlier_release_explains_that_the_broker_must_register() throws Exception {
         first.with("permWipeSticky", true).restart();
         first.register(master());
-        CommandResult.run("drain", "b1", "--on", address(first));
+        CommandResult.run("drain", "b1", "--on", first.address());
         try (FakeNamesrv older = OlderPeer.EARLIER_RELEASE.relaying(first)) {
             second.with("bootstrapPeers", older.address()).restart();
         }
 
-        assertThat(CommandResult.run("drain", "b1", "--undo", "--on", address(second))
+        assertThat(CommandResult.run("drain", "b1", "--undo", "--on", second.address())
                         .lines())
-                .contains(address(second) + ": broker is not writable yet: its master must first register at this name"
+                .contains(second.address() + ": broker is not writable yet: its master must first register at this name"
                         + " server with writable topics");
 
         second.register(master());
@@ -377,7 +373,7 @@ class DrainDaemonTest {
         assertThat(json.getBooleanValue("well")).isTrue();
         assertThat(json.getString("noticedAt")).matches("\\d{4}-.*Z");
         JSONObject server = json.getJSONArray("servers").getJSONObject(1);
-        assertThat(server.getString("server")).isEqualTo(address(second));
+        assertThat(server.getString("server")).isEqualTo(second.address());
         assertThat(server.getIntValue("topics")).isEqualTo(2);
         assertThat(server.getIntValue("writable")).isZero();
     }
@@ -397,13 +393,13 @@ class DrainDaemonTest {
 
         assertThat(result.exitCode()).isOne();
         assertThat(result.err())
-                .endsWith(address(first) + ": the drain has ended early for 2 topics: t1, t2. Repeat the command.\n");
+                .endsWith(first.address() + ": the drain has ended early for 2 topics: t1, t2. Repeat the command.\n");
     }
 
     @Test
     void server_that_stops_during_the_wait_is_a_failure() throws Exception {
         first.register(master());
-        String address = address(first);
+        String address = first.address();
 
         CliInvocation.Result result = drainAndWait(first.controller()::close);
 
@@ -422,6 +418,6 @@ class DrainDaemonTest {
         return new CliInvocation(first.home())
                 .maxPauses(0)
                 .captureOutput(output)
-                .run("drain", "b1", "-n", address(first), "--no-impact", "--wait");
+                .run("drain", "b1", "-n", first.address(), "--no-impact", "--wait");
     }
 }

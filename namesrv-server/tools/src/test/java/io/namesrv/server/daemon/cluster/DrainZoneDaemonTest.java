@@ -36,15 +36,11 @@ class DrainZoneDaemonTest {
         daemon.register(broker(3, "west").with("__ZONE_NAME", "east").id(1).addr("10.2.0.1:10911"));
     }
 
-    private String address() {
-        return "127.0.0.1:" + daemon.port();
-    }
-
     private Result drain(String input, String arguments) {
         return new CliInvocation(daemon.home())
                 .typing(input)
                 .maxPauses(0)
-                .run(("drain -n " + address() + " " + arguments).split(" "));
+                .run(("drain -n " + daemon.address() + " " + arguments).split(" "));
     }
 
     private List<Integer> perms() {
@@ -62,10 +58,10 @@ class DrainZoneDaemonTest {
         assertThat(result.err())
                 .contains("producers cannot send to 1 topic without 2 groups (b1, b2)\n")
                 .containsOnlyOnce("anyway?");
-        String undo = "drain b1 b2 --undo --on " + address();
+        String undo = "drain b1 b2 --undo --on " + daemon.address();
         assertThat(result.out().lines())
                 .hasSize(3)
-                .startsWith(address() + ": write permission removed, 2 groups")
+                .startsWith(daemon.address() + ": write permission removed, 2 groups")
                 .endsWith("To undo: mqnamesrv " + undo);
         assertThat(perms()).containsExactly(4, 4, 6);
 
@@ -97,12 +93,12 @@ class DrainZoneDaemonTest {
 
         assertThat(json)
                 .containsEntry("well", true)
-                .containsEntry("undoCommand", "mqnamesrv drain b3 --undo --on " + address());
+                .containsEntry("undoCommand", "mqnamesrv drain b3 --undo --on " + daemon.address());
         assertThat(json.getList("groups", JSONObject.class))
                 .extracting(group -> group.getString("broker"))
                 .containsExactly("b3");
         assertThat(drain("", "--zone west b1 --undo").out())
-                .startsWith(address() + ": write permission restored, 1 group; 1 had nothing to restore\n");
+                .startsWith(daemon.address() + ": write permission restored, 1 group; 1 had nothing to restore\n");
     }
 
     @Test

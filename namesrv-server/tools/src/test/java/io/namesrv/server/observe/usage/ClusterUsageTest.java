@@ -66,10 +66,6 @@ class ClusterUsageTest {
         }
     }
 
-    private static String address(TestDaemon server) {
-        return "127.0.0.1:" + server.port();
-    }
-
     /** Returns the address of a new client. */
     private String query(TestDaemon server, String topic) throws IOException {
         DaemonConnection client = server.connect();
@@ -92,7 +88,7 @@ class ClusterUsageTest {
 
     @Test
     void clients_of_all_servers_are_listed_once_and_page_by_page() throws Exception {
-        start(address(peer), "localhost:" + peer.port());
+        start(peer.address(), "localhost:" + peer.port());
         List<String> clients = Stream.of(query(daemon, "orders"), query(peer, "orders"), query(peer, "orders"))
                 .sorted()
                 .toList();
@@ -100,7 +96,7 @@ class ClusterUsageTest {
         CommandResult result = run("clients --topic orders");
 
         assertThat(column(result, 0)).isEqualTo(clients);
-        assertThat(column(result, 4)).containsExactlyInAnyOrder(address(daemon), address(peer), address(peer));
+        assertThat(column(result, 4)).containsExactlyInAnyOrder(daemon.address(), peer.address(), peer.address());
         Http http = new Http(daemon.controller().adminPort());
         for (int i = 0; i < 3; i++) {
             var page = http.json("/api/v1/topics/orders/clients?limit=1&cursor=" + i);
@@ -113,7 +109,7 @@ class ClusterUsageTest {
 
     @Test
     void unused_topics_are_certain_only_after_two_minutes() throws Exception {
-        start(address(peer));
+        start(peer.address());
         query(daemon, "orders");
         query(peer, "payments");
         CommandResult early = run("topics --unused");
@@ -125,7 +121,7 @@ class ClusterUsageTest {
 
         assertThat(column(result, 0)).containsExactly("idle");
         assertThat(result.exitCode()).isZero();
-        assertThat(result.err()).contains(address(daemon) + " is covered since", address(peer) + " is covered since");
+        assertThat(result.err()).contains(daemon.address() + " is covered since", peer.address() + " is covered since");
         assertThat(column(run("topics --kind system"), 0)).containsExactly("broker-a", "c1", "c1_REPLY_TOPIC");
     }
 
@@ -141,7 +137,7 @@ class ClusterUsageTest {
         peer.with("aclEnable", true).with("aclFile", accounts).restart();
         try (FakeNamesrv apache = FakeNamesrv.responding(FakeNamesrv.body("listenPort=9876"));
                 FakeNamesrv frozen = FakeNamesrv.unresponsive()) {
-            start(address(peer), apache.address(), frozen.address());
+            start(peer.address(), apache.address(), frozen.address());
             observeTwoMinutes();
 
             CommandResult result = run("topics --unused --json");
@@ -149,19 +145,19 @@ class ClusterUsageTest {
             assertThat(result.exitCode()).isEqualTo(1);
             assertThat(result.err())
                     .contains(
-                            address(peer) + " is not covered: access denied",
+                            peer.address() + " is not covered: access denied",
                             apache.address() + " is not covered: does not record queries",
                             frozen.address() + " is not covered: ");
 
             Files.writeString(
                     daemon.home().resolve("conf/tools.yml"), "accessKey: operators\nsecretKey: secret-of-operators\n");
-            assertThat(run("clients --topic orders").err()).contains(address(peer) + " is covered");
+            assertThat(run("clients --topic orders").err()).contains(peer.address() + " is covered");
         }
     }
 
     @Test
     void further_pages_of_unused_topics_continue_the_first_page() throws Exception {
-        start(address(peer));
+        start(peer.address());
         Http http = new Http(daemon.controller().adminPort());
         assertThat(http.json("/api/v1/topics?unused=true&limit=1").getIntValue("total"))
                 .isEqualTo(3);
@@ -173,9 +169,9 @@ class ClusterUsageTest {
 
     @Test
     void client_library_is_a_user_but_comparisons_are_not() throws Exception {
-        start(address(peer));
-        CommandResult.run("compare", address(daemon), address(peer));
-        try (NamesrvClient application = new NamesrvClient(address(daemon))) {
+        start(peer.address());
+        CommandResult.run("compare", daemon.address(), peer.address());
+        try (NamesrvClient application = new NamesrvClient(daemon.address())) {
             application.topicList().join();
             application.route("orders").join();
             application.route("orders").join();
