@@ -47,11 +47,12 @@
     <skipInterop>${skipITs}</skipInterop>
     <!-- -Pfull -DskipFastTests runs only the tests that a build without the profile omits. -->
     <skipFastTests>${skipTests}</skipFastTests>
-    <!-- Each new JVM costs seconds of CPU time, so only the modules with many tests use several. -->
+    <!-- Each new JVM costs seconds of CPU time, so large modules run their test classes concurrently in one JVM. -->
     <test.forks>1</test.forks>
+    <test.classes>same_thread</test.classes>
     <!-- The tests are short. Without the optimizing compiler, they need half of the CPU time. Each TLS context
          encrypts its key in memory, by default with 10,000 iterations. Huge pages save another 5 %. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages -Dkeystore.pkcs12.keyPbeIterationCount=1</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:ReservedCodeCacheSize=128m -XX:MetaspaceSize=128m -Dkeystore.pkcs12.keyPbeIterationCount=1</test.jvm>
     <!-- Without these options, newer JDKs warn about Mockito's agent, Netty's native code and fastjson2's use of Unsafe. -->
     <test.access>-XX:+IgnoreUnrecognizedVMOptions -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.access>
     <!-- The output of each test class goes to a file next to its report. -->
@@ -339,6 +340,7 @@
             <skipTests>${skipFastTests}</skipTests>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
+              <junit.jupiter.execution.parallel.mode.classes.default>${test.classes}</junit.jupiter.execution.parallel.mode.classes.default>
               <test.reports>${project.build.directory}/surefire-reports</test.reports>
             </systemPropertyVariables>
             <environmentVariables>

@@ -14,7 +14,7 @@
   <description>Route tables and key/value configuration, without dependencies</description>
 
   <properties>
-    <test.forks>2</test.forks>
+    <test.classes>concurrent</test.classes>
   </properties>
 
   <build>

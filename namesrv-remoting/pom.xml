@@ -14,6 +14,7 @@
   <description>The RocketMQ remoting protocol: codec, connections and request dispatch</description>
 
   <properties>
+    <!-- The check for leaked buffers needs one test class at a time in each JVM. -->
     <test.forks>2</test.forks>
   </properties>
 

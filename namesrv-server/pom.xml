@@ -14,7 +14,7 @@
   <description>The name server with its HTTP API and web console</description>
 
   <properties>
-    <test.forks>3</test.forks>
+    <test.classes>concurrent</test.classes>
   </properties>
 
   <dependencies>

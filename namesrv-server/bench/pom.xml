@@ -14,6 +14,10 @@
   <name>namesrv-bench</name>
   <description>The load generator of mqnamesrv bench</description>
 
+  <properties>
+    <test.classes>concurrent</test.classes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.alibaba.fastjson2</groupId>

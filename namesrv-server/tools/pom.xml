@@ -16,7 +16,7 @@
 
   <properties>
     <server.target>${project.basedir}/../target</server.target>
-    <test.forks>3</test.forks>
+    <test.classes>concurrent</test.classes>
   </properties>
 
   <dependencies>

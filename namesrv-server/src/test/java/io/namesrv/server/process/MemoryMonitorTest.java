@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("measures the heap")
 final class MemoryMonitorTest {
     private final List<Boolean> changes = new CopyOnWriteArrayList<>();
     private final MemoryMonitor monitor = new MemoryMonitor(changes::add);

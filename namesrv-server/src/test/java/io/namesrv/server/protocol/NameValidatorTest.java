@@ -10,9 +10,11 @@ import io.namesrv.server.config.TestConfig;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Isolated("reads the log")
 class NameValidatorTest {
     private final NameValidator warn = new NameValidator(TestConfig.of());
     private final NameValidator strict = new NameValidator(TestConfig.of("nameCheck=strict"));

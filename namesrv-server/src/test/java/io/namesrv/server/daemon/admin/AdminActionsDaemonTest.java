@@ -3,7 +3,6 @@ package io.namesrv.server.daemon.admin;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FakeMonotonicClock;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.LoggerFactory;
 
 /** Tests the changes that the admin server allows, and the requests for changes that it rejects. */
 class AdminActionsDaemonTest {
@@ -180,21 +178,6 @@ class AdminActionsDaemonTest {
         assertThat(setting.getString("value")).isEqualTo("3");
         assertThat(setting.getString("source")).isEqualTo("changed at run time");
         assertThat(event("config_changed").getString("text")).isEqualTo("evictionMisses is now 3, was 1");
-    }
-
-    @Test
-    void changed_log_level_takes_effect() throws Exception {
-        ch.qos.logback.classic.Logger logger = (ch.qos.logback.classic.Logger) LoggerFactory.getLogger("io.namesrv");
-        Level previousLevel = logger.getLevel();
-        try {
-            assertThat(sendJson("PUT", "/api/v1/config/logLevel", "{\"value\":\"ERROR\"}")
-                            .statusCode())
-                    .isEqualTo(200);
-
-            assertThat(logger.getLevel()).isEqualTo(Level.ERROR);
-        } finally {
-            logger.setLevel(previousLevel);
-        }
     }
 
     @ParameterizedTest

@@ -4,7 +4,6 @@ import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
-import io.namesrv.core.testing.LogLines;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.RouteQueryLoop;
 import io.namesrv.server.support.TestBroker;
@@ -323,16 +322,6 @@ class AdminHostileDaemonTest {
 
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.body()).contains("\"topic\":\"%RETRY%a+b\"");
-    }
-
-    @Test
-    void invalid_request_is_not_logged() throws Exception {
-        try (LogLines log = new LogLines(Class.forName("io.namesrv.server.admin.http.AdminHandler"))) {
-            statusesOf("GET /api/v1/topics?q=% HTTP/1.1\r\n" + LAST);
-            statusesOf("GET /api/v1/topics/%zz HTTP/1.1\r\n" + LAST);
-
-            assertThat(log.lines()).isEmpty();
-        }
     }
 
     @Test

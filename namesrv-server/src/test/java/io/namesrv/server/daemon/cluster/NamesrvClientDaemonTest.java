@@ -34,10 +34,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the client library with a daemon. */
+@Isolated("replaces System.out")
 final class NamesrvClientDaemonTest {
     private static final NamesrvClientOptions PATIENT =
             NamesrvClientOptions.DEFAULT.withRequestTimeout(Duration.ofSeconds(20));

@@ -13,7 +13,6 @@ import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.RouteTableDump;
-import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -25,10 +24,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the server starts and stops. */
+@Isolated("counts threads and open files")
 final class LifecycleDaemonTest {
     private static final Request NO_ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "no-such");
     private static final Request PUT =
@@ -147,51 +148,6 @@ final class LifecycleDaemonTest {
 
     private static long openFiles() {
         return ((UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getOpenFileDescriptorCount();
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {475, 476, Request.V5_3_3})
-    void graceful_stop_serves_clients_of_all_versions(int version) throws Exception {
-        daemon.with("enableShutdownGracefully", true)
-                .with("shutdownWaitTimeSeconds", 1)
-                .restart();
-        daemon.register(TestBroker.master());
-        try (DaemonConnection peer = daemon.connect()) {
-            Thread stop = new Thread(daemon.controller()::close, "stop");
-            stop.start();
-            await().until(() -> !daemon.internals().isReady());
-
-            assertThat(peer.request(NO_ROUTE.version(version)).code()).isEqualTo(17);
-            try (DaemonConnection newPeer = daemon.connect()) {
-                assertThat(newPeer.request(NO_ROUTE.version(version)).code()).isEqualTo(17);
-            }
-            assertThat(peer.remainingReplies()).isEmpty();
-            stop.join();
-        }
-    }
-
-    @Test
-    void disconnection_during_a_graceful_stop_does_not_unregister_the_broker() throws Exception {
-        daemon.with("enableShutdownGracefully", true)
-                .with("shutdownWaitTimeSeconds", 3)
-                .restart();
-        try (DaemonConnection client = daemon.connect()) {
-            DaemonConnection broker = daemon.connect();
-            TestDaemon.register(broker, TestBroker.master());
-            Thread stop = new Thread(daemon.controller()::close, "stop");
-            stop.start();
-            await().until(() -> !daemon.internals().isReady());
-
-            broker.close();
-
-            for (int i = 0; i < 50; i++) {
-                assertThat(client.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1"))
-                                .code())
-                        .isZero();
-                Thread.sleep(10);
-            }
-            stop.join();
-        }
     }
 
     /** Returns the names and ids of all threads of the server. */

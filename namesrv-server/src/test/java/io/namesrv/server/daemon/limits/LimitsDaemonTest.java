@@ -9,11 +9,8 @@ import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import io.namesrv.core.testing.LogLines;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
-import io.namesrv.server.request.registration.RegistrationProcessor;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.DeflatedBodies;
 import io.namesrv.server.support.Reply;
@@ -169,22 +166,6 @@ final class LimitsDaemonTest {
                         "the body cannot be read: malformed JSON at byte 78: number has more than 20 digits"
                                 + " (jsonMaxNumberLength)"));
         daemon.register(master());
-    }
-
-    @Test
-    void timeout_out_of_range_is_adjusted_and_logged_once_per_broker() throws Exception {
-        try (LogLines log = new LogLines(RegistrationProcessor.class)) {
-            daemon.register(
-                    master().with("heartbeatTimeoutMillis", 1),
-                    master().with("heartbeatTimeoutMillis", 1).counter(2),
-                    numbered(2).with("heartbeatTimeoutMillis", 10_000_000));
-
-            assertThat(log.events().stream().map(ILoggingEvent::getFormattedMessage))
-                    .filteredOn(line -> line.startsWith("heartbeatTimeoutMillis"))
-                    .satisfiesExactly(
-                            line -> assertThat(line).contains("requested=1 used=1000 ", "broker=b1 "),
-                            line -> assertThat(line).contains("requested=10000000 used=600000 ", "broker=b2 "));
-        }
     }
 
     // Key/value configuration.

@@ -16,10 +16,12 @@ import io.namesrv.server.support.TestDaemon;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests invalid order topic values: accepted with a warning by default, rejected with orderConfCheck=strict. */
+@Isolated("reads the log")
 final class OrderTopicDaemonTest {
     private static final Request STRICT = Request.of(UPDATE_NAMESRV_CONFIG).body("orderConfCheck=strict");
 

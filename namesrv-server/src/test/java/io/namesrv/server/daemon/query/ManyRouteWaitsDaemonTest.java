@@ -24,8 +24,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests route queries that wait for a change (code 105 with routeWaitMillis) with thousands of watchers. */
+@Isolated("measures threads and memory")
 final class ManyRouteWaitsDaemonTest {
     private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
     private static final int WATCHERS = 10_000;

@@ -16,8 +16,10 @@ import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests that a pause of the daemon itself does not remove brokers. The test controls the clock. */
+@Isolated("reads the log")
 final class PauseDaemonTest {
     private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
 

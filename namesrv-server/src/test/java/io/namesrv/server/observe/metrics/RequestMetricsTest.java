@@ -21,9 +21,11 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.mockito.Mockito;
 
 /** Tests the metrics about requests. */
+@Isolated("reads the log")
 class RequestMetricsTest {
     private final NamesrvMetrics metrics = new NamesrvMetrics();
     private final DynamicConfig config;

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.namesrv.core.testing.LogLines;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("reads the log")
 class OrderTopicConfPolicyTest {
     private final OrderTopicConfPolicy warn = new OrderTopicConfPolicy(() -> false);
     private final OrderTopicConfPolicy strict = new OrderTopicConfPolicy(() -> true);

@@ -45,11 +45,13 @@ import java.util.zip.CRC32;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
 
 /** Tests which registrations are decoded and which are recognized by their fingerprint. */
+@Isolated("reads the log")
 class RegistrationProcessorTest {
     private static final int V5_3_3 = 479;
     private static final String BODY = """
