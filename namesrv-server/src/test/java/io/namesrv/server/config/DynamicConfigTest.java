@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -292,15 +293,23 @@ class DynamicConfigTest {
     }
 
     @Test
-    void listener_that_throws_affects_neither_the_caller_nor_later_listeners() {
+    void listener_that_throws_affects_neither_the_caller_nor_later_listeners() throws Exception {
         List<Boolean> notified = new ArrayList<>();
+        List<Throwable> reported = new ArrayList<>();
+        RuntimeException failure = new IllegalStateException("listener failed");
         dynamicConfig.addListener((before, after) -> {
-            throw new IllegalStateException("listener failed");
+            throw failure;
         });
         dynamicConfig.addListener((before, after) -> notified.add(after.get(ConfigKeys.ORDER_MESSAGE_ENABLE)));
+        FutureTask<?> change = new FutureTask<>(() -> update("orderMessageEnable=true"));
+        Thread caller = new Thread(change);
+        caller.setUncaughtExceptionHandler((thread, e) -> reported.add(e));
 
-        assertThat(update("orderMessageEnable=true")).isInstanceOf(Applied.class);
+        caller.start();
+
+        assertThat(change.get()).isInstanceOf(Applied.class);
         assertThat(notified).containsExactly(true);
+        assertThat(reported).containsExactly(failure);
     }
 
     private void assertRejected(Record expected, String... lines) {

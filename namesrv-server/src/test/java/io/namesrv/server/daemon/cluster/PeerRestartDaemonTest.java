@@ -461,7 +461,7 @@ final class PeerRestartDaemonTest {
                 LogLines log = new LogLines(PeerRepair.class)) {
             restartBeside(silent.address());
 
-            assertThat(log.lines())
+            assertThat(log.lines()) // also has the lines of concurrent tests, whose peers have other addresses
                     .contains("INFO bootstrap peer skipped reason=peer " + silent.address() + ": no response in time");
         }
         assertThat(daemon.brokerGroups()).containsExactly("b1");

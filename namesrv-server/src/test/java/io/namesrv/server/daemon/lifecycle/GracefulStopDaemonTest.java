@@ -4,6 +4,7 @@ import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
@@ -21,10 +22,11 @@ final class GracefulStopDaemonTest {
     final TestDaemon daemon = new TestDaemon();
 
     @ParameterizedTest
+    @MostlyWaits
     @ValueSource(ints = {475, 476, Request.V5_3_3})
     void graceful_stop_serves_clients_of_all_versions(int version) throws Exception {
         daemon.with("enableShutdownGracefully", true)
-                .with("shutdownWaitTimeSeconds", 1)
+                .with("shutdownWaitTimeSeconds", 3)
                 .restart();
         daemon.register(TestBroker.master());
         try (DaemonConnection peer = daemon.connect()) {
@@ -42,6 +44,7 @@ final class GracefulStopDaemonTest {
     }
 
     @Test
+    @MostlyWaits
     void disconnection_during_a_graceful_stop_does_not_unregister_the_broker() throws Exception {
         daemon.with("enableShutdownGracefully", true)
                 .with("shutdownWaitTimeSeconds", 3)

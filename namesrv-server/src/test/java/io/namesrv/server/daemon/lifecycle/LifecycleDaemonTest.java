@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.NamesrvController;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Reply;
@@ -96,6 +97,15 @@ final class LifecycleDaemonTest {
 
         assertThatThrownBy(daemon::connect).isInstanceOf(ConnectException.class);
         await().untilAsserted(() -> assertThat(otherThreads).containsAll(threads()));
+    }
+
+    @Test
+    void comparison_with_peers_has_the_lowest_priority() throws Exception {
+        daemon.with("comparePeers", "127.0.0.1:" + FreePorts.forServer()).restart();
+
+        await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+                .filteredOn(thread -> thread.getName().startsWith("namesrv-compare-"))
+                .anyMatch(thread -> thread.getPriority() == Thread.MIN_PRIORITY));
     }
 
     @Test

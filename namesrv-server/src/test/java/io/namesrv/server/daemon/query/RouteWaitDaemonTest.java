@@ -273,7 +273,7 @@ final class RouteWaitDaemonTest {
     @Test
     void graceful_stop_sends_responses_to_waiting_callers_and_defers_no_more() throws Exception {
         daemon.with("enableShutdownGracefully", true)
-                .with("shutdownWaitTimeSeconds", 1)
+                .with("shutdownWaitTimeSeconds", 3)
                 .restart();
         daemon.register(master());
         Request current = watchRequest(ROUTE);

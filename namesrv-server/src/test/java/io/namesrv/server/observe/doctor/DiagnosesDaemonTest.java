@@ -427,7 +427,7 @@ class DiagnosesDaemonTest extends ProblemsFixture {
         private final int peerPort = FreePorts.forServer();
 
         @RegisterExtension
-        final TestDaemon peer = new TestDaemon();
+        final TestDaemon peer = new TestDaemon().with("listenPort", FreePorts.forServer());
 
         @Test
         @MostlyWaits

@@ -160,9 +160,6 @@ class PeerComparisonDaemonTest {
         comparing.register(numbered(2));
         await().atMost(Duration.ofSeconds(30)).until(() -> differences(job).equals(Optional.of(0L)));
         assertThat(job.latest().orElseThrow().equal()).isTrue();
-        assertThat(Thread.getAllStackTraces().keySet())
-                .filteredOn(thread -> thread.getName().startsWith("namesrv-compare-"))
-                .anyMatch(thread -> thread.getPriority() == Thread.MIN_PRIORITY);
     }
 
     private Optional<Long> differences(PeerComparisonJob job) {
