@@ -116,7 +116,8 @@ final class CapacityChaosIT {
         "256, BORINGSSL, rsa2048, 1",
         "256, BORINGSSL_CERTIFICATES, rsa4096, 1",
         "256, JDK_CERTIFICATES, rsa2048, 1",
-        "384, BORINGSSL, rsa2048, 1"
+        "384, BORINGSSL, rsa2048, 1",
+        "384, BORINGSSL_CERTIFICATES, rsa4096, 1"
     })
     void full_server_rejects_clients_serves_brokers_and_operators_and_recovers(
             int heapMib, Setup setup, Algorithm authorityKeys, int groups) throws Exception {
