@@ -12,6 +12,7 @@ import io.namesrv.system.peers.Processes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -58,7 +59,10 @@ final class PeerRepairFieldTest {
         ApachePeers peers = ApachePeers.of(version, directory, FIRST + ";" + SECOND);
         startBroker(peers.on(servers), "field-a", "10.1.0.1");
         ChildProcess cutOff = startBroker(peers.on(remote), "field-b", "10.1.0.2");
-        awaitLog(second, "address=10.1.0.2:10911");
+        for (NamesrvProcess namesrv : List.of(first, second)) {
+            awaitLog(namesrv, "address=10.1.0.1:10911");
+            awaitLog(namesrv, "address=10.1.0.2:10911");
+        }
         updateTopic(peers.on(servers), Clusters.TOPIC);
         Path stop = directory.resolve("stop");
         ChildProcess client = processes.add(peers.on(servers)
