@@ -5,13 +5,18 @@ import io.netty.channel.ChannelFuture;
 import java.net.SocketAddress;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the outgoing connections of this process. When the process queries itself, the server recognizes such a
- * connection by its address. Thread-safe.
+ * connection by its addresses. Thread-safe.
  */
 final class OwnConnections {
-    private static final Set<SocketAddress> LOCAL_ADDRESSES = ConcurrentHashMap.newKeySet();
+    /** The source alone is not unique: another process can get the same port for a connection to another destination. */
+    private record Endpoints(
+            @Nullable SocketAddress source, @Nullable SocketAddress destination) {}
+
+    private static final Set<Endpoints> OPEN = ConcurrentHashMap.newKeySet();
 
     private OwnConnections() {}
 
@@ -19,16 +24,17 @@ final class OwnConnections {
     static void addWhenConnected(ChannelFuture connecting) {
         connecting.addListener(connected -> {
             if (connected.isSuccess()) {
-                SocketAddress address = connecting.channel().localAddress();
-                LOCAL_ADDRESSES.add(address);
-                connecting.channel().closeFuture().addListener(ignored -> LOCAL_ADDRESSES.remove(address));
+                Channel channel = connecting.channel();
+                Endpoints endpoints = new Endpoints(channel.localAddress(), channel.remoteAddress());
+                OPEN.add(endpoints);
+                channel.closeFuture().addListener(ignored -> OPEN.remove(endpoints));
             }
         });
     }
 
     /** Returns whether an accepted connection comes from this process itself. */
     static boolean contains(Channel accepted) {
-        SocketAddress address = accepted.remoteAddress();
-        return address != null && LOCAL_ADDRESSES.contains(address);
+        SocketAddress source = accepted.remoteAddress();
+        return source != null && OPEN.contains(new Endpoints(source, accepted.localAddress()));
     }
 }
