@@ -21,7 +21,7 @@
     <module>namesrv-core</module>
     <module>namesrv-remoting</module>
     <module>namesrv-server/client</module>
-    <module>namesrv-server</module>
+    <module>namesrv-server/daemon</module>
     <module>namesrv-server/bench</module>
     <module>namesrv-server/tools</module>
     <module>namesrv-server/distribution</module>

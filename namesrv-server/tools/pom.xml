@@ -53,11 +53,22 @@
 
   <build>
     <plugins>
-      <!-- Deletes the previous directory. Overwriting its jars would crash a server that runs from there. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
+          <!-- namesrv-server is no module, so mvn clean would not delete its directory target. -->
+          <execution>
+            <id>default-clean</id>
+            <configuration>
+              <filesets>
+                <fileset>
+                  <directory>${server.target}</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+          <!-- Deletes the previous directory. Overwriting its jars would crash a server that runs from there. -->
           <execution>
             <id>delete-server-directory</id>
             <goals>

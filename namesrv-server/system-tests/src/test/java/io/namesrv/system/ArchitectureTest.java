@@ -101,7 +101,7 @@ final class ArchitectureTest {
             .should(be(describe(
                     "in a @NullMarked package", type -> type.getPackage().isAnnotatedWith(NullMarked.class))));
 
-    /** To use another Netty jar, add it to {@code namesrv-server/pom.xml} and its packages below. */
+    /** To use another Netty jar, add it to {@code namesrv-server/daemon/pom.xml} and its packages below. */
     @ArchTest
     static final ArchRule only_packaged_netty_jars_are_used =
             noClasses().should().dependOnClassesThat(areInUnpackagedNettyJars());

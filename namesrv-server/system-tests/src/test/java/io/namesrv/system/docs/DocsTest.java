@@ -26,7 +26,7 @@ class DocsTest {
     private static final List<String> SOURCE_FOLDERS = List.of(
             "namesrv-core/src",
             "namesrv-remoting/src",
-            "namesrv-server/src",
+            "namesrv-server/daemon/src",
             "namesrv-server/bench/src",
             "namesrv-server/client/src",
             "namesrv-server/tools/src",

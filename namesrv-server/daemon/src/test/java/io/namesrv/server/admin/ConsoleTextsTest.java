@@ -72,7 +72,9 @@ class ConsoleTextsTest {
     /** The server joins these texts from parts, so the test searches its code for each part. */
     @Test
     void every_translated_detail_occurs_in_the_server() throws IOException {
-        String code = (javaCode() + javaCode(Path.of("../namesrv-core")) + javaCode(Path.of("../namesrv-remoting")))
+        String code = (javaCode()
+                        + javaCode(Path.of("../../namesrv-core"))
+                        + javaCode(Path.of("../../namesrv-remoting")))
                 .replaceAll("\"\\s*\\+\\s*\"", "");
 
         assertThat(translations(DETAILS).keySet().stream()

@@ -6,6 +6,7 @@
     <groupId>io.namesrv</groupId>
     <artifactId>namesrv</artifactId>
     <version>1.3.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>namesrv-server</artifactId>
@@ -127,7 +128,7 @@
       </resource>
       <resource>
         <targetPath>io/namesrv/server/logging</targetPath>
-        <directory>../conf</directory>
+        <directory>../../conf</directory>
         <includes>
           <include>logback*.xml</include>
         </includes>
@@ -183,7 +184,7 @@
       <id>unknown-commit</id>
       <activation>
         <file>
-          <missing>${basedir}/../.git/HEAD</missing>
+          <missing>${basedir}/../../.git/HEAD</missing>
         </file>
       </activation>
       <properties>

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * {@link ConfigDocsTest} fails if the files differ from the generated text. To write them:
  *
  * <pre>{@code
- * mvn test -pl namesrv-server -am -Dtest=ConfigDocsTest -Dsurefire.failIfNoSpecifiedTests=false -DwriteConfigDocs=true
+ * mvn test -pl namesrv-server/daemon -am -Dtest=ConfigDocsTest -Dsurefire.failIfNoSpecifiedTests=false -DwriteConfigDocs=true
  * }</pre>
  */
 final class ConfigDocs {

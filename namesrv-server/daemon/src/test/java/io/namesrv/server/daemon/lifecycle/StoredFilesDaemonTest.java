@@ -46,7 +46,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * {@code -} for a missing part.
  */
 final class StoredFilesDaemonTest {
-    private static final Path STORED = Checkout.root().resolve("namesrv-server/src/test/resources/stored/1.0.0");
+    private static final Path STORED = Checkout.root().resolve("namesrv-server/daemon/src/test/resources/stored/1.0.0");
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon();

@@ -180,7 +180,7 @@ final class NamesrvClientDaemonTest {
     @Test
     void documentation_contains_the_source_of_the_example() throws IOException {
         Path root = Checkout.root();
-        String example = Files.readString(root.resolve("namesrv-server/src/test/java/example/PrintRoute.java"));
+        String example = Files.readString(root.resolve("namesrv-server/daemon/src/test/java/example/PrintRoute.java"));
 
         assertThat(Files.readString(root.resolve("docs/java.md"))).contains("```java\n" + example + "```\n");
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the alert rules are complete. {@code PromtoolTest} tests when they fire. */
 class AlertRulesTest {
-    private static final Path CASES = Path.of("system-tests/src/test/prometheus/alerts-test.yml");
+    private static final Path CASES = Path.of("../system-tests/src/test/prometheus/alerts-test.yml");
 
     @Test
     void each_rule_has_a_case_that_fires_and_one_that_does_not() throws Exception {

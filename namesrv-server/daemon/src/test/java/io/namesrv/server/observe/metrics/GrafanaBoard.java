@@ -11,7 +11,7 @@ import java.util.Set;
 /** Reads the Grafana dashboard of the distribution. */
 public final class GrafanaBoard {
     /** The file, relative to the directory of the module. */
-    private static final Path FILE = Path.of("distribution/grafana/namesrv.json");
+    private static final Path FILE = Path.of("../distribution/grafana/namesrv.json");
 
     private GrafanaBoard() {}
 
