@@ -417,6 +417,27 @@
           <artifactId>git-commit-id-maven-plugin</artifactId>
           <version>9.0.2</version>
         </plugin>
+        <!-- Mutation tests run only on request (docs/contributing.md). -->
+        <plugin>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-maven</artifactId>
+          <version>1.30.2</version>
+          <configuration>
+            <parseSurefireArgLine>false</parseSurefireArgLine>
+            <argLine>${test.jvm} -Xmx512m -Djunit.jupiter.execution.parallel.enabled=false -Djunit.jupiter.execution.timeout.mode=disabled</argLine>
+            <excludedTestClasses>*PublicApiTest,*FuzzTest</excludedTestClasses>
+            <failWhenNoMutations>false</failWhenNoMutations>
+            <timeoutConstant>10000</timeoutConstant>
+            <outputFormats>CSV,HTML</outputFormats>
+          </configuration>
+          <dependencies>
+            <dependency>
+              <groupId>org.pitest</groupId>
+              <artifactId>pitest-junit5-plugin</artifactId>
+              <version>1.2.3</version>
+            </dependency>
+          </dependencies>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
