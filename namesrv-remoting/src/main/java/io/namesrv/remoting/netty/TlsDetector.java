@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Detects TLS by the first byte of a connection: a handshake starts with 0x16, and no valid frame does. Then removes
@@ -70,8 +71,9 @@ final class TlsDetector extends ByteToMessageDecoder {
         TlsHandshake tasks = new TlsHandshake(ctx.channel(), setup::newHandshake, deadline);
         ctx.pipeline().addBefore(ctx.name(), null, tasks);
         var ignored = CompletableFuture.supplyAsync(() -> setup.newHandler(tasks), tasks)
-                .whenCompleteAsync(
-                        (handler, failure) -> {
+                .whenComplete((handler, failure) -> {
+                    try {
+                        ctx.executor().execute(() -> {
                             if (failure != null) {
                                 ctx.fireExceptionCaught(failure);
                             } else if (ctx.channel().isActive()) {
@@ -79,8 +81,14 @@ final class TlsDetector extends ByteToMessageDecoder {
                             } else {
                                 ReferenceCountUtil.release(handler.engine());
                             }
-                        },
-                        ctx.executor());
+                        });
+                    } catch (RejectedExecutionException e) {
+                        // The I/O thread has stopped, but the JVM can live on if the server is embedded.
+                        if (handler != null) {
+                            ReferenceCountUtil.release(handler.engine());
+                        }
+                    }
+                });
     }
 
     static boolean isHandshake(ByteBuf in) {

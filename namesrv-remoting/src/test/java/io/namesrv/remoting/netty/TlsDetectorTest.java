@@ -11,11 +11,13 @@ import io.namesrv.remoting.tls.TlsOptions;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCounted;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -235,5 +237,27 @@ final class TlsDetectorTest {
         } finally {
             threads.close();
         }
+    }
+
+    @Test
+    void engine_is_released_if_the_io_thread_stops_while_it_is_created() {
+        SslHandler handler = handlers.apply(Runnable::run);
+        assumeTrue(handler.engine() instanceof ReferenceCounted, "no BoringSSL");
+        handlers = executor -> handler;
+        DefaultEventLoop stopped = new DefaultEventLoop();
+        stopped.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
+        ChannelHandlerContext real = server.pipeline().context(TlsDetector.class);
+        var context = (ChannelHandlerContext) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ChannelHandlerContext.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("executor") ? stopped : method.invoke(real, arguments));
+        tasks.clear();
+        new TlsDetector(TlsMode.PERMISSIVE, new QueuedSetup(), Duration.ZERO)
+                .decode(context, Unpooled.wrappedBuffer(new byte[] {0x16}), List.of());
+
+        runTasks();
+
+        assertThat(((ReferenceCounted) handler.engine()).refCnt()).isZero();
     }
 }
