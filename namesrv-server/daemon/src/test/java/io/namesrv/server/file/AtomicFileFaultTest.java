@@ -81,6 +81,7 @@ class AtomicFileFaultTest {
     @CsvSource({
         "CREATE, name.namesrv-tmp",
         "WRITE, name.namesrv-tmp",
+        "SYNC, name.namesrv-tmp",
         "LINK, name.prev.namesrv-tmp",
         "MOVE, name.prev",
         "MOVE, name"
@@ -157,11 +158,55 @@ class AtomicFileFaultTest {
         assertThat(fileNames(directory)).containsExactly("name");
     }
 
+    @Test
+    @NeedsPosix
+    void write_syncs_new_directories_then_the_content_and_then_the_rename() throws Exception {
+        DiskJournal journal = new DiskJournal();
+
+        new AtomicFile(FaultyFileSystem.wrap(directory.resolve("a/b/name"), journal)).write(bytes("good"));
+
+        assertThat(journal.steps())
+                .containsExactly(
+                        "SYNC_DIRECTORY " + directory.getFileName(),
+                        "SYNC_DIRECTORY a",
+                        "SYNC name.namesrv-tmp",
+                        "MOVE name",
+                        "SYNC_DIRECTORY b");
+    }
+
+    @Test
+    @NeedsPosix
+    void file_that_is_restored_from_its_backup_is_synced() throws Exception {
+        DiskJournal journal = new DiskJournal();
+        Files.writeString(directory.resolve("name.prev"), "good old");
+
+        read(FaultyFileSystem.wrap(Files.writeString(directory.resolve("name"), "cut"), journal));
+
+        assertThat(journal.steps())
+                .endsWith("SYNC name.namesrv-tmp", "MOVE name", "SYNC_DIRECTORY " + directory.getFileName());
+    }
+
+    @Test
+    void content_that_the_disk_has_changed_does_not_replace_the_file() throws Exception {
+        Path path = Files.writeString(directory.resolve("name"), "good old");
+        AtomicFile file = new AtomicFile(FaultyFileSystem.wrap(path, (operation, target) -> {
+            if (operation == Operation.SYNC) {
+                Files.writeString(target, "cut");
+            }
+        }));
+
+        assertThatExceptionOfType(IOException.class)
+                .isThrownBy(() -> file.write(bytes("good new")))
+                .withMessage("cannot write " + path + ": the file does not contain what was written");
+        assertThat(path).hasContent("good old");
+    }
+
     /** Writes new content, and returns false if the write needs no more than this number of operations. */
     private static boolean writeCrashesAfter(int operations, Path path) throws IOException {
         AtomicInteger remaining = new AtomicInteger(operations);
         Path crashing = FaultyFileSystem.wrap(path, (operation, target) -> {
-            if (remaining.decrementAndGet() < 0) {
+            // A directory is synced after the new content has replaced the old one.
+            if (operation != Operation.SYNC_DIRECTORY && remaining.decrementAndGet() < 0) {
                 throw new Crash();
             }
         });

@@ -1,5 +1,6 @@
 package io.namesrv.server.file;
 
+import io.namesrv.server.file.FaultyFileSystem.Operation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
@@ -24,9 +25,7 @@ final class FaultyChannel extends FileChannel {
 
     @Override
     public void force(boolean metaData) throws IOException {
-        if (!Files.isDirectory(path)) {
-            fault.before(FaultyFileSystem.Operation.SYNC, path);
-        }
+        fault.before(Files.isDirectory(path) ? Operation.SYNC_DIRECTORY : Operation.SYNC, path);
         real.force(metaData);
     }
 

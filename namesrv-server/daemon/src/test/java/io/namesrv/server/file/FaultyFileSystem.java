@@ -40,6 +40,7 @@ public final class FaultyFileSystem extends FileSystem {
         CREATE,
         WRITE,
         SYNC,
+        SYNC_DIRECTORY,
         LINK,
         MOVE,
         DELETE

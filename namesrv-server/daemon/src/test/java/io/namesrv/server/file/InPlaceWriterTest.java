@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.AtomicFile.Loaded;
 import io.namesrv.server.file.FaultyFileSystem.Operation;
@@ -13,6 +14,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +28,7 @@ class InPlaceWriterTest {
 
     private Path path;
     private AtomicFile mounted;
+    private FaultyFileSystem.Fault disk = (operation, target) -> {};
 
     @BeforeEach
     void mount() throws IOException {
@@ -34,6 +37,7 @@ class InPlaceWriterTest {
             if (operation == Operation.MOVE && target.equals(path)) {
                 throw new FileSystemException(target.toString(), null, "Device or resource busy");
             }
+            disk.before(operation, target);
         }));
     }
 
@@ -111,6 +115,34 @@ class InPlaceWriterTest {
                 })
                 .withMessage("cannot write " + path + ": Device or resource busy");
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    @NeedsPosix
+    void complete_copy_is_synced_before_the_mounted_file() throws Exception {
+        DiskJournal journal = new DiskJournal();
+        disk = journal;
+
+        mounted.write(bytes("good two"));
+
+        assertThat(journal.steps())
+                .startsWith("SYNC name.namesrv-tmp")
+                .containsSequence("MOVE name.namesrv-new", "SYNC_DIRECTORY " + directory.getFileName(), "SYNC name");
+    }
+
+    @Test
+    void failed_write_restores_the_previous_content() throws Exception {
+        AtomicBoolean full = new AtomicBoolean(true);
+        disk = (operation, target) -> {
+            if (operation == Operation.SYNC && target.equals(path) && full.getAndSet(false)) {
+                throw new IOException("No space left on device");
+            }
+        };
+
+        assertThatExceptionOfType(IOException.class)
+                .isThrownBy(() -> mounted.write(bytes("good and longer")))
+                .withMessage("cannot write " + path + ": No space left on device");
+        assertThat(read()).isEqualTo(new Loaded<>("good one", false));
     }
 
     private Loaded<String> read() throws IOException {

@@ -372,6 +372,17 @@ final class NamesrvConfigDaemonTest {
         assertThat(settings()).containsEntry("listenPort", Integer.toString(daemon.port()));
     }
 
+    @Test
+    void start_completes_an_interrupted_write_of_a_mounted_file() throws Exception {
+        Path file = Files.writeString(daemon.home().resolve("saved.properties"), "productEnvNa");
+        Path pending = Files.writeString(daemon.home().resolve("saved.properties.namesrv-new"), "productEnvName=new\n");
+
+        daemon.with("configStorePath", file).restart();
+
+        assertThat(file).hasContent("productEnvName=new");
+        assertThat(pending).doesNotExist();
+    }
+
     private static Request update(String body) {
         return Request.of(UPDATE_NAMESRV_CONFIG).body(body);
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.file.DataFileLock;
+import io.namesrv.server.file.DiskJournal;
+import io.namesrv.server.file.FaultyFileSystem;
 import io.namesrv.server.file.Quarantine;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -209,6 +211,17 @@ class KVConfigFileTest {
             new KVConfigFile(path, first).save(ORDERS);
             assertThat(new KVConfigFile(path).load()).isEqualTo(ORDERS);
         }
+    }
+
+    @Test
+    @NeedsPosix
+    void saved_settings_are_synced() throws Exception {
+        DiskJournal journal = new DiskJournal();
+
+        new KVConfigFile(FaultyFileSystem.wrap(path, journal)).save(ORDERS);
+
+        assertThat(journal.steps())
+                .endsWith("SYNC kvConfig.json.namesrv-tmp", "MOVE kvConfig.json", "SYNC_DIRECTORY namesrv");
     }
 
     private String crc() throws IOException {

@@ -19,8 +19,10 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.route.RouteInvariants;
 import io.namesrv.core.testing.HasLongRun;
+import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.core.testing.Rounds;
 import io.namesrv.server.event.EventLog;
+import io.namesrv.server.file.DiskJournal;
 import io.namesrv.server.file.FaultyFileSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -62,6 +64,7 @@ final class SnapshotTest {
 
     /** Fails after a number of operations or at a given operation, to simulate a crash or a full disk. */
     private static final class FailingDisk implements FaultyFileSystem.Fault {
+        private final DiskJournal journal = new DiskJournal();
         private int remainingSteps = Integer.MAX_VALUE;
         private String failingStep = "";
         private String actionStep = "";
@@ -69,6 +72,7 @@ final class SnapshotTest {
 
         @Override
         public void before(FaultyFileSystem.Operation operation, Path target) throws IOException {
+            journal.before(operation, target);
             String step = operation + " " + target.getFileName();
             if (step.equals(actionStep)) {
                 actionStep = "";
@@ -753,6 +757,37 @@ final class SnapshotTest {
         assertThat(small.restore(load().orElseThrow(), 1_000).skipped()).isEqualTo(12);
         assertThat(small.sizes().topics()).isEqualTo(8);
         assertThat(RouteInvariants.violations(small)).isEmpty();
+    }
+
+    @Test
+    @NeedsPosix
+    void full_snapshot_and_its_change_log_are_synced_before_they_become_current() throws Exception {
+        SnapshotWriter writer = newWriter();
+        register(1, 1);
+
+        writer.writeNow(null);
+
+        assertThat(disk.journal.steps())
+                .endsWith(
+                        "SYNC inc-0.log",
+                        "SYNC_DIRECTORY routeinfo",
+                        "SYNC inc-1.log",
+                        "SYNC full-1.json.namesrv-tmp",
+                        "MOVE full-1.json",
+                        "SYNC_DIRECTORY routeinfo");
+    }
+
+    @Test
+    void alive_file_is_not_renewed_while_the_snapshot_lacks_changes() throws Exception {
+        SnapshotWriter writer = newWriter();
+        routes.collectChanges(10);
+        register(1, 50);
+        disk.failingStep = "MOVE full-.*";
+
+        runAfter(writer, 1_000);
+        runAfter(writer, 5_000);
+
+        assertThat(directory().lastAlive()).isEmpty();
     }
 
     private List<String> fileNames() throws IOException {
