@@ -102,6 +102,9 @@ record PropertiesFile(TextFile source, Map<String, String> values) {
             String escaped = PropertiesEditor.edit(source.text(), expected);
             edited = source.encode(escaped.replace('\0', ' '));
         }
+        if (edited.length > MAX_BYTES) { // the next start would reject the file
+            throw new BadContentException("the edited file would be larger than " + MAX_BYTES + " bytes");
+        }
         if (!parse(edited).values().equals(expected)) {
             throw new BadContentException("the edited file would not contain the expected values");
         }

@@ -5,8 +5,11 @@ import static io.namesrv.server.config.ConfigFixtures.loader;
 import static io.namesrv.server.config.ConfigFixtures.properties;
 import static io.namesrv.server.config.ConfigFixtures.with;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.namesrv.core.testing.NeedsPosix;
+import io.namesrv.server.file.DiskJournal;
+import io.namesrv.server.file.FaultyFileSystem;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -310,6 +313,33 @@ class DynamicConfigTest {
         assertThat(change.get()).isInstanceOf(Applied.class);
         assertThat(notified).containsExactly(true);
         assertThat(reported).containsExactly(failure);
+    }
+
+    @Test
+    @NeedsPosix
+    void saved_settings_are_synced_and_have_a_backup() throws Exception {
+        DiskJournal journal = new DiskJournal();
+
+        PropertiesFile.save(FaultyFileSystem.wrap(file, journal), Map.of("productEnvName", "after"));
+
+        assertThat(journal.steps())
+                .containsExactly(
+                        "SYNC given.properties.namesrv-tmp",
+                        "MOVE given.properties.prev",
+                        "MOVE given.properties",
+                        "SYNC_DIRECTORY " + home.getFileName());
+    }
+
+    @Test
+    void change_is_rejected_if_the_next_start_could_not_read_the_file() throws Exception {
+        String silences = ("uneven_queues:" + "t".repeat(1_000) + ",").repeat(1_040);
+
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> dynamicConfig.update(new TreeMap<>(Map.of("checksSilenced", silences))))
+                .withMessage("the settings could not be saved, nothing was changed: " + file
+                        + ": the edited file would be larger than 1048576 bytes");
+        assertThat(loader(home).load(file).config().get(ConfigKeys.CHECKS_SILENCED))
+                .isEmpty();
     }
 
     private void assertRejected(Record expected, String... lines) {
