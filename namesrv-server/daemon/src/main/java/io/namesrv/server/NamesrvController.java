@@ -225,7 +225,6 @@ public final class NamesrvController implements AutoCloseable {
         }
 
         routeModule.watchers().monitor().checkAll(); // HTTP requests can already wait
-        writer.scheduleWithFixedDelay(RouteSnapshotManager.WRITE_INTERVAL, "route snapshot", snapshots);
         routeModule.changePublisher().addListener((change, origin) -> {
             if (snapshots.recordChange(change)) {
                 writer.submit("route snapshot", snapshots);
@@ -302,7 +301,11 @@ public final class NamesrvController implements AutoCloseable {
             context.schedulers().files().scheduleWithFixedDelay(RELOAD_INTERVAL, "address views", views.get()::reload);
         }
         context.readinessState().setPort(address.getPort());
+        // Only a server that serves may renew its snapshot. Otherwise, failing starts would keep old routes loadable.
         state.snapshots().markServing();
+        context.schedulers()
+                .snapshots()
+                .scheduleWithFixedDelay(RouteSnapshotManager.WRITE_INTERVAL, "route snapshot", state.snapshots());
         return address;
     }
 
