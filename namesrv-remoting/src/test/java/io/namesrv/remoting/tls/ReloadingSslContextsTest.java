@@ -2,21 +2,27 @@ package io.namesrv.remoting.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.namesrv.remoting.tls.TlsOptions.Identity;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -198,5 +204,53 @@ class ReloadingSslContextsTest {
                 .isThrownBy(() -> new ReloadingSslContexts(withFiles(new Identity(
                         Optional.of(first.cert()), "", Optional.of(first.cert()), false, Optional.empty()))))
                 .withMessageContaining("contains no private key");
+    }
+
+    @Test
+    void outgoing_connection_verifies_the_server_with_the_latest_authorities() throws IOException {
+        TestCertificates server = TestCertificates.write(directory, "server");
+        Path authorities = TestCertificates.write(directory, "other").cert();
+        ReloadingSslContexts contexts = connecting(server, true, Optional.of(authorities));
+        assertThatThrownBy(() -> connectToItself(contexts)).hasCauseInstanceOf(SSLHandshakeException.class);
+
+        Files.copy(server.cert(), authorities, StandardCopyOption.REPLACE_EXISTING);
+        contexts.reload();
+
+        assertThat(connectToItself(contexts)).containsExactly(server.certificate());
+    }
+
+    @Test
+    void without_authorities_an_unknown_server_is_accepted_only_if_verification_is_off() throws IOException {
+        TestCertificates server = TestCertificates.write(directory, "server");
+
+        assertThat(connectToItself(connecting(server, false, Optional.empty()))).containsExactly(server.certificate());
+        assertThatThrownBy(() -> connectToItself(connecting(server, true, Optional.empty())))
+                .hasCauseInstanceOf(SSLException.class);
+    }
+
+    private static ReloadingSslContexts connecting(
+            TestCertificates server, boolean verifies, Optional<Path> authorities) throws IOException {
+        Identity client = new Identity(Optional.empty(), "", Optional.empty(), verifies, authorities);
+        return new ReloadingSslContexts(
+                new TlsOptions(TlsMode.ENFORCING, false, TlsOptions.ClientAuth.NONE, server.identity(), true, client));
+    }
+
+    /** Runs a handshake between both contexts, and returns the certificates that the client has accepted. */
+    private static Certificate[] connectToItself(ReloadingSslContexts contexts) throws IOException {
+        SslHandler handler = contexts.client().orElseThrow().newHandler(UnpooledByteBufAllocator.DEFAULT);
+        EmbeddedChannel client = new EmbeddedChannel(handler);
+        EmbeddedChannel server = new EmbeddedChannel(contexts.server().newHandler(UnpooledByteBufAllocator.DEFAULT));
+        try {
+            while (!client.outboundMessages().isEmpty()) {
+                server.writeInbound(client.<Object>readOutbound());
+                while (!server.outboundMessages().isEmpty()) {
+                    client.writeInbound(server.<Object>readOutbound());
+                }
+            }
+            return handler.engine().getSession().getPeerCertificates();
+        } finally {
+            client.finishAndReleaseAll();
+            server.finishAndReleaseAll();
+        }
     }
 }
