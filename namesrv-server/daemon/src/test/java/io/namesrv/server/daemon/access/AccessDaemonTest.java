@@ -14,6 +14,8 @@ import static io.namesrv.remoting.protocol.RequestCode.GET_UNIT_TOPIC_LIST;
 import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Reply;
@@ -25,6 +27,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests access control by client address. The clients simulate remote addresses with headers of the PROXY protocol. */
@@ -164,5 +167,28 @@ class AccessDaemonTest {
             assertThat(denied.remark()).isEqualTo("access denied: this address may not send requests of this type");
             assertThat(stranger.request(Request.of(999)).code()).isEqualTo(3);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"clientAllowCidrs, 16, 0, 0", "brokerAllowCidrs, 0, 16, 0", "adminAllowCidrs, 0, 0, 16"})
+    void single_list_restricts_only_its_own_requests(String list, int query, int registration, int change)
+            throws Exception {
+        daemon.with("clientAllowCidrs", "").with("brokerAllowCidrs", "").with("adminAllowCidrs", "");
+        daemon.with(list, "10.0.0.0/8").restart();
+
+        assertThat(List.of(
+                        responseCode(STRANGER, Request.of(GET_BROKER_CLUSTER_INFO)),
+                        responseCode(STRANGER, TestBroker.master().register()),
+                        responseCode(STRANGER, PUT)))
+                .containsExactly(query, registration, change);
+    }
+
+    @Test
+    void operator_from_a_listed_address_can_exceed_the_connection_limit() throws Exception {
+        daemon.with("connectionsMax", 1).restart();
+        await().until(() -> daemon.internals().connections() == 1);
+
+        assertThat(responseCode(OPERATOR, PUT)).isZero();
+        assertThatThrownBy(() -> responseCode(CLIENT, PUT)).isInstanceOf(IOException.class);
     }
 }

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.remoting.protocol.SerializeType;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventType;
 import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.ManualJobs;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
@@ -14,6 +17,8 @@ import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -183,6 +188,50 @@ class AclDaemonTest {
             assertThat(responseCode(PUT, "client")).isZero();
         } finally {
             Files.writeString(accounts, ACCOUNTS);
+        }
+    }
+
+    @Test
+    void nine_wrong_signatures_do_not_block_the_account() throws IOException {
+        daemon.connect().requestAll(Collections.nCopies(9, PUT.signed("operator", "another-secret")));
+
+        assertThat(responseCode(PUT, "operator")).isZero();
+    }
+
+    @Test
+    void account_needs_no_signature_from_its_own_addresses_and_keeps_its_permissions() throws Exception {
+        Path file = Files.writeString(daemon.home().resolve("acl.yml"), """
+                accounts:
+                  - {accessKey: client, secretKey: made-up-secret, whiteRemoteAddress: 10.1.0.*}
+                  - {accessKey: operator, secretKey: made-up-secret, whiteRemoteAddress: 10.1.0.*, admin: true}
+                """);
+        daemon.with("aclFile", file).with("proxyProtocolFrom", "127.0.0.1").restart();
+        Request unsigned = PUT.with("AccessKey", "operator");
+
+        assertThat(daemon.connectFrom("10.1.0.5").request(unsigned)).isEqualTo(Reply.SUCCESS);
+        assertThat(daemon.connectFrom("10.2.0.5").request(unsigned)).isEqualTo(WRONG_SIGNATURE);
+        assertThat(daemon.connectFrom("10.1.0.5").request(PUT.with("AccessKey", "client")))
+                .isEqualTo(Reply.error(16, "access denied: the account does not have the permission ADMIN"));
+        assertThat(daemon.internals().events(EventType.KV_CHANGED))
+                .extracting(EventDetails::peer)
+                .containsExactly("10.1.0.5:4000 accessKey=operator");
+    }
+
+    @Test
+    void open_connection_loses_its_permissions_when_its_address_is_no_longer_trusted() throws Exception {
+        Path file = Files.writeString(
+                daemon.home().resolve("acl.yml"), ACCOUNTS + "trusted: [{address: '*', namesrvPerm: ANY}]");
+        try (ManualJobs jobs = new ManualJobs(daemon.with("aclFile", file))) {
+            assertThat(daemon.request(PUT)).isEqualTo(Reply.SUCCESS);
+
+            Files.writeString(file, ACCOUNTS);
+            jobs.run("accounts", Duration.ofSeconds(1));
+            jobs.run("accounts", Duration.ofSeconds(1)); // a file is applied when two reads agree
+
+            assertThat(daemon.request(PUT).code()).isEqualTo(16);
+            assertThat(daemon.internals().events(EventType.ACCOUNTS_RELOADED))
+                    .extracting(EventDetails::text)
+                    .containsExactly("accounts: 4, trusted entries: 0");
         }
     }
 }

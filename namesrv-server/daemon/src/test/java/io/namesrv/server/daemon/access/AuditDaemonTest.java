@@ -1,14 +1,19 @@
 package io.namesrv.server.daemon.access;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
 import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
 import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventType;
+import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
@@ -16,11 +21,15 @@ import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the events about operators' changes: the caller, the previous and the new value, and the reason of a
@@ -121,5 +130,79 @@ class AuditDaemonTest {
                                 .isEqualTo("WIPE_WRITE_PERM_OF_BROKER: the custom field <brokerName> is null"),
                         text -> assertThat(text)
                                 .isEqualTo("DELETE_TOPIC_IN_NAMESRV: the custom field <topic> is null"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void drain_and_undo_are_recorded_with_the_account(boolean sticky) throws Exception {
+        responseCode(Request.of(UPDATE_NAMESRV_CONFIG).body("permWipeSticky=" + sticky));
+        responseCode(TestBroker.master().register());
+
+        responseCode(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
+        responseCode(Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
+
+        assertThat(eventTexts("perm_wiped")).hasSize(1);
+        assertThat(eventTexts("perm_restored")).hasSize(1);
+    }
+
+    @Test
+    void trusted_caller_is_not_recorded_with_an_account_whose_secret_it_lacks() throws Exception {
+        Path file = Files.writeString(
+                daemon.home().resolve("acl.yml"),
+                Files.readString(accounts) + "\nglobalWhiteRemoteAddresses: [127.0.0.1]");
+        daemon.with("aclFile", file).restart();
+        DaemonConnection caller = daemon.connect();
+
+        caller.request(Request.putKey("n", "k", "v").signed(ACCOUNT, "another-secret"));
+
+        assertThat(daemon.internals().events(EventType.KV_CHANGED))
+                .extracting(EventDetails::peer)
+                .containsExactly("127.0.0.1:" + caller.localPort());
+    }
+
+    @Test
+    void denied_requests_are_recorded_up_to_the_limit() throws Throwable {
+        assertLimited(
+                EventType.ACCESS_REFUSED,
+                () -> daemon.request(Request.route("t1").with("AccessKey", "a\nb")),
+                "unknown AccessKey code=GET_ROUTEINFO_BY_TOPIC accessKey=a\\u000Ab");
+    }
+
+    @Test
+    void rejected_changes_are_recorded_up_to_the_limit() throws Throwable {
+        assertLimited(
+                EventType.CHANGE_REFUSED,
+                () -> responseCode(Request.of(DELETE_KV_CONFIG).with("namespace", "a\nb")),
+                "DELETE_KV_CONFIG namespace=a\\u000Ab: the custom field <key> is null");
+    }
+
+    @Test
+    void rejected_connections_are_recorded_up_to_the_limit() throws Throwable {
+        daemon.with("proxyProtocolFrom", "127.0.0.1").restart();
+
+        assertLimited(
+                EventType.ACCESS_REFUSED,
+                () -> {
+                    DaemonConnection client = daemon.connect();
+                    client.send(Request.route("t1"));
+                    assertThat(client.isClosedByServer()).isTrue();
+                },
+                "no PROXY header, which proxyProtocolFrom requires from this address");
+    }
+
+    /** Repeats a rejection, and expects 20 events in each period of 10 seconds that the repetitions have needed. */
+    private void assertLimited(EventType kind, Executable rejection, String text) throws Throwable {
+        long start = System.nanoTime();
+        for (int i = 0; i < 25; i++) {
+            rejection.execute();
+        }
+        await().until(() -> daemon.internals().events(kind).size() >= 20);
+        List<EventDetails> events = daemon.internals().events(kind);
+        int periods = 1 + (int) Duration.ofNanos(System.nanoTime() - start).dividedBy(Duration.ofSeconds(10));
+
+        assertThat(events)
+                .hasSizeLessThanOrEqualTo(20 * periods)
+                .extracting(EventDetails::text)
+                .containsOnly(text);
     }
 }

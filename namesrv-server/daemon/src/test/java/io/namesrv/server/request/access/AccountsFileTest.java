@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -248,5 +250,29 @@ class AccountsFileTest {
 
         assertThatThrownBy(() -> AccountsFile.parse(Path.of("acl.yml"), content))
                 .hasMessageEndingWith("address: missing (expected: address, certificate or both)");
+    }
+
+    @Test
+    void secret_needs_seven_characters() throws IOException {
+        assertThat(parse("accounts: [{accessKey: a, secretKey: abcdefg}]").find("a"))
+                .isPresent();
+        assertThatThrownBy(() -> parse("accounts: [{accessKey: a, secretKey: abcdef}]"))
+                .hasMessageContaining("shorter than 7 characters");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a.example.com, 1", "example.com, 0", "badexample.com, 0", "a.example.com.test, 0"})
+    void wildcard_matches_only_certificates_within_its_domain(String name, int permissions) throws IOException {
+        assertThat(parse("trusted: [{certificate: '*.example.com'}]")
+                        .permissionsWithoutSignature(REMOTE_ADDRESS, List.of(name)))
+                .hasSize(permissions);
+    }
+
+    @Test
+    void file_above_one_mebibyte_is_rejected(@TempDir Path directory) throws IOException {
+        Path file = Files.write(directory.resolve("plain_acl.yml"), new byte[(1 << 20) + 1]);
+
+        assertThatThrownBy(() -> AccountsFile.check(file))
+                .hasMessage("aclFile: cannot read " + file + ": larger than 1048576 bytes");
     }
 }

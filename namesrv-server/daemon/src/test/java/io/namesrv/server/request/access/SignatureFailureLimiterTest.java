@@ -30,7 +30,9 @@ class SignatureFailureLimiterTest {
         assertThat(isReached("192.0.2.1", "b")).isFalse();
         assertThat(isReached("192.0.2.2", "a")).isFalse();
 
-        now.addAndGet(Duration.ofMinutes(1).toNanos());
+        now.addAndGet(Duration.ofMinutes(1).toNanos() - 1);
+        assertThat(isReached("192.0.2.1", "a")).isTrue();
+        now.incrementAndGet();
         assertThat(isReached("192.0.2.1", "a")).isFalse();
     }
 
