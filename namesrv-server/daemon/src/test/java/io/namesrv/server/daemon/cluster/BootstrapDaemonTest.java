@@ -398,9 +398,11 @@ final class BootstrapDaemonTest {
         TlsOptions plain = TlsOptions.DEFAULT;
         daemon.with(new TlsOptions(plain.mode(), true, plain.clientAuth(), plain.server(), true, plain.client()));
 
-        bootstrapFrom(peer.address());
-
-        assertThat(daemon.routes().allTopicList()).containsExactlyInAnyOrder("t1", "t2");
+        // A start skips a slow peer, and the first TLS handshake of a JVM can take seconds.
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+            bootstrapFrom(peer.address());
+            assertThat(daemon.routes().allTopicList()).containsExactlyInAnyOrder("t1", "t2");
+        });
     }
 
     @Test
@@ -478,5 +480,18 @@ final class BootstrapDaemonTest {
         bootstrapFrom(peer.address());
 
         assertThat(daemon.brokerGroups()).isEmpty();
+    }
+
+    @Test
+    void own_namespaces_of_an_apache_peer_are_loaded_only_if_they_are_listed() throws Exception {
+        put(peer, "listed");
+        put(peer, "unlisted");
+        daemon.with("bootstrapNamespaces", "listed");
+
+        try (FakeNamesrv apache = OlderPeer.APACHE_5.relaying(peer)) {
+            bootstrapFrom(apache.address());
+        }
+
+        assertThat(daemon.controller().kvConfig().all()).containsOnlyKeys("listed");
     }
 }

@@ -34,6 +34,8 @@ import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -587,7 +589,14 @@ final class PeerRestartDaemonTest {
 
     @Test
     void time_of_an_undo_is_saved_after_an_unrelated_write_has_failed() throws Exception {
+        // With real clocks, a delay of a few milliseconds in a start or a query can reverse the order of the changes.
+        FakeMonotonicClock clock = new FakeMonotonicClock(System.currentTimeMillis());
+        InstantSource systemTime = () -> Instant.ofEpochMilli(clock.millis());
+        for (TestDaemon server : List.of(peer, daemon)) {
+            server.with(clock).with(systemTime.withZone(ZoneOffset.UTC)).restart();
+        }
         change(peer, DRAIN);
+        clock.advance(1_000);
         daemon.breakDisk();
         Request put = Request.of(PUT_KV_CONFIG)
                 .with("namespace", "n")
@@ -598,6 +607,7 @@ final class PeerRestartDaemonTest {
 
         change(daemon, UNDO);
         restartBeside(peer.address());
+        daemon.internals().repairNow();
 
         assertThat(daemon.controller().kvConfig().all()).isEmpty();
     }
