@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * file has one line for each type and member. With {@code -DwritePublicApi=true}, the file is rewritten first.
  */
 public final class PublicApi {
-    private static final Path LIST = Path.of("src/test/resources/public-api.txt");
+    private static final String LIST = "public-api.txt";
 
     private static final String INTERNAL = ".internal.";
 
@@ -43,24 +43,26 @@ public final class PublicApi {
 
     /** Checks the package of a class. */
     public static void assertPackageIsListed(Class<?> member) throws Exception {
-        assertListed(describe(member, 1));
+        assertListed(LIST, describe(member, 1));
     }
 
     /** Checks the package of a class and its subpackages. */
     public static void assertPackageTreeIsListed(Class<?> member) throws Exception {
-        assertListed(describe(member, Integer.MAX_VALUE));
+        assertListed(LIST, describe(member, Integer.MAX_VALUE));
     }
 
-    private static void assertListed(List<String> actual) throws IOException {
+    /** Compares the description of any released interface with a file in {@code src/test/resources}. */
+    public static void assertListed(String file, List<String> actual) throws IOException {
+        Path list = Path.of("src/test/resources", file);
         if (Boolean.getBoolean("writePublicApi")) {
-            Files.writeString(LIST, String.join("\n", actual) + "\n");
+            Files.writeString(list, String.join("\n", actual) + "\n");
         }
-        List<String> listed = Files.readAllLines(LIST);
+        List<String> listed = Files.readAllLines(list);
         assertThat(listed.stream().filter(line -> !actual.contains(line)))
                 .as("removed or changed API, which can break the programs of users")
                 .isEmpty();
         assertThat(actual.stream().filter(line -> !listed.contains(line)))
-                .as("new API; make it internal, or add it to %s with -DwritePublicApi=true", LIST)
+                .as("new API; make it internal, or add it to %s with -DwritePublicApi=true", list)
                 .isEmpty();
     }
 
