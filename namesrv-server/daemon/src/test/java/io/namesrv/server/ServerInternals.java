@@ -16,6 +16,7 @@ import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.query.RouteChangeMonitor;
 import io.namesrv.server.request.usage.TopicUsage;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.Future;
 import java.lang.reflect.Field;
@@ -198,5 +199,21 @@ public record ServerInternals(NamesrvController controller) {
     /** Runs the job that removes deleted topics from the usage records. */
     public void cleanUpUsage() {
         controller.routeModule.cleanUpUsage();
+    }
+
+    /** Returns the channels of the open connections. */
+    public List<Channel> channels() {
+        return controller.remoting.server().connections().stream()
+                .map(connection -> field(connection, "channel", Channel.class))
+                .toList();
+    }
+
+    /** Returns the groups whose masters have responded to a probe less than the given time ago. */
+    public List<String> groupsProbedWithin(long millis) {
+        long now = controller.context.clock().millis();
+        return controller.routeModule.silence().observations().probed().entrySet().stream()
+                .filter(response -> now - response.getValue() < millis)
+                .map(response -> response.getKey().brokerName())
+                .toList();
     }
 }

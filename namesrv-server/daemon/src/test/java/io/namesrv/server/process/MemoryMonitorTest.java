@@ -3,9 +3,15 @@ package io.namesrv.server.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.namesrv.remoting.RequestExecutor;
+import io.namesrv.server.config.LoadedConfig;
+import io.namesrv.server.config.TestConfig;
+import io.namesrv.server.wiring.RequestExecutors;
+import io.namesrv.server.wiring.ServerContext;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -91,5 +97,18 @@ final class MemoryMonitorTest {
         } finally {
             monitor.close();
         }
+    }
+
+    @Test
+    void server_with_low_memory_rejects_lists_but_neither_route_queries_nor_brokers() {
+        ServerContext server = ServerContext.of(
+                new LoadedConfig(TestConfig.of(), Optional.empty(), List.of()), ServerClocks.withSystemTime(() -> 0));
+        RequestExecutors executors = server.executors();
+
+        server.memoryMonitor().collected(851, 1000);
+
+        assertThat(List.of(executors.bulk(), executors.routes(), executors.liveness(), executors.registrations()))
+                .filteredOn(RequestExecutor::isShedding)
+                .containsExactly(executors.bulk());
     }
 }

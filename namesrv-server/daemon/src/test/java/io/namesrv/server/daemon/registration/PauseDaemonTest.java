@@ -1,6 +1,11 @@
 package io.namesrv.server.daemon.registration;
 
+import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
 import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +19,7 @@ import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -95,5 +101,28 @@ final class PauseDaemonTest {
                     .satisfies(line -> assertThat(line.getLevel()).isEqualTo(Level.WARN))
                     .satisfies(line -> assertThat(line.getFormattedMessage()).contains("pauseMs=7000 pauses=1 "));
         }
+    }
+
+    @Test
+    void changes_of_operators_are_rejected_for_five_seconds_after_a_pause() throws Exception {
+        daemon.register(master());
+        List<Request> changes = List.of(
+                Request.putKey("n", "k", "v"),
+                Request.of(DELETE_KV_CONFIG).with("namespace", "n").with("key", "k"),
+                Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"),
+                Request.of(ADD_WRITE_PERM_OF_BROKER).with("brokerName", "b1"),
+                Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", "t1"),
+                Request.of(UPDATE_NAMESRV_CONFIG).body("evictionMisses=2"));
+        ticker.pause(10_000);
+        daemon.internals().tick();
+
+        ticker.advance(4_999);
+        assertThat(daemon.connect().requestAll(changes))
+                .containsOnly(Reply.error(
+                        2, "the name server was paused, so the request may be outdated; repeat it in 5 seconds"));
+        assertThat(daemon.request(ROUTE).code()).isZero();
+
+        ticker.advance(1);
+        assertThat(daemon.connect().requestAll(changes)).extracting(Reply::code).containsOnly(0);
     }
 }

@@ -7,6 +7,7 @@ import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.support.DeflatedBodies;
@@ -232,6 +233,18 @@ final class RegisterBrokerDaemonTest {
             assertThat(daemon.request(request)).as(request.toString()).isEqualTo(Reply.error(1, remark));
         }
         assertThat(daemon.dumpTables()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 4, 6, 0", "4, 8, 6, 0", "4, 4, 4, 0", "4, 4, 6, 1"})
+    void registration_that_changes_one_value_of_a_topic_changes_the_route(int read, int write, int perm, int sysFlag)
+            throws Exception {
+        daemon.register(master());
+
+        daemon.register(master().counter(2).topics(new Topic("t1", read, write, perm, sysFlag), new Topic("t2")));
+
+        assertThat(daemon.controller().route("t1").orElseThrow().queueDatas())
+                .containsExactly(new QueueData("b1", read, write, perm, sysFlag));
     }
 
     private static String wrapTopics(String table) {

@@ -1,6 +1,7 @@
 package io.namesrv.server.peer.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.MonotonicClock;
@@ -17,10 +18,12 @@ import io.namesrv.server.support.TestDaemon;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,5 +126,16 @@ final class PeerDirectoryTest {
                         .containsExactly(enforcing);
             });
         }
+    }
+
+    @Test
+    void name_may_have_64_addresses() throws Exception {
+        InetAddress[] all = addresses(
+                IntStream.rangeClosed(1, 65).mapToObj(i -> "192.0.2." + i).toArray(String[]::new));
+        PeerAddresses peers = new PeerAddresses(
+                TestConfig.of(), () -> 0, host -> host.equals("large.test") ? all : Arrays.copyOf(all, 64));
+
+        assertThat(peers.resolve("namesrv.test:9876")).hasSize(64);
+        assertThatThrownBy(() -> peers.resolve("large.test:9876")).hasMessage("the name has more than 64 addresses");
     }
 }

@@ -1,6 +1,7 @@
 package io.namesrv.server.peer.repair;
 
 import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.server.support.Request.putKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,12 +13,16 @@ import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.FakeNamesrv;
+import io.namesrv.server.support.ManualJobs;
 import io.namesrv.server.support.OlderPeer;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
+import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -360,5 +365,43 @@ final class PeerRepairDaemonTest extends PeerRepairFixture {
         assertThat(daemon.brokerGroups()).containsExactly("b1");
         pass(8);
         assertThat(daemon.brokerGroups()).isEmpty();
+    }
+
+    @Test
+    void drain_that_has_ended_at_one_peer_does_not_return_with_the_topics_of_another() throws Exception {
+        for (TestDaemon server : List.of(peer, secondPeer)) {
+            server.register(BROKER);
+            server.request(DRAIN);
+        }
+        startBeside(peerAddress() + ";" + secondPeer.address(), true);
+        daemon.internals().stopPeerJobs();
+        pass(4, BROKER);
+        assertThat(perm()).isEqualTo(4);
+        secondPeer.request(BROKER.unregister());
+        secondPeer.register(BROKER);
+        pass(4, BROKER);
+        assertThat(perm()).isEqualTo(6);
+        secondPeer.stop();
+
+        pass(4, BROKER, TestBroker.slave()); // a new member makes the server copy the group again
+
+        assertThat(daemon.routes().membersOfGroup("b1")).hasSize(2);
+        assertThat(perm()).isEqualTo(6);
+    }
+
+    @Test
+    void repair_can_be_switched_at_run_time_and_borrowed_brokers_stay() throws Exception {
+        try (ManualJobs jobs = new ManualJobs(daemon.with("comparePeers", peerAddress()))) {
+            pass(4, BROKER);
+            assertThat(daemon.brokerGroups()).isEmpty();
+
+            daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("repairFromPeers=true"));
+            jobs.run("peer poll", Duration.ofSeconds(4));
+            assertThat(daemon.brokerGroups()).containsExactly("b1");
+
+            daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("repairFromPeers=false"));
+            pass(128, BROKER, TestBroker.numbered(2));
+            assertThat(daemon.brokerGroups()).containsExactly("b1");
+        }
     }
 }

@@ -2,8 +2,17 @@ package io.namesrv.server.peer.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.data.ActingMasterSupport;
+import io.namesrv.core.data.BrokerOffer;
+import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.Registration.Broker;
+import io.namesrv.core.data.RouteSnapshot;
+import io.namesrv.core.data.RouteSnapshot.Member;
+import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.peer.directory.PeerView;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,5 +46,25 @@ final class PeerReportsTest {
                         .map(PeerView::address))
                 .containsExactlyElementsOf(source.equals("none") ? List.of() : List.of(source));
         assertThat(reports.removed()).hasSize(removed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"19, 0", "20, 10"})
+    void start_drops_unlisted_brokers_only_if_an_apache_peer_lists_two_thirds_of_the_groups(int listed, int dropped) {
+        List<Member> members = IntStream.range(0, 30)
+                .mapToObj(i -> new Broker("c1", "b" + i, 0, "a" + i, "", ActingMasterSupport.UNSPECIFIED, "", 120_000))
+                .map(broker -> new Member(broker, DataVersion.NONE, List.of()))
+                .toList();
+        RouteInfoManager routes = new RouteInfoManager(() -> SamplePeers.NOW);
+        routes.restore(new RouteSnapshot(0, members, List.of(), List.of()), 120_000);
+        PeerView apache = SamplePeers.apache(
+                "peer",
+                members.stream()
+                        .limit(listed)
+                        .map(member -> new BrokerOffer(member, OptionalLong.empty()))
+                        .toList());
+
+        assertThat(new PeerReports(List.of(apache)).removedAmong(routes.brokers(), true))
+                .hasSize(dropped);
     }
 }

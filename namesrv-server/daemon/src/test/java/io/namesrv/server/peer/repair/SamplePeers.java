@@ -47,9 +47,11 @@ final class SamplePeers {
     /** Returns a peer of a kind: {@code namesrv}, {@code Apache}, or {@code empty} for Apache's server without brokers. */
     static PeerView of(String kind, String address, BrokerOffer master) {
         List<BrokerOffer> offers = kind.equals("empty") ? List.of() : List.of(master);
-        return kind.equals("namesrv")
-                ? namesrv(address, master, DrainChange.NONE)
-                : view(address, new PeerBrokers(NOW, NOW, false, offers, Map.of(), List.of()));
+        return kind.equals("namesrv") ? namesrv(address, master, DrainChange.NONE) : apache(address, offers);
+    }
+
+    static PeerView apache(String address, List<BrokerOffer> offers) {
+        return view(address, new PeerBrokers(NOW, NOW, false, offers, Map.of(), List.of()));
     }
 
     private static PeerView view(String address, PeerBrokers brokers) {

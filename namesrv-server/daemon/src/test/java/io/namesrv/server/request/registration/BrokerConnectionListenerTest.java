@@ -19,6 +19,7 @@ import io.namesrv.server.event.EventLog;
 import io.namesrv.server.route.change.MinBrokerIdNotifier;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import io.namesrv.server.route.change.RouteEventRecorder;
+import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +27,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.mockito.Mockito;
 
 class BrokerConnectionListenerTest {
@@ -60,10 +63,15 @@ class BrokerConnectionListenerTest {
     }
 
     private void close(long id) {
+        close(id, CloseReason.PEER);
+    }
+
+    private void close(long id, CloseReason reason) {
         Connection connection = Mockito.mock(Connection.class);
         Mockito.when(connection.id()).thenReturn(id);
         Mockito.when(connection.remote()).thenReturn("peer-" + id);
-        listener.closed(connection, CloseReason.PEER);
+        Mockito.when(connection.remoteAddress()).thenReturn(new InetSocketAddress("127.0.0.1", 1));
+        listener.closed(connection, reason);
     }
 
     /** Closes connection 1, and runs an action while the removal of its broker is being published. */
@@ -130,5 +138,23 @@ class BrokerConnectionListenerTest {
         close(2);
 
         assertThat(routes.clusterInfo().brokerAddrTable()).containsOnlyKeys("b1", "b3", "b4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "IDLE, 120000",
+        "LIMIT, 120000",
+        "SLOW_READER, 120000",
+        "ERROR, 120000",
+        "EVICTED, 120000",
+        "SHUTDOWN, 120000",
+        "OVERLOAD, 30000"
+    })
+    void broker_stays_if_the_server_has_caused_the_close(CloseReason reason, long deadlineMillis) {
+        close(2, reason);
+
+        assertThat(routes.membersOfGroup("b2"))
+                .extracting(broker -> broker.lease().deadlineMillis())
+                .containsExactly(deadlineMillis);
     }
 }

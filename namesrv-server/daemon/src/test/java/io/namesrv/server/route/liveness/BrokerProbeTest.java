@@ -10,6 +10,8 @@ import java.nio.ByteBuffer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each test begins with a broker that has responded at the time 0, and has a pending probe since the time 1,000. */
 class BrokerProbeTest {
@@ -67,5 +69,12 @@ class BrokerProbeTest {
         }
 
         assertThat(probe.isBlocked(7_000)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.1, 192.0.2.1", "broker.test, 192.0.2.9", "127.0.0.1, 192.0.2.9", "0.0.0.0, 192.0.2.9"})
+    void host_name_or_local_address_is_replaced_by_the_source_of_the_registration(String registered, String probed) {
+        assertThat(BrokerProbe.addressOf(registered + ":10911", new InetSocketAddress("192.0.2.9", 40122)))
+                .contains(new InetSocketAddress(probed, 10911));
     }
 }
