@@ -72,6 +72,12 @@ spec:
                 labelSelector:
                   matchLabels:
                     app: namesrv
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
+                labelSelector:
+                  matchLabels:
+                    app: namesrv
       containers:
         - name: namesrv
           # Build it with share/docker/Dockerfile.

@@ -35,7 +35,7 @@ podAnnotations: {}
 nodeSelector: {}
 # Taints that the pods tolerate.
 tolerations: []
-# Affinity of the pods. Empty: the pods prefer different nodes.
+# Affinity of the pods. Empty: the pods prefer different nodes and zones.
 affinity: {}
 # Time for a pod to stop. With enableShutdownGracefully, it must exceed shutdownWaitTimeSeconds by 20.
 terminationGracePeriodSeconds: 60

@@ -46,6 +46,12 @@ spec:
                 labelSelector:
                   matchLabels:
                     {{- include "namesrv.selector" . | nindent 20 }}
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
+                labelSelector:
+                  matchLabels:
+                    {{- include "namesrv.selector" . | nindent 20 }}
         {{- end }}
       containers:
         - name: namesrv

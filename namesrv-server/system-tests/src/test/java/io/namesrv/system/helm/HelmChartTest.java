@@ -73,6 +73,14 @@ final class HelmChartTest {
     }
 
     @Test
+    void pods_prefer_different_nodes_and_zones() {
+        String terms = "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution";
+
+        assertThat(at(defaults.get("StatefulSet/namesrv"), terms + "[*].podAffinityTerm.topologyKey"))
+                .isEqualTo(List.of("kubernetes.io/hostname", "topology.kubernetes.io/zone"));
+    }
+
+    @Test
     void image_has_the_version_of_the_build_unless_a_tag_is_set() {
         String image = "spec.template.spec.containers[0].image";
 
