@@ -71,4 +71,14 @@ class GrafanaBoardTest {
                         .contains("instance=~\"$instance\"")
                         .doesNotContain("topic=", "per_topic"));
     }
+
+    /** With a range query, a tile would keep its last value after all servers have died. */
+    @Test
+    void tiles_show_only_current_values() throws Exception {
+        assertThat(GrafanaBoard.panels())
+                .filteredOn(panel -> panel.getString("type").equals("stat"))
+                .flatExtracting(panel -> panel.getList("targets", JSONObject.class))
+                .isNotEmpty()
+                .allMatch(query -> query.getBooleanValue("instant") && !query.getBooleanValue("range"));
+    }
 }
