@@ -2,6 +2,7 @@ package io.namesrv.server;
 
 import io.namesrv.core.Guarded;
 import io.namesrv.core.PauseAwareClock;
+import io.namesrv.remoting.LinkState;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.event.Event;
@@ -15,18 +16,22 @@ import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.query.RouteChangeMonitor;
 import io.namesrv.server.request.usage.TopicUsage;
+import io.namesrv.server.route.change.LostBrokers;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.Future;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Gives the tests of other packages access to the components of a running server. */
@@ -98,6 +103,18 @@ public record ServerInternals(NamesrvController controller) {
         controller.routeModule.silence().tick();
     }
 
+    /** Replaces TCP keepalive, which cannot fail on the loopback interface. {@code isCut} gets the address of a broker. */
+    public void simulateLinks(Predicate<String> isCut) {
+        InetSocketAddress source = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+        controller
+                .routeModule
+                .silence()
+                .start(connection -> controller.routes().brokers().stream()
+                        .filter(broker -> broker.connection().value() == connection)
+                        .findFirst()
+                        .map(broker -> new LinkState(source, isCut.test(broker.brokerAddr()))));
+    }
+
     /** Occupies all I/O threads for this time, and returns when they run again. */
     public void stallIoThreads(Duration duration) {
         onIoThreads(() -> {
@@ -135,6 +152,10 @@ public record ServerInternals(NamesrvController controller) {
         List<Future<?>> results = new ArrayList<>();
         threads.forEach(thread -> results.add(thread.submit(task)));
         results.forEach(Future::syncUninterruptibly);
+    }
+
+    public LostBrokers lostBrokers() {
+        return controller.routeModule.removals().brokers();
     }
 
     public Inspector inspector() {

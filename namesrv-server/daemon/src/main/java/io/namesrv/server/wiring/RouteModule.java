@@ -91,7 +91,7 @@ public record RouteModule(
                         routes,
                         queryService.writeStops(),
                         changePublisher,
-                        peers::lastContact,
+                        peers,
                         context.dynamicConfig(),
                         context.eventLog(),
                         context.clock()),

@@ -8,6 +8,7 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.process.ServerClocks;
+import io.namesrv.server.route.liveness.PeerContacts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
@@ -37,7 +38,7 @@ import java.util.stream.Collectors;
  * checks all read these results, so they need no polls of their own. The configured peers are polled in parallel, so
  * that slow DNS lookups and timeouts do not add up. Thread-safe.
  */
-public final class PeerDirectory implements AutoCloseable {
+public final class PeerDirectory implements PeerContacts, AutoCloseable {
     /** How long a caller waits for the poll of a peer, including the DNS lookup. */
     public static final Duration TIMEOUT = PeerClient.REQUEST_TIMEOUT.multipliedBy(2);
 
@@ -141,10 +142,18 @@ public final class PeerDirectory implements AutoCloseable {
     }
 
     /** Returns when any peer {@linkplain PeerBrokers#lastContact last heard} from a broker. */
+    @Override
     public OptionalLong lastContact(Broker broker) {
         return responding().stream()
                 .flatMapToLong(peer -> peer.brokers().lastContact(broker).stream())
                 .max();
+    }
+
+    @Override
+    public void pollSoon() {
+        if (!names().isEmpty()) {
+            scheduler.submit("peer poll", this::poll);
+        }
     }
 
     /** Returns the client for a peer. Throws if the account that signs the requests cannot be read. */

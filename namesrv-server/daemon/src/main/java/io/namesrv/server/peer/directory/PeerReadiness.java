@@ -4,7 +4,7 @@ import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerOffer;
 import io.namesrv.core.route.RouteInfoManager;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -38,18 +38,28 @@ public final class PeerReadiness {
         if (routes.hasLastingBrokers()) {
             return List.of();
         }
-        // A peer may have restored a dead broker from an outdated snapshot. A broker that this server has removed
-        // therefore counts only if it has registered at the peer.
-        Set<BrokerAddrInfo> removed = routes.offers().stream()
+        Map<BrokerAddrInfo, BrokerOffer> removals = routes.offers().stream()
                 .filter(BrokerOffer::isRemoved)
-                .map(offer -> offer.broker().key())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toMap(offer -> offer.broker().key(), offer -> offer, (earlier, later) -> later));
         return peers.responding().stream()
-                .filter(peer -> peer.brokers().listed().stream()
-                        .anyMatch(offer -> offer.isRegistered()
-                                || !removed.contains(offer.broker().key())))
+                .filter(peer -> peer.brokers().listed().stream().anyMatch(offer -> {
+                    BrokerOffer removal = removals.get(offer.broker().key());
+                    return removal == null
+                            || hasOutlived(removal, offer, peer.brokers().queriedAt());
+                }))
                 .map(PeerView::address)
                 .sorted()
                 .toList();
+    }
+
+    /**
+     * Returns whether a peer's offer shows that a broker is alive, although this server has removed it. A peer also offers
+     * a dead broker if it has restored it, if it was polled before the removal, or if it is about to evict it too.
+     */
+    private boolean hasOutlived(BrokerOffer removal, BrokerOffer offer, long polledAt) {
+        long now = peers.clocks().brokers().millis();
+        return offer.isRegistered()
+                && polledAt >= removal.heardAt().orElse(polledAt)
+                && now - offer.heardAt().orElse(now) < offer.broker().timeoutMillis();
     }
 }

@@ -163,7 +163,7 @@ final class BrokerProbe implements AutoCloseable {
         return since != NEVER && now - since >= TIMEOUT_MILLIS;
     }
 
-    /** Returns the start of the first probe without a response. Only defined while the broker is silent. */
+    /** Returns the start of the first probe without a response. Only defined while {@link #isWaiting} is true. */
     long waitingSince() {
         return waitingSince;
     }

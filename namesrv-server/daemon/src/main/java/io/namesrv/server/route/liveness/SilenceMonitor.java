@@ -2,7 +2,6 @@ package io.namesrv.server.route.liveness;
 
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.core.data.BrokerLiveInfo;
-import io.namesrv.core.data.Registration;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.LinkState;
 import io.namesrv.remoting.protocol.UntrustedText;
@@ -23,9 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +48,14 @@ public final class SilenceMonitor implements AutoCloseable {
 
     /** A longer time between two ticks is a pause of this server, which must not count against brokers. */
     private static final long PAUSE_MILLIS = 1_000;
+
+    /** The peers are polled every second while a master has not responded for a time in this range. */
+    private static final long SUSPECT_FROM_MILLIS = 500;
+
+    private static final long SUSPECT_UNTIL_MILLIS = 10_000;
+
+    /** A peer that reaches a master reports a contact within this time: one round of its probes, a poll, and a margin. */
+    private static final long PEER_CONTACT_MILLIS = 5_000;
 
     /**
      * The latest observations.
@@ -102,7 +107,7 @@ public final class SilenceMonitor implements AutoCloseable {
     private final RouteInfoManager routes;
     private final WriteStops writeStops;
     private final RouteChangePublisher publisher;
-    private final Function<Registration.Broker, OptionalLong> contactAtPeers;
+    private final PeerContacts peers;
     private final DynamicConfig config;
     private final EventLog eventLog;
     private final PauseAwareClock clock;
@@ -118,19 +123,19 @@ public final class SilenceMonitor implements AutoCloseable {
     private long nextRound = Long.MIN_VALUE;
     private volatile Observations observations = new Observations(Map.of(), Map.of(), Map.of());
 
-    /** Creates a monitor without starting it. {@code contactAtPeers} returns when a peer last heard from a broker. */
+    /** Creates a monitor without starting it. */
     public SilenceMonitor(
             RouteInfoManager routes,
             WriteStops writeStops,
             RouteChangePublisher publisher,
-            Function<Registration.Broker, OptionalLong> contactAtPeers,
+            PeerContacts peers,
             DynamicConfig config,
             EventLog eventLog,
             PauseAwareClock clock) {
         this.routes = routes;
         this.writeStops = writeStops;
         this.publisher = publisher;
-        this.contactAtPeers = contactAtPeers;
+        this.peers = peers;
         this.config = config;
         this.eventLog = eventLog;
         this.clock = clock;
@@ -168,6 +173,9 @@ public final class SilenceMonitor implements AutoCloseable {
         if (advance || refresh) {
             report(now);
             stopWrites(policy.decide(masters(now), !reading.inGrace(), now));
+        }
+        if (refresh && watches.values().stream().anyMatch(watch -> isSuspect(watch, now))) {
+            peers.pollSoon();
         }
         lastTick = now;
     }
@@ -283,19 +291,36 @@ public final class SilenceMonitor implements AutoCloseable {
             watches.forEach((member, watch) -> {
                 BrokerProbe probe = watch.probe;
                 if (probe != null && probe.reaches()) {
-                    long since = probe.isSilent(now)
-                            ? probe.waitingSince()
-                            : observations.silent().getOrDefault(member, now);
-                    // A master does not count as silent if a peer has heard from it since it fell silent here. Clients
-                    // can usually still reach such a master.
-                    boolean silent = watch.isSilent(now)
-                            && contactAtPeers.apply(watch.broker.broker()).orElse(since) - since
-                                    < WriteStopPolicy.LATER_ROUND_MILLIS;
+                    long since = unresponsiveSince(watch, probe, now);
+                    boolean silent = watch.isSilent(now) && !isHeardByPeer(watch.broker, since, now);
                     masters.add(new Master(member.brokerName(), silent, since, probe.lastResponse()));
                 }
             });
         }
         return masters;
+    }
+
+    /** Returns the time since which a master has not responded, or {@code now} if it responds. */
+    private long unresponsiveSince(Watch watch, BrokerProbe probe, long now) {
+        long silentSince = observations.silent().getOrDefault(BrokerIdentity.of(watch.broker.broker()), now);
+        return probe.isWaiting() ? Math.min(probe.waitingSince(), silentSince) : silentSince;
+    }
+
+    /** Returns whether a write stop may be near. A regular poll of the peers can be older than the silence. */
+    private boolean isSuspect(Watch watch, long now) {
+        BrokerProbe probe = watch.probe;
+        if (probe == null || !probe.reaches()) {
+            return false;
+        }
+        long millis = now - unresponsiveSince(watch, probe, now);
+        return millis >= SUSPECT_FROM_MILLIS && millis < SUSPECT_UNTIL_MILLIS;
+    }
+
+    /** Returns whether a peer has heard from a master recently, or during its silence. Clients usually reach it too. */
+    private boolean isHeardByPeer(BrokerLiveInfo master, long since, long now) {
+        return peers.lastContact(master.broker()).stream()
+                .anyMatch(contact ->
+                        now - contact < PEER_CONTACT_MILLIS || contact - since >= WriteStopPolicy.LATER_ROUND_MILLIS);
     }
 
     private void stopWrites(Set<String> stopped) {
