@@ -1,6 +1,77 @@
 # Alert rules for name servers. NamesrvAbsent requires a scrape job with the name namesrv; the other rules apply to all jobs.
 groups:
+  # Prometheus evaluates rules only once a minute by default. With this interval, the alerts of all servers fit into one notification.
+  - name: namesrv-outage
+    interval: 5s
+    rules:
+      # One alert for each incident of the servers with the same labels job, namespace, service and cluster. Size and place
+      # are no labels, because they change during an outage.
+      # The first part selects the labels: all target labels if the servers share them, and otherwise only the usual ones.
+      # The second part is the condition: peers confirm the failure, or most of the scraped servers report it.
+      # The rule needs no "for", because the servers report a young failure with the state pending.
+      # The alert ends 90 seconds late, after the alerts that it inhibits.
+      - alert: NamesrvOutage
+        expr: |-
+          (
+            max without (instance, pod, state, scope, place, headline, routing, cause, advice, command) (
+                max_over_time(rocketmq_namesrv_outage_brokers[90s]))
+              and on (job, namespace, service, cluster) count by (job, namespace, service, cluster) (
+                count without (instance, pod) (up{job="namesrv"})) == 1
+            or on (job, namespace, service, cluster)
+            max by (job, namespace, service, cluster, env, team, incident) (max_over_time(rocketmq_namesrv_outage_brokers[90s]))
+          ) and on (job, namespace, service, cluster, incident) (
+            max_over_time(rocketmq_namesrv_outage_brokers{state=~"down|shut_down"}[90s])
+            or
+            count by (job, namespace, service, cluster, incident) (
+                max by (job, namespace, service, cluster, incident, instance) (
+                  max_over_time(rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"}[90s])))
+              > on (job, namespace, service, cluster) group_left () count by (job, namespace, service, cluster) (rocketmq_namesrv_up) / 2
+          )
+        labels:
+          severity: critical
+        # The texts prefer a confirmed report. When the incident has ended, they describe a remaining one, or else its last report.
+        annotations:
+          summary: |-
+            {{ $all := printf "job=%q,namespace=%q,service=%q,cluster=%q,state=~'down|shut_down|unconfirmed|rejected'" $labels.job $labels.namespace $labels.service $labels.cluster -}}
+            {{ $own := printf "%s,incident=%q" $all $labels.incident -}}
+            {{ with query (printf "topk(1, %[1]s{%[2]s,state=~'down|shut_down'} or on () %[1]s{%[2]s} or on () %[1]s{%[3]s} or on () max_over_time(%[1]s{%[2]s,state=~'down|shut_down'}[90s]) or on () max_over_time(%[1]s{%[2]s}[90s]))" "rocketmq_namesrv_outage_brokers" $own $all) }}{{ with (first .).Labels -}}
+            {{ if ne .incident $labels.incident }}One incident has ended, and another continues. {{ end -}}
+            Outage{{ if .place }} in {{ .scope }} {{ .place }}{{ else if .scope }} at {{ .scope }} level{{ end }}: {{ .headline }}
+            {{- end }}{{ end }}
+          description: |-
+            {{ $all := printf "job=%q,namespace=%q,service=%q,cluster=%q,state=~'down|shut_down|unconfirmed|rejected'" $labels.job $labels.namespace $labels.service $labels.cluster -}}
+            {{ $own := printf "%s,incident=%q" $all $labels.incident -}}
+            {{ with query (printf "topk(1, %[1]s{%[2]s,state=~'down|shut_down'} or on () %[1]s{%[2]s} or on () %[1]s{%[3]s} or on () max_over_time(%[1]s{%[2]s,state=~'down|shut_down'}[90s]) or on () max_over_time(%[1]s{%[2]s}[90s]))" "rocketmq_namesrv_outage_brokers" $own $all) }}{{ with (first .).Labels -}}
+            {{ with .cause }}{{ . }} {{ end }}{{ with .routing }}{{ . }} {{ end }}{{ if eq .state "unconfirmed" }}No peer has confirmed this. {{ end -}}
+            {{ with .advice }}{{ . }} {{ end }}{{ with .command }}Command: `{{ . }}`. {{ end -}}
+            Run mqnamesrv status on {{ .instance }} for all names and commands.
+            {{- end }}{{ end }}
+
+      # The alerts on check_findings describe their problems in the same words as mqnamesrv status.
+      # They name brokers and topics only with metricsPerBroker=true.
+      - alert: NamesrvTopicUnavailable
+        expr: rocketmq_namesrv_check_findings{check=~"topic_unavailable|topics_skipped"} > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: &title |-
+            {{ $found := query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=%q,cause!=''}" $labels.instance $labels.check) -}}
+            {{ with $found | sortByLabel "object" -}}
+            {{ (first .).Labels.cause | reReplaceAll "[.]( .*)?$" "" }} ({{ if gt $value 1.0 }}1 of {{ $value }} findings, {{ end }}reported by {{ $labels.instance }})
+            {{- else -}}
+            {{ $labels.instance }} reports {{ $labels.check }}{{ if gt $value 1.0 }} {{ $value }} times{{ end }}
+            {{- end }}
+          description: &problems |-
+            {{ $found := query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=%q}" $labels.instance $labels.check) -}}
+            {{ if and (not $found) (match "^broker_(silent|late|cut_off|lost|borrowed)$" $labels.check) -}}
+            {{ $found = query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=~'broker_(lost|borrowed|rejected)'}" $labels.instance) -}}
+            {{ end }}{{ with $found | sortByLabel "object" -}}
+            {{ range . }}{{ with .Labels.cause }}{{ . }} {{ end }}{{ end }}{{ (first .).Labels.meaning }} {{ (first .).Labels.advice }}
+            {{- with (first .).Labels.command }} Command: `{{ . }}`.{{ end }} {{ end -}}
+            Run mqnamesrv status on this server for all names and commands.
   - name: namesrv
+    interval: 15s
     rules:
       - alert: NamesrvAbsent
         expr: up{job="namesrv"} == 0 or absent(rocketmq_namesrv_up)
@@ -9,7 +80,7 @@ groups:
           severity: critical
         annotations:
           summary: 'Name server {{ $labels.instance }} is down'
-          description: 'Prometheus cannot scrape this name server, or no name server is configured. Running clients keep their routes, and brokers stay registered with the other name servers.'
+          description: 'Prometheus cannot scrape this name server, or no name server is configured. Running clients keep their routes. Run mqnamesrv status on another name server to see whether brokers have failed too.'
       # A deleted pod is no target any more. The pods of a StatefulSet are identified by name, because their addresses change.
       - alert: NamesrvMissing
         expr: |-
@@ -22,23 +93,6 @@ groups:
         annotations:
           summary: 'Name server {{ $labels.pod }}{{ $labels.instance }} has disappeared'
           description: 'Prometheus has scraped this name server in the last hour, but no longer finds it. Its pod may be deleted or pending.'
-      # The alerts on check_findings describe their problems in the same words as mqnamesrv status.
-      # They name brokers and topics only with metricsPerBroker=true.
-      - alert: NamesrvTopicUnavailable
-        expr: rocketmq_namesrv_check_findings{check=~"topic_unavailable|topics_skipped"} > 0
-        for: 1m
-        labels:
-          severity: critical
-        annotations:
-          summary: 'Clients of {{ $labels.instance }} cannot use some topics'
-          description: &problems |-
-            {{ $found := query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=%q}" $labels.instance $labels.check) -}}
-            {{ if and (not $found) (match "^broker_(silent|late|cut_off|lost|borrowed)$" $labels.check) -}}
-            {{ $found = query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=~'broker_(lost|borrowed|rejected)'}" $labels.instance) -}}
-            {{ end }}{{ with $found | sortByLabel "object" -}}
-            {{ range . }}{{ with .Labels.cause }}{{ . }} {{ end }}{{ end }}{{ (first .).Labels.meaning }} {{ (first .).Labels.advice }}
-            {{- with (first .).Labels.command }} Command: `{{ . }}`.{{ end }} {{ end -}}
-            Run mqnamesrv status on this server for all names and commands.
       # One mistyped command is a finding for at most 100 seconds.
       - alert: NamesrvLockedOut
         expr: rocketmq_namesrv_check_findings{check="locked_out"} > 0
@@ -46,7 +100,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} keeps rejecting {{ $value }} programs'
+          summary: *title
           description: *problems
       - alert: NamesrvTopicMissing
         expr: rocketmq_namesrv_check_findings{check="topic_missing"} > 0
@@ -54,7 +108,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Clients of {{ $labels.instance }} keep querying {{ $value }} topics that do not exist'
+          summary: *title
           description: *problems
       - alert: NamesrvPeerUnreachable
         expr: rocketmq_namesrv_check_findings{check="peer_unreachable"} > 0
@@ -62,10 +116,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} cannot query {{ $value }} of its peers'
+          summary: *title
           description: *problems
+      # A server that borrows all brokers from its peers has their routes. NamesrvBrokerBorrowed reports it.
       - alert: NamesrvNoBrokers
-        expr: rocketmq_namesrv_broker_count == 0
+        expr: rocketmq_namesrv_broker_count == 0 unless rocketmq_namesrv_broker_provisional_count > 0
         for: 5m
         labels:
           severity: critical
@@ -85,7 +140,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} has lost {{ $value }} brokers'
+          summary: *title
           description: *problems
       - alert: NamesrvBrokerSilent
         expr: |-
@@ -96,7 +151,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $value }} brokers are silent or late at {{ $labels.instance }}'
+          summary: *title
           description: *problems
       - alert: NamesrvBrokerBorrowed
         expr: |-
@@ -108,7 +163,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $value }} brokers do not register at {{ $labels.instance }} and are borrowed from peers'
+          summary: *title
           description: *problems
       - alert: NamesrvQueueFilling
         expr: rocketmq_namesrv_queue_size / rocketmq_namesrv_queue_capacity > 0.5
@@ -196,7 +251,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} has {{ $value }} broker groups without a master'
+          summary: *title
           description: *problems
       - alert: NamesrvOrderConfBroken
         expr: rocketmq_namesrv_check_findings{check="order_conf_broken"} > 0
@@ -204,7 +259,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} has {{ $value }} broken order configurations'
+          summary: *title
           description: *problems
       - alert: NamesrvLimitNear
         expr: rocketmq_namesrv_check_findings{check="limit_nearly_reached"} > 0
@@ -212,7 +267,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} uses more than 80 % of a limit'
+          summary: *title
           description: *problems
       - alert: NamesrvCertificateExpiring
         expr: rocketmq_namesrv_check_findings{check="certificate_expiring"} > 0
@@ -220,7 +275,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'A certificate of {{ $labels.instance }} expires within 30 days'
+          summary: *title
           description: *problems
       - alert: NamesrvViewsInvalid
         expr: rocketmq_namesrv_views_valid == 0
@@ -236,7 +291,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} has {{ $value }} findings of {{ $labels.check }}'
+          summary: *title
           description: *problems
       - alert: NamesrvDegraded
         expr: rocketmq_namesrv_check_findings{check=~"reload_failed|server_degraded"} > 0
@@ -244,7 +299,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} is degraded: {{ $labels.check }}'
+          summary: *title
           description: *problems
       - alert: NamesrvMisconfigured
         expr: rocketmq_namesrv_check_findings{check=~"broker_rejected|broker_address_unusable|broker_identity_contested|broker_not_probed|member_without_role|write_queues_exceed_read|peer_settings_differ|view_rule_unused"} > 0
@@ -252,40 +307,5 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} has {{ $value }} findings of {{ $labels.check }}'
+          summary: *title
           description: *problems
-  # This group has its own interval, because Prometheus evaluates rules only once a minute by default.
-  - name: namesrv-outage
-    interval: 5s
-    rules:
-      # One alert for all servers with the same labels job, namespace and cluster. Size and place are no labels, because
-      # they change during an outage. A further incident changes the label incident, and so notifies again.
-      # An unconfirmed report needs most of the scraped servers, and half of all, because Prometheus can be cut off too.
-      # The alert ends 90 seconds late, after the alerts that it inhibits.
-      - alert: NamesrvOutage
-        expr: |-
-          topk by (job, namespace, cluster) (1,
-            max by (job, namespace, cluster, incident) (max_over_time(rocketmq_namesrv_outage_brokers{state=~"down|shut_down"}[90s]))
-            or on (job, namespace, cluster)
-            max by (job, namespace, cluster, incident) (max_over_time(rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"}[90s]))
-              and on (job, namespace, cluster) count by (job, namespace, cluster) (
-                  max by (job, namespace, cluster, instance) (max_over_time(rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"}[90s])))
-                > count by (job, namespace, cluster) (rocketmq_namesrv_up) / 2
-                >= (count by (job, namespace, cluster) (up{job="namesrv"}) or count by (job, namespace, cluster) (rocketmq_namesrv_up)) / 2)
-        # The notification has the text of the first firing. One more scrape lets the peers confirm all failures.
-        for: 15s
-        labels:
-          severity: critical
-        annotations:
-          summary: |-
-            {{ $reports := printf "rocketmq_namesrv_outage_brokers{job=%q,namespace=%q,cluster=%q,state!='cut_off'}" $labels.job $labels.namespace $labels.cluster -}}
-            {{ with query (printf "%[1]s == %[2]v or on () max_over_time(%[1]s[90s]) == %[2]v" $reports $value) | sortByLabel "state" }}{{ with (first .).Labels -}}
-            Outage{{ if .place }} in {{ .scope }} {{ .place }}{{ else if .scope }} at {{ .scope }} level{{ end }}: {{ .headline }}
-            {{- end }}{{ end }}
-          description: |-
-            {{ $reports := printf "rocketmq_namesrv_outage_brokers{job=%q,namespace=%q,cluster=%q,state!='cut_off'}" $labels.job $labels.namespace $labels.cluster -}}
-            {{ with query (printf "%[1]s == %[2]v or on () max_over_time(%[1]s[90s]) == %[2]v" $reports $value) | sortByLabel "state" }}{{ with (first .).Labels -}}
-            {{ with .cause }}{{ . }} {{ end }}{{ with .routing }}{{ . }} {{ end }}{{ if eq .state "unconfirmed" }}No peer has confirmed this. {{ end -}}
-            {{ with .advice }}{{ . }} {{ end }}{{ with .command }}Command: `{{ . }}`. {{ end -}}
-            Run mqnamesrv status on {{ .instance }} for all names and commands.
-            {{- end }}{{ end }}

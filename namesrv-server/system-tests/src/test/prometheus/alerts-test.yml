@@ -703,7 +703,7 @@ tests:
         alertname: NamesrvTopicUnavailable
         exp_alerts:
           - exp_labels: {instance: a, check: topic_unavailable, severity: critical}
-            exp_annotations: {summary: Clients of a cannot use some topics, description: "One. Two. Effect. Action. Command: `repair t1`. Run mqnamesrv status on this server for all names and commands."}
+            exp_annotations: {summary: "One (1 of 2 findings, reported by a)", description: "One. Two. Effect. Action. Command: `repair t1`. Run mqnamesrv status on this server for all names and commands."}
     promql_expr_test:
       - eval_time: 1m
         expr: count(ALERTS{alertname="NamesrvTopicUnavailable",alertstate="firing"})
@@ -787,7 +787,7 @@ tests:
         alertname: NamesrvBrokerSilent
         exp_alerts:
           - exp_labels: {instance: a, check: broker_silent, severity: warning}
-            exp_annotations: {summary: "1 brokers are silent or late at a", description: "Evicted. Effect. Action. Run mqnamesrv status on this server for all names and commands."}
+            exp_annotations: {summary: "a reports broker_silent", description: "Evicted. Effect. Action. Run mqnamesrv status on this server for all names and commands."}
   - name: masters restart back to back
     interval: 1m
     input_series:
@@ -822,7 +822,6 @@ tests:
       - series: rocketmq_namesrv_outage_brokers{instance="c",job="j",state="unconfirmed",scope="zone",place="z1, z2"}
         values: _ 80 80 stale
     alert_rule_test:
-      - {eval_time: 0m, alertname: NamesrvOutage, exp_alerts: []}
       - eval_time: 1m
         alertname: NamesrvOutage
         exp_alerts:
@@ -843,14 +842,14 @@ tests:
     interval: 1m
     input_series:
       - series: rocketmq_namesrv_outage_brokers{instance="a",state="down",incident="1"}
-        values: 2 stale
+        values: 2 42 42
       - series: rocketmq_namesrv_outage_brokers{instance="a",state="down",incident="2"}
         values: _ 42 42
     promql_expr_test:
       - eval_time: 2m
         expr: count by (incident) (ALERTS{alertname="NamesrvOutage"})
-        exp_samples: [{labels: '{incident="2"}', value: 1}]
-  - name: Prometheus is cut off together with one of three servers
+        exp_samples: [{labels: '{incident="1"}', value: 1}, {labels: '{incident="2"}', value: 1}]
+  - name: Prometheus reaches only one of three servers
     interval: 1m
     input_series:
       - series: up{instance="a",job="namesrv"}
@@ -863,8 +862,10 @@ tests:
         values: 1 1
       - series: rocketmq_namesrv_outage_brokers{instance="a",job="namesrv",state="unconfirmed"}
         values: 80 80
-    alert_rule_test:
-      - {eval_time: 1m, alertname: NamesrvOutage, exp_alerts: []}
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count(ALERTS{alertname="NamesrvOutage",alertstate="firing"})
+        exp_samples: [{value: 1}]
   - name: only one server is cut off, with or without its peers
     interval: 1m
     input_series:
@@ -911,3 +912,26 @@ tests:
       - eval_time: 1m
         expr: count(ALERTS{alertname="NamesrvOutage",alertstate="firing"})
         exp_samples: [{value: 2}]
+  - name: the alert keeps the target labels that its servers share
+    interval: 1m
+    input_series:
+      - series: up{job="namesrv",service="one",instance="a",pod="a",tier="gold"}
+        values: 1 1
+      - series: rocketmq_namesrv_outage_brokers{job="namesrv",service="one",instance="a",pod="a",tier="gold",state="down"}
+        values: 1 1
+      - series: up{job="namesrv",service="one",instance="b",pod="b",tier="gold"}
+        values: 1 1
+      - series: rocketmq_namesrv_outage_brokers{job="namesrv",service="one",instance="b",pod="b",tier="gold",state="down"}
+        values: 1 1
+      - series: up{job="namesrv",service="two",instance="c",env="prod",rack="1"}
+        values: 1 1
+      - series: rocketmq_namesrv_outage_brokers{job="namesrv",service="two",instance="c",env="prod",rack="1",state="down"}
+        values: 1 1
+      - series: up{job="namesrv",service="two",instance="d",env="prod",rack="2"}
+        values: 1 1
+      - series: rocketmq_namesrv_outage_brokers{job="namesrv",service="two",instance="d",env="prod",rack="2",state="down"}
+        values: 1 1
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count without (alertname, alertstate, severity, job) (ALERTS{alertname="NamesrvOutage"})
+        exp_samples: [{labels: '{service="one",tier="gold"}', value: 1}, {labels: '{service="two",env="prod"}', value: 1}]

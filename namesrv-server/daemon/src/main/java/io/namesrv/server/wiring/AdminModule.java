@@ -228,7 +228,7 @@ public final class AdminModule {
 
         addCommonEndpoints(router);
         topics.addTo(router);
-        new ExplainEndpoint(sources, topics, config, queries, remoting.startupGate(), inspector).addTo(router);
+        new ExplainEndpoint(sources, topics, config, queries, remoting.startupGate(), outages, inspector).addTo(router);
         new BrokerEndpoints(sources, tables, outages, inspector, eventLog).addTo(router);
         new ConnectionEndpoints(sources.connections(), remoting.server()::connections, tables).addTo(router);
         new EventEndpoint(eventLog).addTo(router);

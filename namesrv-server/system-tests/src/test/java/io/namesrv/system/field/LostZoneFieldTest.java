@@ -207,7 +207,10 @@ final class LostZoneFieldTest {
     private void recover(int number) throws InterruptedException {
         servers.endIsolation();
         awaitAllBrokers();
-        patiently().until(() -> monitoring.notifications(OUTAGE, "resolved").size() == number);
+        // Alertmanager reports changes of a group only every 5 minutes.
+        patiently()
+                .atMost(Duration.ofMinutes(8))
+                .until(() -> monitoring.notifications(OUTAGE, "resolved").size() == number);
         assertThat(monitoring.notifications(OUTAGE, "firing")).hasSize(number);
     }
 

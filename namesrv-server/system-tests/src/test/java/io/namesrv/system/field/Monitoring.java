@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
+import java.util.stream.Stream;
 
 /** Prometheus and Alertmanager with the configuration of {@code docs/operate.md}, on the loopback address of the first server. */
 final class Monitoring {
@@ -21,6 +22,7 @@ final class Monitoring {
 
     private final NetworkNamespace host;
     private final ChildProcess receiver;
+    private final String silenceCommand;
 
     Monitoring(ProductionServers servers, Path root) throws IOException {
         host = servers.operatorHost();
@@ -28,13 +30,9 @@ final class Monitoring {
         Files.copy(
                 BuildPaths.home().resolve("namesrv-server/distribution/prometheus/alerts.yml"),
                 root.resolve("alerts.yml"));
-        Files.writeString(root.resolve("prometheus.yml"), manual.remove().replaceAll("ns(\\d):", "10.0.0.$1:") + """
-                alerting: {alertmanagers: [{static_configs: [{targets: ["127.0.0.1:9093"]}]}]}
-                """);
-        Files.writeString(root.resolve("alertmanager.yml"), manual.remove() + """
-                route: {receiver: test, group_by: ["..."], group_interval: 30s}
-                receivers: [{name: test, webhook_configs: [{url: "http://127.0.0.1:9095/"}]}]
-                """);
+        Files.writeString(root.resolve("prometheus.yml"), withAddresses(manual.remove()));
+        Files.writeString(root.resolve("alertmanager.yml"), withAddresses(manual.remove()));
+        silenceCommand = withAddresses(manual.remove());
         receiver = host.start(Monitoring.class);
         host.start(
                 "alertmanager",
@@ -51,6 +49,37 @@ final class Monitoring {
                 "--web.listen-address=127.0.0.1:9090");
     }
 
+    private static String withAddresses(String text) {
+        return text.replaceAll("ns(\\d):", "10.0.0.$1:").replaceAll("(alertmanager|pager):(?=\\d)", "127.0.0.1:");
+    }
+
+    /** Runs the manual's command for maintenance. */
+    void silenceForMaintenance() throws InterruptedException {
+        host.run(silenceCommand);
+    }
+
+    /** Returns the names of the alerts that a silence mutes. */
+    String silencedAlerts() throws InterruptedException {
+        return host.run("amtool alert query --silenced --alertmanager.url=http://127.0.0.1:9093");
+    }
+
+    /** Returns one line for each notification about firing alerts: severity, name and title of its first alert. */
+    List<String> titles() {
+        return messages("firing")
+                .map(message -> message.getJSONArray("alerts").getJSONObject(0))
+                .map(alert -> alert.getByPath("labels.severity") + " " + alert.getByPath("labels.alertname") + ": "
+                        + alert.getByPath("annotations.summary"))
+                .toList();
+    }
+
+    private Stream<JSONObject> messages(String status) {
+        return receiver.output()
+                .lines()
+                .filter(JSON::isValidObject)
+                .map(JSON::parseObject)
+                .filter(message -> message.getString("status").equals(status));
+    }
+
     /** Runs the receiver, which prints each notification as one line. */
     public static void main(String[] arguments) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 9095), 0);
@@ -64,14 +93,10 @@ final class Monitoring {
 
     /** Returns the annotations of the notifications about the alerts whose names match a pattern. */
     List<JSONObject> notifications(String names, String status) {
-        return receiver.output()
-                .lines()
-                .filter(JSON::isValidObject)
-                .map(JSON::parseObject)
-                .filter(message -> message.getString("status").equals(status)
-                        && message.getJSONObject("commonLabels")
-                                .getString("alertname")
-                                .matches(names))
+        return messages(status)
+                .filter(message -> message.getJSONObject("commonLabels")
+                        .getString("alertname")
+                        .matches(names))
                 .map(message -> message.getJSONObject("commonAnnotations"))
                 .toList();
     }

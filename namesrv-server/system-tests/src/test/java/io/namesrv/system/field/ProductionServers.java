@@ -85,6 +85,13 @@ final class ProductionServers {
                 add rule cut c iifname != { %1$s } oifname { %1$s } drop""".formatted(String.join(", ", names)));
     }
 
+    /** Drops all packets between two hosts, until {@link #endIsolation}. */
+    void cutLink(String first, String second) throws InterruptedException {
+        router.nft("""
+                add table cut; add chain cut c { type filter hook forward priority 0; }
+                add rule cut c iifname { %1$s } oifname { %1$s } drop""".formatted(first + ", " + second));
+    }
+
     void endIsolation() throws InterruptedException {
         router.nft("delete table cut");
     }

@@ -55,6 +55,14 @@ final class KubernetesManifestTest {
     }
 
     @Test
+    void pods_prefer_different_nodes_and_zones() {
+        String terms = "spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution";
+
+        assertThat(pod(terms + "[*].podAffinityTerm.topologyKey"))
+                .isEqualTo(List.of("kubernetes.io/hostname", "topology.kubernetes.io/zone"));
+    }
+
+    @Test
     void documented_addresses_match_the_pods() {
         Object service = value("Service", "metadata.name");
         String addresses = IntStream.range(0, (int) value("StatefulSet", "spec.replicas"))

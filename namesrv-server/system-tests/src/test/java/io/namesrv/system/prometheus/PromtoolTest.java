@@ -11,25 +11,20 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
-import io.namesrv.system.support.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the alert rules, the dashboard and the metrics page with the parsers and the engine of Prometheus. */
-@EnabledIf(value = "isPromtoolInstalled", disabledReason = "promtool is not on the PATH")
+@EnabledIf(value = Promtool.IS_INSTALLED, disabledReason = "promtool is not on the PATH")
 final class PromtoolTest {
     private static final int PORT = FreePorts.forServer();
     private static final Path SHARE = Path.of("../distribution");
-
-    private record Result(int exitCode, String output) {}
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon().with("metricsPort", PORT).with("metricsPerBroker", true);
@@ -37,22 +32,19 @@ final class PromtoolTest {
     @TempDir
     private Path directory;
 
-    static boolean isPromtoolInstalled() {
-        return Programs.isOnPath("promtool");
-    }
-
     @Test
     void alert_rules_are_valid() throws Exception {
-        assertSucceeds(
-                "check",
-                "rules",
-                "--lint-fatal",
-                SHARE.resolve("prometheus/alerts.yml").toString());
+        new Promtool(directory)
+                .assertSucceeds(
+                        "check",
+                        "rules",
+                        "--lint-fatal",
+                        SHARE.resolve("prometheus/alerts.yml").toString());
     }
 
     @Test
     void alerts_fire_at_the_expected_times() throws Exception {
-        assertSucceeds("test", "rules", "src/test/prometheus/alerts-test.yml");
+        new Promtool(directory).assertSucceeds("test", "rules", "src/test/prometheus/alerts-test.yml");
     }
 
     @Test
@@ -67,12 +59,12 @@ final class PromtoolTest {
         Files.writeString(file, JSON.toJSONString(Map.of("groups", List.of(Map.of("name", "panels", "rules", rules)))));
 
         assertThat(expressions).hasSizeGreaterThan(30);
-        assertSucceeds("check", "rules", "--lint=none", file.toString());
+        new Promtool(directory).assertSucceeds("check", "rules", "--lint=none", file.toString());
     }
 
     @Test
     void text_format_is_valid() throws Exception {
-        Result result = promtool(scrape(), "check", "metrics");
+        Promtool.Result result = new Promtool(directory).run(scrape(), "check", "metrics");
 
         // Gauges such as rocketmq_namesrv_broker_count violate a naming convention, but dashboards depend on them.
         assertThat(result.output().lines())
@@ -85,12 +77,13 @@ final class PromtoolTest {
         String page = scrape("Accept", "application/openmetrics-text; version=1.0.0");
         Path file = Files.writeString(directory.resolve("page"), page.replaceAll("(?m)^[^#].*$", "$0 1"));
 
-        assertSucceeds(
-                "tsdb",
-                "create-blocks-from",
-                "openmetrics",
-                file.toString(),
-                directory.resolve("blocks").toString());
+        new Promtool(directory)
+                .assertSucceeds(
+                        "tsdb",
+                        "create-blocks-from",
+                        "openmetrics",
+                        file.toString(),
+                        directory.resolve("blocks").toString());
     }
 
     private String scrape(String... headers) throws Exception {
@@ -99,30 +92,5 @@ final class PromtoolTest {
         String page = new Http(PORT).get("/metrics", headers).body();
         assertThat(page).contains("cluster=\"c \\\\2\"");
         return page;
-    }
-
-    private void assertSucceeds(String... arguments) throws Exception {
-        Result result = promtool("", arguments);
-        assertThat(result.exitCode()).as(result.output()).isZero();
-    }
-
-    private Result promtool(String input, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of("promtool"));
-        command.addAll(List.of(arguments));
-        Path output = directory.resolve("output");
-        Process process = new ProcessBuilder(command)
-                .redirectInput(
-                        Files.writeString(directory.resolve("input"), input).toFile())
-                .redirectOutput(output.toFile())
-                .redirectErrorStream(true)
-                .start();
-        try {
-            assertThat(process.waitFor(1, TimeUnit.MINUTES))
-                    .as("%s has ended", command)
-                    .isTrue();
-            return new Result(process.exitValue(), Files.readString(output));
-        } finally {
-            process.destroyForcibly();
-        }
     }
 }

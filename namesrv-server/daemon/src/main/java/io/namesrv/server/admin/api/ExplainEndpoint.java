@@ -18,9 +18,13 @@ import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.observe.doctor.Inspector;
 import io.namesrv.server.observe.doctor.finding.Verdict;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
+import io.namesrv.server.observe.doctor.source.OutageFinder;
+import io.namesrv.server.observe.layout.GroupStates;
+import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.request.query.RouteQueryService;
 import io.namesrv.server.request.query.StartupGate;
 import io.namesrv.server.request.query.ZoneFilter;
+import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.route.view.AddressViews;
 import java.time.Duration;
@@ -31,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The endpoint that explains the route of a topic: a verdict, the steps that lead to the response, and the response itself. */
 public final class ExplainEndpoint {
+    private static final String GROUP_MISSING = "no broker of this group is registered, its queues are omitted";
     private static final String WRITE_STOP = "the master is silent; responses omit its write permission, except for"
             + " order topics, static topics and the last writable group";
 
@@ -68,6 +73,7 @@ public final class ExplainEndpoint {
     private final DynamicConfig config;
     private final RouteQueryService routeQueryService;
     private final StartupGate startupGate;
+    private final OutageFinder outages;
     private final Inspector inspector;
 
     public ExplainEndpoint(
@@ -76,12 +82,14 @@ public final class ExplainEndpoint {
             DynamicConfig config,
             RouteQueryService routeQueryService,
             StartupGate startupGate,
+            OutageFinder outages,
             Inspector inspector) {
         this.sources = sources;
         this.topics = topics;
         this.config = config;
         this.routeQueryService = routeQueryService;
         this.startupGate = startupGate;
+        this.outages = outages;
         this.inspector = inspector;
     }
 
@@ -152,13 +160,14 @@ public final class ExplainEndpoint {
         steps.add(new Step(
                 "topic", true, "registered, broker groups: " + topic.queues().size()));
 
+        GroupStates states = outages.states();
         for (TopicQueueEntry queue : topic.queues()) {
             Optional<QueueData> published = route.flatMap(data -> data.queueDatas().stream()
                     .filter(queueData -> queueData.brokerName().equals(queue.brokerName()))
                     .findFirst());
             List<BrokerLiveInfo> members =
                     RouteTableCopy.sorted(sources.routes().membersOfGroup(queue.brokerName()));
-            explainMembers(steps, queue.brokerName(), members, published.isPresent());
+            explainMembers(steps, queue.brokerName(), members, published.isPresent(), states);
             if (!view.isNone()) {
                 explainAddresses(steps, members, view);
             }
@@ -168,6 +177,9 @@ public final class ExplainEndpoint {
             }
         }
 
+        for (RemovedQueues lost : sources.removals().lostQueues(topic.topic())) {
+            steps.add(new Step("group", false, lost.queues().brokerName(), GROUP_MISSING));
+        }
         explainOrderConf(steps, topic.topic(), config.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
         zone.ifPresent(name -> steps.add(explainZone(name, topic)));
     }
@@ -181,24 +193,30 @@ public final class ExplainEndpoint {
     }
 
     private static void explainMembers(
-            List<Step> steps, String broker, List<BrokerLiveInfo> members, boolean published) {
+            List<Step> steps, String broker, List<BrokerLiveInfo> members, boolean published, GroupStates states) {
         if (members.isEmpty()) {
-            steps.add(
-                    new Step("group", false, broker, "no broker of this group is registered, its queues are omitted"));
+            steps.add(new Step("group", false, broker, GROUP_MISSING));
             return;
         }
-        for (BrokerLiveInfo member : members) {
-            boolean omitted = member.state() == BrokerState.NOT_AVAILABLE;
-            steps.add(new Step(
-                    "member",
-                    !omitted,
-                    broker,
-                    "id " + member.brokerId() + " at " + member.brokerAddr() + " is " + member.state()
-                            + (omitted ? ", omitted" : "")));
-        }
+        members.forEach(member -> steps.add(explainMember(member, states)));
         if (!published) {
             steps.add(new Step("group", false, broker, "no broker of this group is available, its queues are omitted"));
+        } else if (states.masterOf(broker).isEmpty()) {
+            steps.add(new Step("group", false, broker, "this group has no master"));
         }
+    }
+
+    private static Step explainMember(BrokerLiveInfo member, GroupStates states) {
+        String group = member.brokerName();
+        String name = "id " + member.brokerId() + " at " + member.brokerAddr();
+        if (member.state() == BrokerState.NOT_AVAILABLE) {
+            return new Step("member", false, group, name + " is " + member.state() + ", omitted");
+        }
+        return states.outageOf(group, member.brokerAddr())
+                        .filter(Outage::isUnresponsive)
+                        .isPresent()
+                ? new Step("member", false, group, name + " does not respond")
+                : new Step("member", true, group, name + " is " + member.state());
     }
 
     private static String describeView(AddressView selected, AddressViews views) {

@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -35,17 +36,14 @@ final class BrokerChecks {
     static void withoutMaster(Inspection inspection, Findings findings) {
         inspection.skipWithoutBrokers(findings);
         GroupStates states = inspection.states();
-        states.groups().forEach((name, group) -> {
-            if (states.of(name) == GroupState.WITHOUT_MASTER) {
-                findings.add(describeWithoutMaster(
-                        name, List.copyOf(group.brokerAddrs().values()), inspection));
-            }
-        });
+        states.groups().keySet().stream()
+                .filter(group -> states.of(group) == GroupState.WITHOUT_MASTER)
+                .forEach(group -> findings.add(describeWithoutMaster(group, inspection)));
         states.outages().stream()
                 .filter(outage -> hasOutlivedMaster(outage, states))
                 .map(Outage::group)
                 .distinct()
-                .forEach(group -> findings.add(describeWithoutMaster(group, List.of(), inspection)));
+                .forEach(group -> findings.add(describeWithoutMaster(group, inspection)));
     }
 
     private static boolean hasOutlivedMaster(Outage member, GroupStates states) {
@@ -56,12 +54,11 @@ final class BrokerChecks {
                         .isPresent();
     }
 
-    private static Finding describeWithoutMaster(String group, List<String> slaves, Inspection inspection) {
-        Finding finding = new Finding(group, Phrase.of("{} has no master.", group), slaves, List.of());
-        return inspection
-                .states()
-                .outageOf(group)
-                .filter(outage -> !OutageChecks.isSingleFailure(outage, inspection))
+    private static Finding describeWithoutMaster(String group, Inspection inspection) {
+        Optional<Outage> master = inspection.states().outageOf(group);
+        List<String> addresses = master.map(Outage::address).stream().toList();
+        Finding finding = new Finding(group, Phrase.of("{} has no master.", group), addresses, List.of());
+        return master.filter(outage -> !OutageChecks.isSingleFailure(outage, inspection))
                 .map(outage -> OutageChecks.advise(finding, outage, inspection))
                 .orElse(finding);
     }

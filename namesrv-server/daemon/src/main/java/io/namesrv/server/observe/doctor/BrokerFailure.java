@@ -2,6 +2,7 @@ package io.namesrv.server.observe.doctor;
 
 import io.namesrv.server.json.Labeled;
 import io.namesrv.server.observe.doctor.CommonCause.Location;
+import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Outage.Evidence;
 import io.namesrv.server.observe.layout.Outage.Kind;
@@ -11,10 +12,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** An outage of a known broker, with its place and its start. */
-record BrokerFailure(Outage outage, Location location, Instant since) {
-    /** The findings about a single broker group need no summary. */
-    private static final int GROUPS_MIN = 2;
+/**
+ * An outage of a known broker, with its place and its start.
+ *
+ * @param isMissingMaster see {@link GroupStates#isMissingMaster}
+ * @param hasLasted whether the failure has lasted longer than a stall, a quick restart or a failover
+ */
+record BrokerFailure(Outage outage, Location location, Instant since, boolean isMissingMaster, boolean hasLasted) {
 
     /** Brokers that fail together have sent their last heartbeats at most a minute apart. */
     private static final Duration GAP_MAX = Duration.ofSeconds(90);
@@ -65,6 +69,6 @@ record BrokerFailure(Outage outage, Location location, Instant since) {
     }
 
     static boolean hasSeveralGroups(List<BrokerFailure> failures) {
-        return failures.stream().map(BrokerFailure::group).distinct().count() >= GROUPS_MIN;
+        return failures.stream().map(BrokerFailure::group).distinct().count() > 1;
     }
 }

@@ -4,9 +4,11 @@ import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.server.observe.doctor.CommonCause.Location;
 import io.namesrv.server.observe.doctor.finding.FirstSeen;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
+import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Outage.Kind;
 import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,8 +24,15 @@ import java.util.stream.Collectors;
  */
 record BrokerFailures(List<BrokerFailure> items, List<Location> brokers) {
 
-    /** @param firstSeen dates the rejected and the borrowed brokers, whose outages have no start */
-    static BrokerFailures locate(List<Outage> outages, ClusterSources sources, FirstSeen firstSeen, Instant now) {
+    /** A quick restart or a failover ends within this time. So does the wait for a broker whose registration has timed out. */
+    private static final Duration AGE_MIN = Duration.ofSeconds(25);
+
+    /** The age of a silent broker counts from its last heartbeat, so the checks must also have seen it for this time. */
+    private static final Duration OBSERVED_MIN = Duration.ofSeconds(15);
+
+    /** @param firstSeen also dates the rejected and the borrowed brokers, whose outages have no start */
+    static BrokerFailures locate(
+            List<Outage> outages, GroupStates states, ClusterSources sources, FirstSeen firstSeen, Instant now) {
         Map<List<String>, Location> brokers = new HashMap<>();
         for (LostBroker lost : sources.removals().brokers().list()) {
             brokers.put(
@@ -36,18 +45,25 @@ record BrokerFailures(List<BrokerFailure> items, List<Location> brokers) {
                     new Location(live.brokerName(), live.brokerAddr(), live.zoneName(), live.clusterName()));
         }
         Map<String, Instant> seen =
-                firstSeen.update(outages.stream().map(Outage::name).toList(), now);
+                firstSeen.update(outages.stream().map(BrokerFailures::keyOf).toList(), now);
         List<BrokerFailure> items = new ArrayList<>();
         for (Outage outage : outages) {
             Location location = brokers.get(List.of(outage.group(), outage.address()));
             // Anybody can send a registration that is rejected, so only known brokers count.
             if (location != null) {
                 boolean hasStart = outage.kind() != Kind.REJECTED && outage.kind() != Kind.BORROWED;
-                items.add(new BrokerFailure(
-                        outage, location, hasStart ? outage.since() : seen.getOrDefault(outage.name(), now)));
+                Instant seenAt = seen.getOrDefault(keyOf(outage), now);
+                Instant since = hasStart ? outage.since() : seenAt;
+                boolean hasLasted = !now.isBefore(since.plus(AGE_MIN)) && !now.isBefore(seenAt.plus(OBSERVED_MIN));
+                items.add(new BrokerFailure(outage, location, since, states.isMissingMaster(outage), hasLasted));
             }
         }
         return new BrokerFailures(items, List.copyOf(brokers.values()));
+    }
+
+    /** Successive masters of a group have the same name, so the key contains the address. */
+    private static String keyOf(Outage outage) {
+        return outage.name() + " " + outage.address();
     }
 
     /** Returns the names of the brokers that have failed together with another group, and not by a shutdown. */

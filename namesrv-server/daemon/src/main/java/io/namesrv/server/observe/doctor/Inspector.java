@@ -5,6 +5,7 @@ import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.observe.doctor.finding.CheckReport;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
+import io.namesrv.server.observe.doctor.finding.Incident;
 import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.doctor.finding.Severity;
@@ -45,6 +46,7 @@ public final class Inspector implements AutoCloseable {
     private final Clock clock;
     private final Semaphore permits = new Semaphore(MAX_PENDING);
     private volatile Optional<CheckReport> latest = Optional.empty();
+    private volatile List<Incident> incidents = List.of();
 
     public Inspector(StandingChecks checks, DynamicConfig config, ServerPhase phase, JobScheduler scheduler) {
         this.clock = phase.clock();
@@ -94,9 +96,9 @@ public final class Inspector implements AutoCloseable {
         return counts;
     }
 
-    /** Returns the outage that the latest run has found. Does not block. */
-    public Optional<OutageSummary> latestOutage() {
-        return latest.flatMap(CheckReport::outage);
+    /** Returns the incidents that the latest run has found. Does not block. */
+    public List<Incident> latestIncidents() {
+        return incidents;
     }
 
     /** Returns the oldest problems of each check in the latest run. Does not block. */
@@ -149,8 +151,10 @@ public final class Inspector implements AutoCloseable {
                 .filter(check -> !check.severity().equals(Severity.INFO.label()))
                 .mapToLong(CheckResult::total)
                 .sum();
-        CheckReport report =
-                new CheckReport(now, (System.nanoTime() - start) / 1_000_000, total, results, run.outage());
+        Optional<OutageSummary> outage =
+                run.incidents().stream().map(Incident::summary).reduce((earlier, later) -> later);
+        CheckReport report = new CheckReport(now, (System.nanoTime() - start) / 1_000_000, total, results, outage);
+        incidents = run.incidents();
         latest = Optional.of(report);
         return report;
     }

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 /** Reports each {@link Outage} under one check, with the evidence of the peers and the action that fits it. */
 public final class OutageChecks {
 
+    /** The object of the one finding that replaces those of most brokers. */
+    public static final String NETWORK = "network";
+
     static final Set<CheckName> NAMES = EnumSet.range(CheckName.BROKER_REJECTED, CheckName.BROKER_BORROWED);
 
     private OutageChecks() {}
@@ -73,7 +76,7 @@ public final class OutageChecks {
                     countBrokers(states));
             Instant since =
                     Collections.min(outages.values().stream().map(Outage::since).toList());
-            findings.add(new Finding("network", cause, List.copyOf(outages.keySet()), List.of()).startedBy(since));
+            findings.add(new Finding(NETWORK, cause, List.copyOf(outages.keySet()), List.of()).startedBy(since));
             return;
         }
         findings.addAll(
@@ -98,8 +101,24 @@ public final class OutageChecks {
     }
 
     static Finding describe(Outage outage, Inspection inspection) {
+        Phrase cause = withEvidence(describeObservation(outage), outage);
+        if (outage.kind() == Kind.WRITE_STOPPED) {
+            cause = Phrase.of("{} Its writes are stopped where another group can take them.", cause);
+        }
+        Finding finding = new Finding(outage.name(), cause).startedBy(outage.since());
+        // The usual advice for a lost broker also explains how to dismiss it.
+        return outage.kind().isRemoval() && isSingleFailure(outage, inspection)
+                ? finding
+                : advise(finding, outage, inspection);
+    }
+
+    /** Returns a sentence that states what has happened to a broker. */
+    static Phrase describeObservation(Outage outage) {
         Phrase broker = Phrase.of("{} at {}", outage.name(), outage.address());
-        Phrase cause = switch (outage.kind()) {
+        if (checkOf(outage) == CheckName.BROKER_CUT_OFF) {
+            return Phrase.of("{} is cut off from this name server.", broker);
+        }
+        return switch (outage.kind()) {
             case REJECTED ->
                 Phrase.of("This name server rejects the registrations of {}: {}.", broker, outage.detail());
             case BORROWED ->
@@ -110,18 +129,6 @@ public final class OutageChecks {
             case EVICTED, DISCONNECTED, SHUT_DOWN, REPLACED ->
                 Phrase.of("{} and has not returned.", describeRemoval(broker, outage.kind()));
         };
-        if (checkOf(outage) == CheckName.BROKER_CUT_OFF) {
-            cause = Phrase.of("{} is cut off from this name server.", broker);
-        }
-        cause = withEvidence(cause, outage);
-        if (outage.kind() == Kind.WRITE_STOPPED) {
-            cause = Phrase.of("{} Its writes are stopped where another group can take them.", cause);
-        }
-        Finding finding = new Finding(outage.name(), cause).startedBy(outage.since());
-        // The usual advice for a lost broker also explains how to dismiss it.
-        return outage.kind().isRemoval() && isSingleFailure(outage, inspection)
-                ? finding
-                : advise(finding, outage, inspection);
     }
 
     /** Returns a clause that states how a broker or a group was removed. */
@@ -174,27 +181,35 @@ public final class OutageChecks {
         return isCertain(outage) && !inspection.failedTogether().contains(outage.name());
     }
 
+    /** Returns the action that brings one failed broker back. */
+    static Advice repairOf(Outage outage) {
+        if (outage.kind() == Kind.REJECTED) {
+            return Advice.ACCEPT_REGISTRATION;
+        } else if (outage.lockout() != null) {
+            return Advice.ADMIT_FIRST;
+        } else if (outage.evidence() == Evidence.HEARD) {
+            return Advice.CHECK_LINK;
+        } else if (!isCertain(outage)) {
+            return Advice.CHECK_FIRST;
+        }
+        return outage.kind().isRemoval() ? Advice.START : Advice.RESTART;
+    }
+
     /** Adds the action that ends an outage to a finding. */
     static Finding advise(Finding finding, Outage outage, Inspection inspection) {
         GroupStates states = inspection.states();
         String group = outage.group();
-        if (outage.kind() == Kind.REJECTED) {
-            return finding.advising(Advice.ACCEPT_REGISTRATION, List.of());
-        } else if (outage.lockout() != null) {
-            return finding.advising(Advice.ADMIT_FIRST, List.of());
-        } else if (outage.evidence() == Evidence.HEARD) {
+        Advice repair = repairOf(outage);
+        if (repair == Advice.CHECK_LINK) {
             return adviseBorrowing(finding, inspection);
-        } else if (!isCertain(outage)) {
-            return finding.advising(Advice.CHECK_FIRST, List.of());
-        } else if (!isSingleFailure(outage, inspection)) {
+        } else if (isCertain(outage) && !isSingleFailure(outage, inspection)) {
             return finding.advising(Advice.FOLLOW_OUTAGE, List.of());
-        } else if (outage.kind().isRemoval()) {
-            return finding.advising(Advice.START, List.of());
-        } else if (outage.id() != MasterAddress.ID
+        } else if (repair != Advice.RESTART
+                || outage.id() != MasterAddress.ID
                 || outage.kind() == Kind.WRITE_STOPPED
                 || states.permissionOf(group) != GroupState.IN_SERVICE
                 || !states.hasTopics(group)) {
-            return finding.advising(Advice.RESTART, List.of());
+            return finding.advising(repair, List.of());
         }
         return states.isLastWriter(group)
                 ? finding.advising(Advice.RESTART_LAST_GROUP, List.of())

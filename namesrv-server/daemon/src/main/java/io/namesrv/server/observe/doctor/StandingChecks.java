@@ -9,7 +9,7 @@ import io.namesrv.server.observe.doctor.finding.CheckResult;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.FirstSeen;
-import io.namesrv.server.observe.doctor.finding.OutageSummary;
+import io.namesrv.server.observe.doctor.finding.Incident;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.ClusterLayout;
@@ -26,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +59,7 @@ public final class StandingChecks {
             OutageSummarizer.Topics unavailable) {}
 
     /** The results of one run, with the checks in the order of {@link CheckName}. */
-    record Results(Map<CheckName, CheckResult> checks, Optional<OutageSummary> outage, Set<String> failedTogether) {}
+    record Results(Map<CheckName, CheckResult> checks, List<Incident> incidents, Set<String> failedTogether) {}
 
     private final ClusterSources sources;
     private final OutageFinder outageFinder;
@@ -119,7 +118,7 @@ public final class StandingChecks {
                 suggester);
         GroupStates states = outageFinder.states();
         List<Outage> reported = OutageChecks.reported(states, config);
-        BrokerFailures failures = BrokerFailures.locate(reported, sources, firstOutages, now);
+        BrokerFailures failures = BrokerFailures.locate(reported, states, sources, firstOutages, now);
         Set<String> together = failures.failedTogether();
         List<?> outages = states.outages().stream()
                 .filter(outage -> outage.kind() != Outage.Kind.UNCONFIRMED)

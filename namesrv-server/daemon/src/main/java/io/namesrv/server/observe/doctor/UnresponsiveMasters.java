@@ -66,6 +66,9 @@ record UnresponsiveMasters(int total, int routed, long irreplaceable, List<Strin
                 : Phrase.of(
                         "{} The command moves producers to the other groups, which changes the queue of a message key.",
                         advice);
+        if (total == 1 && irreplaceable == 1) {
+            return Phrase.of("{} Do not drain the master: some topics have no other working group.", text);
+        }
         return irreplaceable == 0
                 ? text
                 : Phrase.of(
@@ -74,6 +77,7 @@ record UnresponsiveMasters(int total, int routed, long irreplaceable, List<Strin
                         irreplaceable);
     }
 
+    /** Returns an empty text if all masters in the routes respond. */
     Phrase describe() {
         if (routed > 0) {
             return routed == 1
@@ -81,7 +85,7 @@ record UnresponsiveMasters(int total, int routed, long irreplaceable, List<Strin
                     : Phrase.of("Producers are still routed to {} masters that do not respond.", routed);
         }
         return total == 0
-                ? Phrase.of("This name server knows of no unresponsive master in its routes.")
+                ? Phrase.literal("")
                 : Phrase.of(
                         "The masters that do not respond are read-only here. Order topics and static topics may still use them.");
     }

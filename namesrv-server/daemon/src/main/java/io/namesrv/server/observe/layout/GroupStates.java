@@ -98,6 +98,14 @@ public final class GroupStates {
                 .min(Comparator.comparing(outage -> outage.id() != MasterAddress.ID));
     }
 
+    /** Returns whether an outage leaves its group without a working master. A master that a peer hears is working. */
+    public boolean isMissingMaster(Outage outage) {
+        return outage.id() == MasterAddress.ID
+                && outage.evidence() != Outage.Evidence.HEARD
+                && outageOf(outage.group()).equals(Optional.of(outage))
+                && (outage.isUnresponsive() || masterOf(outage.group()).isEmpty());
+    }
+
     /** Returns the address of the master that clients see. */
     public Optional<String> masterOf(String group) {
         return Optional.ofNullable(groups.get(group))

@@ -7,6 +7,7 @@ import static io.namesrv.server.observe.metrics.NamesrvMetrics.PREFIX;
 import com.sun.management.OperatingSystemMXBean;
 import io.namesrv.server.logging.DroppedLogEvents;
 import io.namesrv.server.observe.doctor.Inspector;
+import io.namesrv.server.observe.doctor.finding.Incident;
 import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.status.HealthChecks;
 import io.namesrv.server.observe.status.HealthChecks.Severity;
@@ -30,6 +31,8 @@ import java.util.stream.Collectors;
 public final class ServerMetrics {
     /** Limits the number of series. {@code check_findings} counts all findings. */
     private static final int PROBLEMS_PER_CHECK = 5;
+
+    private static final int COMMANDS_PER_PROBLEM = 5;
 
     private static final List<String> OUTAGE_LABELS =
             List.of("incident", "state", "scope", "place", "headline", "routing", "cause", "advice", "command");
@@ -144,32 +147,44 @@ public final class ServerMetrics {
                                         withNames ? problem.cause().text() : "",
                                         problem.meaning(),
                                         problem.advice(),
-                                        withNames && problem.commands().size() == 1
-                                                ? problem.commands().get(0)
-                                                : ""),
+                                        withNames ? joinCommands(problem.commands()) : ""),
                                 problem -> (double) problem.since().getEpochSecond(),
                                 Math::min)));
         metrics.gauge(
                 "outage_brokers",
-                "Brokers that an outage of several groups affects, or 0",
+                "Brokers that an outage affects, repeated for each of its incidents, or 0",
                 OUTAGE_LABELS,
-                () -> inspector
-                        .latestOutage()
-                        .map(outage -> Map.of(labelsOf(outage, withNames), (double) outage.affectedBrokers()))
-                        .orElse(Map.of(Collections.nCopies(OUTAGE_LABELS.size(), ""), 0.0)));
+                () -> seriesOf(inspector.latestIncidents(), withNames));
     }
 
-    private static List<String> labelsOf(OutageSummary outage, boolean withNames) {
+    /** The description of an alert refers to {@code mqnamesrv status} for further commands. */
+    private static String joinCommands(List<String> commands) {
+        return commands.stream().limit(COMMANDS_PER_PROBLEM).collect(Collectors.joining("; "));
+    }
+
+    private static Map<List<String>, Double> seriesOf(List<Incident> incidents, boolean withNames) {
+        if (incidents.isEmpty()) {
+            return Map.of(Collections.nCopies(OUTAGE_LABELS.size(), ""), 0.0);
+        }
+        return incidents.stream()
+                .collect(Collectors.toMap(
+                        incident -> labelsOf(incident, withNames),
+                        incident -> (double) incident.summary().affectedBrokers(),
+                        Math::max));
+    }
+
+    private static List<String> labelsOf(Incident incident, boolean withNames) {
+        OutageSummary outage = incident.summary();
         OutageSummary.Diagnosis diagnosis = outage.diagnosis();
         return List.of(
                 Long.toString(diagnosis.incident()),
-                diagnosis.state(),
+                incident.pending() ? "pending" : diagnosis.state(),
                 diagnosis.scope().orElse(""),
                 withNames ? String.join(", ", diagnosis.places()) : "",
-                outage.headline().text(),
+                (withNames ? outage.headline() : incident.headlineWithoutNames()).text(),
                 outage.routing().text(),
                 withNames ? diagnosis.cause().text() : "",
                 withNames ? outage.advice().text() : "",
-                withNames ? String.join("; ", outage.commands()) : "");
+                withNames ? joinCommands(outage.commands()) : "");
     }
 }

@@ -94,6 +94,8 @@ export const CHINESE_DETAILS = {
   'keeps its address': '保留原地址',
   'no broker has registered this topic': '没有 Broker 注册该主题',
   'registered, broker groups: {}': '已注册，位于 {0} 个 Broker 组',
+  'id {} at {} does not respond': 'ID {0}（{1}）无响应',
+  'this group has no master': '该组没有 Master',
   'id {} at {} is {}': 'ID {0}（{1}）的状态为 {2}',
   'id {} at {} is {}, omitted': 'ID {0}（{1}）的状态为 {2}，已省略',
   'no broker of this group is registered, its queues are omitted': '该组没有已注册的 Broker，其队列已省略',

@@ -67,8 +67,8 @@ export const CHINESE_DIAGNOSES = {
     '如果规则拼写有误，该视图的客户端会得到 Broker 的其他地址，或得不到地址。',
   'Correct the rule. Remove or silence the rule of a broker that is stopped on purpose.':
     '更正该规则。如果 Broker 是有意下线，请删除或屏蔽对应的规则。',
-  'Producers use the other groups. Consumers still read from this group.':
-    '生产者改用其他 Broker 组，消费者仍从该组读取消息。',
+  'The group is read-only in the routes. Consumers still read from it.':
+    '该组在路由中为只读，消费者仍从该组读取消息。',
   'End the drain when the maintenance is over.': '维护完成后结束摘流。',
   'Keep the drain until the broker responds again.': '在 Broker 恢复响应之前保持摘流。',
   'Set brokerPermission of the broker back to 6 when the maintenance is over.':
@@ -371,7 +371,14 @@ export const CHINESE_DIAGNOSES = {
     '多个 Broker 组同时故障。请先按故障摘要处理，再考虑逐个重启 Broker。该命令在另一个组上创建主题，不含原有的消息和属性，并且会改变消息 Key 对应的队列。',
   'Producers are still routed to 1 master that does not respond.': '生产者仍被路由到 1 个无响应的 Master。',
   'Producers are still routed to {} masters that do not respond.': '生产者仍被路由到 {0} 个无响应的 Master。',
-  'This name server knows of no unresponsive master in its routes.': '本节点未在路由中发现无响应的 Master。',
+  'A master': '一个 Master',
+  'The master of {} at {}': '{0} 的 Master（{1}）',
+  'The master of {} at {} in zone {}': '{0} 的 Master（{1}，可用区 {2}）',
+  '{} is lost': '{0} 失联',
+  '{}, and producers are still routed to it': '{0}，生产者仍被路由到它',
+  '{}, and producers cannot send to its group': '{0}，生产者无法向该组发送消息',
+  '{} Do not drain the master: some topics have no other working group.':
+    '{0}不要摘流该 Master：部分主题没有其他可用的组。',
   'The masters that do not respond are read-only here. Order topics and static topics may still use them.':
     '无响应的 Master 在本节点上为只读。顺序主题和静态主题可能仍在使用它们。',
   '{} The command moves producers to the other groups, which changes the queue of a message key.':
@@ -409,8 +416,7 @@ export const CHINESE_DIAGNOSES = {
   'Other name servers miss {} too ({}).': '其他节点（{1}）也联系不上{0}。',
   'A regular shutdown has stopped {}.': '{0} 是正常关闭的。',
   'No other name server has confirmed the failure of {}.': '尚无其他节点确认{0} 的故障。',
-  'Start the brokers, or dismiss them on each name server if they were removed on purpose.':
-    '启动这些 Broker；如果是有意下线，请在每个节点上执行 mqnamesrv dismiss。',
+  'Start the brokers.': '启动这些 Broker。',
   'Check the network between the brokers and this name server, and their namesrvAddr.':
     '检查这些 Broker 与本节点之间的网络，以及它们的 namesrvAddr。',
   'Check {} and the network to it before you restart single brokers.': '先检查{0} 及其网络，再考虑逐个重启 Broker。',

@@ -84,7 +84,7 @@ let loadedAt = 0;
 /** Returns the checks that have findings, most severe first. Returns nothing while they are unknown. */
 export const problems = () => latest;
 
-/** Returns the summary of an outage of several broker groups, or null. */
+/** Returns the summary of an outage, or null. */
 export const outage = () => latestOutage;
 
 function groupByCheck({items, omitted, unavailableTopics}) {
@@ -271,7 +271,7 @@ export const outageCard = ({severity, cause, since, evidence, routing, advice, c
     h.div(
       h.h2(severityBadge(severity), ' ', phrase(cause)),
       h.p(phrase(evidence), ' ', h.small({class: 'nowrap'}, t`since ${time(since)}`)),
-      h.p(phrase(routing)),
+      routing.text !== '' && h.p(phrase(routing)),
     ),
     h.dl(h.dt(t`Action`), h.dd(phrase(advice))),
     commandBlock(commands, t`Brokers`),

@@ -9,6 +9,7 @@ import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.server.observe.doctor.CommonCause.Location;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Incident;
 import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupStates;
@@ -18,6 +19,7 @@ import io.namesrv.server.observe.layout.Outage.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +44,7 @@ class OutageSummarizerTest {
     private static final String OTHER_MACHINE = "10.2.0.0:.*";
     private static final String TWO_GROUPS = ".*:10[01]";
     private static final String ONE_MASTER = "10.2.0.0:102";
+    private static final String ONE_SLAVE = "10.1.1.0:100";
     private static final String UNRELATED = "10...0.0:10[012]";
     private static final String ALL = ".*";
 
@@ -50,6 +53,10 @@ class OutageSummarizerTest {
             "The failures point to machine 10.0.0.0: 3 of 3 brokers there are affected.";
     private static final String NO_CAUSE =
             "No common cause was found: no single machine, zone or cluster explains the failures.";
+    private static final String MASTER = "The master of g2 at 10.2.0.0:102 in zone z2 ";
+    private static final String MASTER_LOST = MASTER + "is lost, and producers cannot send to its group";
+    private static final String CRASHED = "g2/0 at 10.2.0.0:102 lost its connection and has not returned.";
+    private static final String SILENT = "g2/0 at 10.2.0.0:102 does not respond.";
     private static final String EVERYWHERE = "Brokers are down everywhere, and not only for this name server.";
 
     /** The failure of the brokers whose addresses match a pattern. */
@@ -59,6 +66,7 @@ class OutageSummarizerTest {
         }
     }
 
+    private final Set<String> young = new HashSet<>();
     private final Set<String> drained = new HashSet<>();
     private final List<RouteSnapshot.Topic> topics =
             new ArrayList<>(List.of(topic("orders", IntStream.range(0, GROUPS))));
@@ -83,6 +91,21 @@ class OutageSummarizerTest {
     static Stream<Arguments> outages() {
         String routed = " brokers do not respond, and producers are still routed to ";
         return Stream.of(
+                row(MASTER_LOST, CRASHED, 0, crash(ONE_MASTER, 0)),
+                row(MASTER_LOST, CRASHED, 0, crash(".*:102", 0)),
+                row(MASTER_LOST, CRASHED, 1, shutdown(TWO_GROUPS, 0), crash(ONE_MASTER, 1)),
+                row(
+                        MASTER_LOST,
+                        CRASHED + " Brokers that failed later: 1.",
+                        0,
+                        crash(ONE_MASTER, 0),
+                        crash(ONE_SLAVE, 5)),
+                row(MASTER + "does not respond, and producers are still routed to it", SILENT, 0, hang(ONE_MASTER)),
+                row(
+                        MASTER + "does not respond, and producers cannot send to its group",
+                        SILENT,
+                        0,
+                        new Loss(ONE_MASTER, Kind.WRITE_STOPPED, 0)),
                 row("3 of 36 brokers are lost", ON_MACHINE, 0, crash(MACHINE, 0)),
                 row("12 of 36 brokers are lost", IN_ZONE, 0, crash(ZONE, 0)),
                 row("All 36 brokers are lost", EVERYWHERE, 0, crash(ALL, 0)),
@@ -119,8 +142,8 @@ class OutageSummarizerTest {
                 // Neither one later crash nor planned work hides an outage.
                 row(
                         "13 of 36 brokers are lost",
-                        IN_ZONE + " Brokers that failed later: 1.",
-                        0,
+                        CRASHED + " Brokers that failed earlier: 12, mostly in zone z1.",
+                        60,
                         crash(ZONE, 0),
                         crash(ONE_MASTER, 60)),
                 row("3 of 36" + routed + "3 of them", ON_MACHINE, 0, shutdown(ZONE, 0), hang(MACHINE)),
@@ -137,21 +160,26 @@ class OutageSummarizerTest {
         assertThat(summary.diagnosis().cause().text()).isEqualTo(cause);
         assertThat(summary.since()).isEqualTo(Instant.ofEpochSecond(60L * minute));
         assertThat(summary.diagnosis().evidence().text())
-                .matches("Other name servers miss (\\d+ of )?these brokers too \\(ns2\\).");
+                .matches("Other name servers miss (g2/0|(\\d+ of )?these brokers) too \\(ns2\\).");
     }
 
     @Test
-    void planned_work_and_single_failures_are_no_outage() {
+    void planned_work_a_dead_slave_and_a_cut_off_master_are_no_outage() {
         assertThat(summarize(shutdown(ZONE, 0))).isEmpty();
-        assertThat(summarize(shutdown(TWO_GROUPS, 0), crash(ONE_MASTER, 1))).isEmpty();
-        assertThat(summarize(crash(".*:100", 0), crash(ONE_MASTER, 60))).isEmpty();
+        assertThat(summarize(crash(ONE_SLAVE, 0))).isEmpty();
+        assertThat(summarize(new Loss(ONE_MASTER, Kind.EVICTED, 0, Evidence.HEARD)))
+                .isEmpty();
     }
 
     @Test
     void shutdown_is_blamed_for_a_topic_only_if_it_removes_the_last_group() {
         causes.add(Set.of("g0", "g1", "g2"));
 
-        assertThat(summarize(shutdown(TWO_GROUPS, 0), crash(ONE_MASTER, 60))).isEmpty();
+        assertThat(summarize(shutdown(TWO_GROUPS, 0), crash(ONE_MASTER, 60))
+                        .orElseThrow()
+                        .headline()
+                        .text())
+                .isEqualTo(MASTER + "is lost, and 1 topic is unavailable");
         OutageSummary summary =
                 summarize(crash(ONE_MASTER, 0), shutdown(TWO_GROUPS, 60)).orElseThrow();
         assertThat(summary.headline().text()).isEqualTo("5 of 36 brokers are lost, and 1 topic is unavailable");
@@ -161,18 +189,18 @@ class OutageSummarizerTest {
 
     @ParameterizedTest
     @CsvSource({
-        "SILENT, DOWN, error, Producers are still routed to 6 masters, mqnamesrv drain --zone z1 -n ns",
-        "SILENT, UNDECIDED, warning, Producers are still routed to 6 masters, ''",
-        "SILENT, HEARD, warning, This name server knows of no unresponsive master, ''",
-        "WRITE_STOPPED, DOWN, warning, The masters that do not respond are read-only, ''",
-        "EVICTED, DOWN, warning, This name server knows of no unresponsive master, ''"
+        "SILENT, DOWN, error, Producers are still routed to 6 masters .*, mqnamesrv drain --zone z1 -n ns",
+        "SILENT, UNDECIDED, warning, Producers are still routed to 6 masters .*, ''",
+        "SILENT, HEARD, warning, '', ''",
+        "WRITE_STOPPED, DOWN, warning, The masters that do not respond are read-only .*, ''",
+        "EVICTED, DOWN, warning, '', ''"
     })
     void drain_is_advised_only_while_producers_use_masters_that_are_down(
             Kind kind, Evidence evidence, String severity, String routing, String command) {
         OutageSummary summary = summarize(new Loss(ZONE, kind, 0, evidence)).orElseThrow();
 
         assertThat(summary.severity()).isEqualTo(severity);
-        assertThat(summary.routing().text()).startsWith(routing);
+        assertThat(summary.routing().text()).matches(routing);
         assertThat(String.join("\n", summary.commands())).isEqualTo(command);
     }
 
@@ -201,13 +229,42 @@ class OutageSummarizerTest {
     }
 
     @Test
-    void only_a_joint_failure_is_a_further_incident() {
-        assertThat(Stream.of(ONE_MASTER, ZONE)
-                        .map(later -> summarize(crash(MACHINE, 0), crash(later, 60))
-                                .orElseThrow()
-                                .diagnosis()
-                                .incident()))
-                .containsExactly(1L, 2L);
+    void each_incident_has_a_number_on_which_all_servers_agree() {
+        Loss cutOff = new Loss(MACHINE, Kind.SILENT, 0, Evidence.HEARD);
+
+        assertThat(incidents(cutOff, crash(ONE_MASTER, 5), crash(ZONE, 10)))
+                .map(incident -> incident.summary().diagnosis())
+                .map(diagnosis -> diagnosis.incident() + " " + diagnosis.state() + " " + diagnosis.places())
+                .containsExactly("1 cut_off [10.0.0.0]", "1 down [g2]", "2 down [z1]");
+    }
+
+    @Test
+    void shutdowns_that_remove_a_topic_one_by_one_are_one_incident() {
+        causes.add(Set.of("g0", "g1"));
+
+        assertThat(incidents(shutdown(".*:100", 0), shutdown(".*:101", 60))).hasSize(1);
+    }
+
+    @Test
+    void young_failure_of_a_master_is_pending_although_a_slave_has_failed_before() {
+        young.add("g2");
+
+        assertThat(incidents(crash(ONE_SLAVE, 0), crash(ONE_MASTER, 1)))
+                .map(Incident::pending)
+                .containsExactly(true);
+    }
+
+    @Test
+    void one_dead_master_is_drained_unless_its_group_is_the_last_of_a_topic() {
+        assertThat(summarize(hang(ONE_MASTER)).orElseThrow().commands()).containsExactly("mqnamesrv drain g2 -n ns");
+
+        topics.add(topic("invoices", IntStream.of(2)));
+        OutageSummary summary = summarize(hang(ONE_MASTER)).orElseThrow();
+
+        assertThat(summary.commands()).isEmpty();
+        assertThat(summary.advice().text())
+                .isEqualTo("Check the process and the machine of the broker, and restart it."
+                        + " Do not drain the master: some topics have no other working group.");
     }
 
     private static RouteSnapshot.Topic topic(String name, IntStream groups) {
@@ -218,8 +275,12 @@ class OutageSummarizerTest {
     }
 
     private Optional<OutageSummary> summarize(Loss... losses) {
+        return incidents(losses).stream().map(Incident::summary).reduce((earlier, later) -> later);
+    }
+
+    private List<Incident> incidents(Loss... losses) {
         List<Location> brokers = new ArrayList<>();
-        List<BrokerFailure> failures = new ArrayList<>();
+        Map<Outage, Location> failed = new LinkedHashMap<>();
         TreeMap<String, BrokerData> groups = new TreeMap<>();
         for (int group = 0; group < GROUPS; group++) {
             String name = "g" + group;
@@ -235,11 +296,10 @@ class OutageSummarizerTest {
                         .orElse(null);
                 if (loss != null) {
                     Instant since = Instant.ofEpochSecond(60L * loss.minute());
-                    failures.add(new BrokerFailure(
+                    failed.put(
                             new Outage(
                                     name, id, address, loss.kind(), since, loss.evidence(), List.of("ns2"), "", null),
-                            location,
-                            since));
+                            location);
                 }
                 if (loss == null || !loss.kind().isRemoval()) {
                     members.put(id, address);
@@ -249,10 +309,13 @@ class OutageSummarizerTest {
                 groups.put(name, new BrokerData("c", name, members, false, "z" + (group + members.firstKey()) % 3));
             }
         }
-        List<Outage> outages = failures.stream().map(BrokerFailure::outage).toList();
+        List<Outage> outages = List.copyOf(failed.keySet());
         GroupStates states = new ClusterLayout(
                         new GroupStates(groups, drained, outages, Map.of()), topics, Set.of(), Map.of())
                 .states();
+        List<BrokerFailure> failures = new ArrayList<>();
+        failed.forEach((outage, location) -> failures.add(new BrokerFailure(
+                outage, location, outage.since(), states.isMissingMaster(outage), !young.contains(outage.group()))));
         return OutageSummarizer.summarize(
                 new BrokerFailures(failures, brokers),
                 new OutageSummarizer.Topics(causes.size(), 0, false, causes),

@@ -147,7 +147,7 @@ class StandingChecksDaemonTest extends ChecksFixture {
         put("WRITE_PERM_WIPED", "b3", "no time");
 
         awaitFindings(
-                "group_without_master: b1 has no master. [10.0.0.2:10911]",
+                "group_without_master: b1 has no master. []",
                 "write_perm_withheld: b2 has been drained for more than a day. []",
                 "mqnamesrv drain b2 --undo",
                 "group_drained: b3 is drained. []",

@@ -16,7 +16,7 @@ public final class AlertRules {
 
     private AlertRules() {}
 
-    static List<JSONObject> read() throws IOException {
+    public static List<JSONObject> read() throws IOException {
         Object file = new Load(LoadSettings.builder().build()).loadFromString(Files.readString(FILE));
         return JSONObject.from(file).getJSONArray("groups").toList(JSONObject.class).stream()
                 .flatMap(group -> group.getJSONArray("rules").toList(JSONObject.class).stream())

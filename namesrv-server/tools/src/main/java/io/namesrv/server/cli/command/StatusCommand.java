@@ -9,7 +9,9 @@ import io.namesrv.server.cli.output.HumanReadable;
 import io.namesrv.server.cli.output.ProblemPrinter;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
+import io.namesrv.server.config.CheckName;
 import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.observe.doctor.OutageChecks;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.status.StatusReport;
@@ -83,7 +85,7 @@ public final class StatusCommand extends AdminCommand {
                 .add("up for", HumanReadable.millis(about.uptimeMs()))
                 .add("clusters", status.sizes().clusters())
                 .add("groups", status.sizes().groups())
-                .add("brokers", brokers(status))
+                .add("brokers", brokers(status, problems))
                 .add("topics", status.sizes().topics())
                 .add("connections", status.connections())
                 .add("capacity", status.capacity().map(StatusCommand::capacity).orElse("unknown"))
@@ -104,8 +106,31 @@ public final class StatusCommand extends AdminCommand {
                 + " (limit: " + limits.tablesBound() + ")";
     }
 
+    /** Describes the registered brokers that do not respond; empty if all respond. */
+    private static Optional<String> describeUnresponsive(ProblemList problems) {
+        List<String> checks = List.of(CheckName.BROKER_SILENT.label(), CheckName.BROKER_LATE.label());
+        List<ProblemList.Problem> listed = problems.items().stream()
+                .filter(problem -> checks.contains(problem.check()))
+                .toList();
+        if (listed.stream().anyMatch(problem -> problem.object().equals(OutageChecks.NETWORK))) {
+            return Optional.of("most not responding");
+        }
+        long count = listed.size()
+                + checks.stream()
+                        .mapToLong(check -> problems.omitted().getOrDefault(check, 0L))
+                        .sum();
+        return count == 0 ? Optional.empty() : Optional.of(count + " not responding");
+    }
+
+    /** Omits the states while brokers do not respond, because a dead broker stays ALIVE until it expires. */
+    private static StyledText brokers(Status status, Optional<ProblemList> problems) {
+        return problems.flatMap(StatusCommand::describeUnresponsive)
+                .map(text -> new StyledText(status.sizes().brokers() + " (" + text + ")", AnsiStyle.WARNING))
+                .orElseGet(() -> brokerStates(status));
+    }
+
     /** Returns the total number of brokers, and the number of brokers in each state. */
-    private static StyledText brokers(Status status) {
+    private static StyledText brokerStates(Status status) {
         List<String> states = new ArrayList<>();
         boolean allAlive = true;
         for (var state : status.states().entrySet()) {

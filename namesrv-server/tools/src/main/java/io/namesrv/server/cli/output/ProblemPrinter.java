@@ -72,7 +72,7 @@ public final class ProblemPrinter {
         terminal.line("  Cause:    " + outage.diagnosis().cause().text());
         terminal.line("  Since:    " + outage.since().truncatedTo(ChronoUnit.SECONDS) + age(outage.since(), now));
         terminal.line("  Evidence: " + outage.diagnosis().evidence().text());
-        if (!outage.routing().text().isEmpty()) { // an earlier release sends none
+        if (!outage.routing().text().isEmpty()) {
             terminal.line("  Routes:   " + outage.routing().text());
         }
         terminal.line("  Action:   " + outage.advice().text());

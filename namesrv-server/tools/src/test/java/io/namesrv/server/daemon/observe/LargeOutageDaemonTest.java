@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the first lines of {@code status} when several brokers fail. {@code OutageSummarizerTest} has more cases. */
+/** Tests the first lines of {@code status} when brokers fail. {@code OutageSummarizerTest} has more cases. */
 class LargeOutageDaemonTest {
     private static final List<TestBroker> BROKERS = LargeCluster.brokers(40);
 
@@ -74,7 +74,7 @@ class LargeOutageDaemonTest {
         }
     }
 
-    private String run(String command) {
+    private String run(String... command) {
         return new CliInvocation(daemon.home())
                 .with("adminPort", port)
                 .run(command)
@@ -109,7 +109,7 @@ class LargeOutageDaemonTest {
                 .doesNotContain("Start the", "restart it");
         assertThat(run("brokers")).contains(" east-b\n");
         assertThat(new Http(port).get("/metrics").body())
-                .contains("place=\"\"", "scope=\"zone\",state=\"down\"} 10.0")
+                .contains("place=\"\"", "scope=\"zone\",state=\"pending\"} 10.0")
                 .doesNotContain("east-b");
     }
 
@@ -124,6 +124,41 @@ class LargeOutageDaemonTest {
                 "All 40 brokers " + size + " unavailable.",
                 "The network of this name server is the first suspect.",
                 "No other name server has confirmed the failure of these brokers.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, 'does not respond, and producers are still routed to it', b1: id 0 at 10.0.0.1:10911 does not respond",
+        "false, 'is lost, and producers cannot send to its group', b1: this group has no master"
+    })
+    void all_reports_name_one_dead_master_and_not_its_slave(boolean hangs, String headline, String step)
+            throws Exception {
+        start(true);
+        List<DaemonConnection> links = List.of(daemon.connect(), peer.connect());
+        for (DaemonConnection link : links) {
+            TestDaemon.register(link, TestBroker.master());
+        }
+        clock.advance(75_000);
+        daemon.register(TestBroker.slave(), TestBroker.master().name("b2").addr("10.0.0.3:10911"));
+        if (!hangs) {
+            for (DaemonConnection link : links) {
+                link.close();
+            }
+        }
+        daemon.internals().peers().refresh();
+
+        await().untilAsserted(() -> assertThat(run("status"))
+                .startsWith("OUTAGE The master of b1 at 10.0.0.1:10911 " + headline + ".")
+                .contains(hangs ? " 3 (1 not responding)" : "affected: 10.0.0.1:10911")
+                .doesNotContain(TestBroker.SLAVE_ADDR));
+        assertThat(run("status").contains("Routes:")).isEqualTo(hangs);
+        assertThat(run("explain", "t1").lines().filter(line -> line.endsWith(step)))
+                .singleElement()
+                .asString()
+                .doesNotStartWith("ok");
+        assertThat(new Http(port).get("/metrics").body())
+                .contains("headline=\"A master " + headline)
+                .doesNotContain(TestBroker.ADDR, "\"b1", " b1");
     }
 
     @Test

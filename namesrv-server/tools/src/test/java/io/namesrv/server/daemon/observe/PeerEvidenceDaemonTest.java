@@ -89,7 +89,11 @@ class PeerEvidenceDaemonTest {
     private void awaitStatus(String check, String cause, Advice advice, String command) {
         String expected = check + "\n  " + cause + "\n  Action: " + advice.text() + "\n"
                 + (command.isEmpty() ? "" : "    " + command + "\n") + "\n";
-        await().untilAsserted(() -> assertThat(run("status")).startsWith(expected));
+        await().untilAsserted(() -> assertThat(statusWithoutSummary()).startsWith(expected));
+    }
+
+    private String statusWithoutSummary() {
+        return run("status").replaceFirst("(?s)^OUTAGE .*?\n\n", "");
     }
 
     @Test
@@ -106,6 +110,7 @@ class PeerEvidenceDaemonTest {
                 Advice.CHECK_LINK_OR_BORROW,
                 repair);
         assertThat(run("brokers", "b2")).endsWith(" cut_off  -\n");
+        assertThat(run("status")).doesNotContain("OUTAGE");
         assertThat(run("explain", "invoices"))
                 .startsWith("Producers can send to invoices,")
                 .doesNotContain("mqnamesrv drain");
@@ -135,7 +140,7 @@ class PeerEvidenceDaemonTest {
 
         pass(75);
 
-        await().untilAsserted(() -> assertThat(run("status"))
+        await().untilAsserted(() -> assertThat(statusWithoutSummary())
                 .startsWith("WARNING broker_late\n")
                 .contains(" ns2 and ns3 cannot hear it either."));
     }

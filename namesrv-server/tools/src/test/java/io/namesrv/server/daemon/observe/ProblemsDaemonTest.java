@@ -55,7 +55,7 @@ class ProblemsDaemonTest extends ProblemsFixture {
         assertThat(problems()).containsExactly("group_drained: b1 is drained.", "mqnamesrv drain b1 --undo");
         assertThat(run("doctor").exitCode()).isZero();
         assertThat(http.get("/metrics").body())
-                .contains("meaning=\"Producers use the other")
+                .contains("meaning=\"The group is read-only")
                 .doesNotContain("b1 is");
         assertThat(verdict("orders")).endsWith("Producers use 1 of its 2 groups: b1 is drained.");
     }
@@ -78,6 +78,19 @@ class ProblemsDaemonTest extends ProblemsFixture {
         assertThat(http.get("/metrics").body()).contains("cause=\"" + cause + "\",check=\"topic_unavailable\"");
         assertThat(http.get("/readyz").statusCode()).isEqualTo(200);
         assertThat(http.json("/healthz").getString("status")).isEqualTo("ok");
+    }
+
+    @Test
+    void alert_gets_the_commands_for_all_groups_of_a_topic() throws Exception {
+        daemon.with("metricsPerBroker", true).restart();
+        daemon.register(broker(1, "orders"), broker(2, "orders"));
+        drain("b1");
+        drain("b2");
+
+        assertThat(run("status").out()).doesNotContain("Producers use the other groups");
+        assertThat(http.get("/metrics").body())
+                .containsPattern(
+                        "check=\"topic_unavailable\",command=\"mqnamesrv drain b1 .*--undo; mqnamesrv drain b2 .*--undo");
     }
 
     @Test

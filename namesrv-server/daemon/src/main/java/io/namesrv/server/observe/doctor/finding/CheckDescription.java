@@ -148,8 +148,7 @@ public record CheckDescription(Severity severity, String meaning, String advice)
                         "Correct the rule. Remove or silence the rule of a broker that is stopped on purpose.");
             case GROUP_DRAINED ->
                 Severity.INFO.describe(
-                        "Producers use the other groups. Consumers still read from this group.",
-                        Advice.END_DRAIN.text());
+                        "The group is read-only in the routes. Consumers still read from it.", Advice.END_DRAIN.text());
         };
     }
 }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The size and the cause of an outage of several broker groups. It summarizes findings, and does not count as one.
+ * The size and the cause of an outage. It summarizes findings, and does not count as one.
  *
  * @param severity the label of a {@link Severity}
  * @param brokers the number of registered and lost brokers
- * @param since the start of the latest incident, which the diagnosis and the advice describe
- * @param headline how many brokers and topics are affected
- * @param routing whether producers are still routed to masters that do not respond
+ * @param since the start of the incident that the diagnosis and the advice describe
+ * @param headline the failed master or the number of failed brokers, and the effect on clients
+ * @param routing whether producers are still routed to masters that do not respond; empty without such masters
  * @param commands at most one command, which moves these producers
  */
 public record OutageSummary(
@@ -27,11 +27,11 @@ public record OutageSummary(
         List<String> commands) {
 
     /**
-     * What is known about the latest incident.
+     * What is known about the incident.
      *
-     * @param incident its number among the continuing incidents of several groups, from 1
+     * @param incident its number among the continuing incidents, from 1
      * @param state what holds for nearly all of its brokers: down, shut_down, cut_off, rejected or unconfirmed
-     * @param scope machine, zone or cluster; empty if no place explains the incident
+     * @param scope group, machine, zone or cluster; empty if no place explains the incident
      * @param places the names of these places
      * @param cause what the affected brokers share, or that no common cause is known
      * @param evidence what the brokers or the peers have reported

@@ -1,0 +1,9 @@
+package io.namesrv.server.observe.doctor.finding;
+
+/**
+ * One incident of an outage, with the details that only the metrics need.
+ *
+ * @param headlineWithoutNames the headline for readers who may not know the names of brokers
+ * @param pending whether the incident is too young for an alert, because it may still end by itself
+ */
+public record Incident(OutageSummary summary, Phrase headlineWithoutNames, boolean pending) {}
