@@ -148,7 +148,13 @@ public record BrokerLiveInfo(
         return !connection.equals(ConnectionId.NONE);
     }
 
-    /** Returns the opposite of {@link #hasRegisteredHere}, so it can also be true for a borrowed broker. */
+    /**
+     * Returns whether the broker has not registered at this server.
+     *
+     * @deprecated The result can also be true for a borrowed broker. Use {@link #hasRegisteredHere}.
+     */
+    @Deprecated(since = "1.4.0")
+    @SuppressWarnings("InlineMeSuggester") // the annotation would be a dependency
     public boolean isRestored() {
         return !hasRegisteredHere();
     }

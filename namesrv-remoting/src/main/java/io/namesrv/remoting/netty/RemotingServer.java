@@ -163,7 +163,13 @@ public final class RemotingServer {
         return channel;
     }
 
-    /** Returns the maximum number of connections, which the limit of open files can reduce at the start. */
+    /**
+     * Returns the maximum number of connections, which the limit of open files can reduce at the start.
+     *
+     * @deprecated The server does not use this value, and further limits apply to TLS connections.
+     */
+    @Deprecated(since = "1.4.0")
+    @SuppressWarnings("InlineMeSuggester") // the annotation would be a dependency
     public int connectionLimit() {
         return capacity().connections();
     }
