@@ -89,10 +89,10 @@ final class ChartScenario {
 
     private void run() throws Exception {
         repeat("kubelet", Duration.ofMillis(200), kubelet::synchronize);
-        boolean hasHistory = Files.exists(Path.of("previous"));
+        boolean hasHistory = Files.exists(Path.of("old"));
         rollOut(
-                hasHistory ? "installed the previous chart" : "installed; no Git history, so no upgrade is tested",
-                hasHistory ? "helm install namesrv ./previous" + VALUES : upgrade);
+                hasHistory ? "installed the old chart" : "installed; no Git history, so no upgrade is tested",
+                hasHistory ? "helm install namesrv ./old" + VALUES : upgrade);
         giveListToBroker();
         repeat("broker", REGISTRATION_PERIOD, this::register);
         await("all pods have routes", () -> kubelet.pods().stream().allMatch(pod -> pod.isReady() && hasRoute(pod)));

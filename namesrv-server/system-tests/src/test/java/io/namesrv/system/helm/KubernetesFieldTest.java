@@ -22,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("field")
 final class KubernetesFieldTest {
-    private static final String PREVIOUS_CHART = "d653c35:namesrv-server/src/main/share/helm/namesrv";
+    /** The chart of 0.1.0-SNAPSHOT, from which an upgrade changes the most. */
+    private static final String OLD_CHART = "d653c35:namesrv-server/src/main/share/helm/namesrv";
+
     private static final String UNSHARE = "unshare --user --map-root-user --net --pid --kill-child --mount-proc ";
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
@@ -37,8 +39,7 @@ final class KubernetesFieldTest {
         try (ChildProcess probe = shell(UNSHARE + "sh -ec 'ip link add type veth; unshare --map-user=1 true'")) {
             assumeTrue(probe.awaitExit(LIMIT) == 0, () -> "needs user namespaces, unshare and ip: " + probe.output());
         }
-        try (ChildProcess git =
-                shell("git -C \"$CHECKOUT\" archive --prefix=previous/ " + PREVIOUS_CHART + " | tar x")) {
+        try (ChildProcess git = shell("git -C \"$CHECKOUT\" archive --prefix=old/ " + OLD_CHART + " | tar x")) {
             git.awaitExit(LIMIT); // fails in a checkout without history; the scenario then skips the upgrade
         }
 
