@@ -235,11 +235,23 @@ final class ConfigDocs {
             5. the default
 
             An invalid value prevents the start. An unknown key causes a warning, but prevents the start if it looks
-            like a misspelt access restriction. So does a [restriction that would be lost](upgrade.md#from-110).
+            like a misspelt access restriction.
 
             Files are Java properties in UTF-8, UTF-16, GB18030 or ISO 8859-1. Put comments on their own lines, and
             double each backslash. Separate list items with commas or semicolons. Paths can contain `~/`,
             `${user.home}`, `${rocketmqHome}` and environment variables.
+
+            ### Lost restrictions
+
+            The server does not start if a restriction of access would have no effect. `check-config` names the place:
+
+            - a comment that hides all networks of an address list, or any network in a variable or Helm value of one line
+            - a network or other restriction on the line below its key, without a backslash before it
+            - an empty value that replaces an address list or the admin token
+            - a restriction that is only in `configStorePath` or in an ignored `conf/namesrv.properties`
+            - `aclFile` without `aclEnable`, or an entry of `trusted` with an empty `address` or `certificate`
+            - a line of the TLS file that begins with `-Dtls.`
+            - `tls.server.mode=enforcing` only in the TLS file, or together with required client certificates in the test mode
 
             ## Change settings at run time
 
