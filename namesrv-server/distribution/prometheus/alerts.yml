@@ -7,6 +7,7 @@ groups:
       # One alert for each incident of the servers with the same labels job, namespace, service and cluster. Size and place
       # are no labels, because they change during an outage.
       # The first part selects the labels: all target labels if the servers share them, and otherwise only the usual ones.
+      # It includes the servers of the last day, because the labels must not change when a pod disappears.
       # The second part is the condition: peers confirm the failure, or most of the scraped servers report it.
       # The rule needs no "for", because the servers report a young failure with the state pending.
       # The alert ends 90 seconds late, after the alerts that it inhibits.
@@ -16,7 +17,7 @@ groups:
             max without (instance, pod, state, scope, place, headline, routing, cause, advice, command) (
                 max_over_time(rocketmq_namesrv_outage_brokers[90s]))
               and on (job, namespace, service, cluster) count by (job, namespace, service, cluster) (
-                count without (instance, pod) (up{job="namesrv"})) == 1
+                count without (instance, pod) (max_over_time(up{job="namesrv"}[1d]))) == 1
             or on (job, namespace, service, cluster)
             max by (job, namespace, service, cluster, env, team, incident) (max_over_time(rocketmq_namesrv_outage_brokers[90s]))
           ) and on (job, namespace, service, cluster, incident) (
@@ -25,23 +26,22 @@ groups:
             count by (job, namespace, service, cluster, incident) (
                 max by (job, namespace, service, cluster, incident, instance) (
                   max_over_time(rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"}[90s])))
-              > on (job, namespace, service, cluster) group_left () count by (job, namespace, service, cluster) (rocketmq_namesrv_up) / 2
+              > on (job, namespace, service, cluster) group_left () count by (job, namespace, service, cluster) (
+                max by (job, namespace, service, cluster, instance) (
+                  rocketmq_namesrv_up or max_over_time(rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"}[90s]))) / 2
           )
         labels:
           severity: critical
-        # The texts prefer a confirmed report. When the incident has ended, they describe a remaining one, or else its last report.
+        # The texts prefer a confirmed report. When the incident has ended, they use one of its last reports.
         annotations:
           summary: |-
-            {{ $all := printf "job=%q,namespace=%q,service=%q,cluster=%q,state=~'down|shut_down|unconfirmed|rejected'" $labels.job $labels.namespace $labels.service $labels.cluster -}}
-            {{ $own := printf "%s,incident=%q" $all $labels.incident -}}
-            {{ with query (printf "topk(1, %[1]s{%[2]s,state=~'down|shut_down'} or on () %[1]s{%[2]s} or on () %[1]s{%[3]s} or on () max_over_time(%[1]s{%[2]s,state=~'down|shut_down'}[90s]) or on () max_over_time(%[1]s{%[2]s}[90s]))" "rocketmq_namesrv_outage_brokers" $own $all) }}{{ with (first .).Labels -}}
-            {{ if ne .incident $labels.incident }}One incident has ended, and another continues. {{ end -}}
+            {{ $match := printf "job=%q,namespace=%q,service=%q,cluster=%q,incident=%q,state=~'down|shut_down|unconfirmed|rejected'" $labels.job $labels.namespace $labels.service $labels.cluster $labels.incident -}}
+            {{ with query (printf "topk(1, %[1]s{%[2]s,state=~'down|shut_down'} or on () %[1]s{%[2]s} or on () max_over_time(%[1]s{%[2]s,state=~'down|shut_down'}[90s]) or on () max_over_time(%[1]s{%[2]s}[90s]))" "rocketmq_namesrv_outage_brokers" $match) }}{{ with (first .).Labels -}}
             Outage{{ if .place }} in {{ .scope }} {{ .place }}{{ else if .scope }} at {{ .scope }} level{{ end }}: {{ .headline }}
             {{- end }}{{ end }}
           description: |-
-            {{ $all := printf "job=%q,namespace=%q,service=%q,cluster=%q,state=~'down|shut_down|unconfirmed|rejected'" $labels.job $labels.namespace $labels.service $labels.cluster -}}
-            {{ $own := printf "%s,incident=%q" $all $labels.incident -}}
-            {{ with query (printf "topk(1, %[1]s{%[2]s,state=~'down|shut_down'} or on () %[1]s{%[2]s} or on () %[1]s{%[3]s} or on () max_over_time(%[1]s{%[2]s,state=~'down|shut_down'}[90s]) or on () max_over_time(%[1]s{%[2]s}[90s]))" "rocketmq_namesrv_outage_brokers" $own $all) }}{{ with (first .).Labels -}}
+            {{ $match := printf "job=%q,namespace=%q,service=%q,cluster=%q,incident=%q,state=~'down|shut_down|unconfirmed|rejected'" $labels.job $labels.namespace $labels.service $labels.cluster $labels.incident -}}
+            {{ with query (printf "topk(1, %[1]s{%[2]s,state=~'down|shut_down'} or on () %[1]s{%[2]s} or on () max_over_time(%[1]s{%[2]s,state=~'down|shut_down'}[90s]) or on () max_over_time(%[1]s{%[2]s}[90s]))" "rocketmq_namesrv_outage_brokers" $match) }}{{ with (first .).Labels -}}
             {{ with .cause }}{{ . }} {{ end }}{{ with .routing }}{{ . }} {{ end }}{{ if eq .state "unconfirmed" }}No peer has confirmed this. {{ end -}}
             {{ with .advice }}{{ . }} {{ end }}{{ with .command }}Command: `{{ . }}`. {{ end -}}
             Run mqnamesrv status on {{ .instance }} for all names and commands.
@@ -84,7 +84,7 @@ groups:
       # A deleted pod is no target any more. The pods of a StatefulSet are identified by name, because their addresses change.
       - alert: NamesrvMissing
         expr: |-
-          max by (namespace, pod) (max_over_time(rocketmq_namesrv_up{pod=~".+-[0-9]+"}[1h]))
+          max by (namespace, service, pod) (max_over_time(rocketmq_namesrv_up{pod=~".+-[0-9]+"}[1h]))
             unless on (namespace, pod) (rocketmq_namesrv_up or up{job="namesrv"})
           or max_over_time(rocketmq_namesrv_up{pod=""}[1h]) unless on (instance) (rocketmq_namesrv_up or up{job="namesrv"})
         for: 5m

@@ -804,6 +804,31 @@ tests:
       - {eval_time: 7m, alertname: NamesrvMasterMissing, exp_alerts: []}
 
   # NamesrvOutage
+  - name: one of two servers is cut off from brokers and peers, and is then stopped
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_up{instance="a"}
+        values: 1 1 stale
+      - series: rocketmq_namesrv_up{instance="b"}
+        values: 1+0x3
+      - series: rocketmq_namesrv_outage_brokers{instance="a",state="unconfirmed"}
+        values: 6 6 stale
+    alert_rule_test:
+      - {eval_time: 1m, alertname: NamesrvOutage, exp_alerts: []}
+      - {eval_time: 2m, alertname: NamesrvOutage, exp_alerts: []}
+  - name: the labels stay the same when the pod in a lost zone disappears
+    interval: 1m
+    input_series:
+      - series: up{instance="a",job="namesrv",zone="z1"}
+        values: 1+0x3
+      - series: up{instance="b",job="namesrv",zone="z2"}
+        values: 0 0 stale
+      - series: rocketmq_namesrv_outage_brokers{instance="a",job="namesrv",zone="z1",state="down"}
+        values: 6+0x3
+    promql_expr_test:
+      - eval_time: 3m
+        expr: count(max_over_time(ALERTS{alertname="NamesrvOutage"}[5m]))
+        exp_samples: [{value: 1}]
   - name: a zone is lost, and its own server misses the other zones
     interval: 1m
     input_series:

@@ -17,6 +17,9 @@ import java.util.stream.IntStream;
 
 /** Replays recorded metrics against the critical alerts about brokers, with each possible shift of the scrapes. */
 final class AlertReplay {
+    /** Replaces the title of an incident whose alert has ended. */
+    static final String ENDED = "";
+
     private static final int SCRAPE_SECONDS = 15;
     private static final int GROUP_WAIT_SECONDS = 30;
     private static final String OUTAGE = "ALERTS{alertname=\"NamesrvOutage\"}";
@@ -24,7 +27,7 @@ final class AlertReplay {
     private final Map<Integer, List<String>> titlesByTime = new TreeMap<>();
     private String silenced = "NamesrvAbsent";
 
-    /** Expects that Alertmanager can have sent exactly these outages at this time, after its default wait. */
+    /** Expects that Alertmanager can have sent exactly the incidents 1, 2 and so on at this time, after its default wait. */
     void expectAt(int second, String... titles) {
         titlesByTime.put(second - GROUP_WAIT_SECONDS, List.of(titles));
     }
@@ -90,6 +93,7 @@ final class AlertReplay {
         List<Object> tests = new ArrayList<>();
         titlesByTime.forEach((second, titles) -> {
             List<?> alerts = IntStream.range(0, titles.size())
+                    .filter(i -> !titles.get(i).equals(ENDED))
                     .mapToObj(i -> Map.of(
                             "exp_labels", Map.of("job", "namesrv", "severity", "critical", "incident", "" + (i + 1)),
                             "exp_annotations", Map.of("summary", titles.get(i))))

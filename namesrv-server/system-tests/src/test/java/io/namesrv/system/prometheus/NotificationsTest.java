@@ -73,10 +73,22 @@ final class NotificationsTest {
         cluster.fail(Fault.KILL, "b0");
         expectAfter(90, "Outage in group a: 2 of 5 brokers are lost", "Outage in group b: 2 of 5 brokers are lost");
         cluster.recover("a0");
-        expectAfter(90, GROUP_B + LOST, "One incident has ended, and another continues. " + GROUP_B + LOST);
-        expectAfter(90, GROUP_B + LOST);
+        expectAfter(180, AlertReplay.ENDED, GROUP_B + LOST);
         cluster.recover("b0");
         expectAfter(150);
+
+        alerts.verify(cluster, directory);
+    }
+
+    /** Alertmanager has not noticed the end of the first alert yet, so the second one needs other labels. */
+    @Test
+    void second_master_notifies_although_the_first_has_just_recovered() throws Exception {
+        cluster.fail(Fault.KILL, "a0");
+        expectAfter(180, GROUP_A + LOST);
+        cluster.recover("a0");
+        cluster.run(120);
+        cluster.fail(Fault.KILL, "b0");
+        expectAfter(90, AlertReplay.ENDED, GROUP_B + LOST);
 
         alerts.verify(cluster, directory);
     }

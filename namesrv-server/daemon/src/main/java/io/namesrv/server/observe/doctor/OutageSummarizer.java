@@ -2,6 +2,7 @@ package io.namesrv.server.observe.doctor;
 
 import io.namesrv.server.observe.doctor.BrokerFailure.Condition;
 import io.namesrv.server.observe.doctor.finding.Incident;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides from plain values which failures of brokers are an outage.
+ * Decides from plain values which failures of brokers are an outage. Not thread-safe.
  *
  * <p>Brokers that fail together form one {@linkplain BrokerFailure#incidents incident}. An incident is an outage if it
  * leaves a group without a working master, or affects several groups. A clean shutdown counts only if it makes a topic
@@ -30,14 +31,15 @@ final class OutageSummarizer {
      */
     record Topics(long unavailable, long inDoubt, boolean incomplete, Set<Set<String>> causes) {}
 
-    private OutageSummarizer() {}
+    private final IncidentNumbers incidentNumbers = new IncidentNumbers();
 
     /**
      * Returns the incidents that are outages, oldest first.
      *
      * @param isolated see {@link OutageChecks#seemsIsolated}
      */
-    static List<Incident> summarize(BrokerFailures all, Topics topics, UnresponsiveMasters masters, boolean isolated) {
+    List<Incident> summarize(
+            BrokerFailures all, Topics topics, UnresponsiveMasters masters, boolean isolated, Instant now) {
         Map<Set<String>, BrokerFailure> harmful = harmfulShutdowns(all.items(), topics);
         Set<String> harmedGroups =
                 harmful.keySet().stream().flatMap(Set::stream).collect(Collectors.toSet());
@@ -49,29 +51,27 @@ final class OutageSummarizer {
                 .filter(incident -> isOutage(incident, blamed))
                 .toList();
 
+        List<Long> numbers = incidentNumbers.assign(outages, incident -> notifies(incident, blamed), now);
         List<Incident> described = new ArrayList<>();
-        long number = 1;
-        for (int i = 0; i < outages.size(); i++) {
+        for (int i = Math.max(0, outages.size() - INCIDENTS_MAX); i < outages.size(); i++) {
             List<BrokerFailure> incident = outages.get(i);
             List<BrokerFailure> lasting =
                     incident.stream().filter(BrokerFailure::hasLasted).toList();
-            if (i >= outages.size() - INCIDENTS_MAX) {
-                var description = new IncidentDescription(all, failures, incident, topics, masters);
-                described.add(new Incident(
-                        description.summary(number, isolated),
-                        description.headline(false),
-                        !isOutage(lasting, blamed)));
-            }
-            // The number identifies the alert, so it must not count brokers that only this server misses.
-            if (isOutage(
-                    lasting.stream()
-                            .filter(failure -> failure.condition() != Condition.CUT_OFF)
-                            .toList(),
-                    blamed)) {
-                number++;
-            }
+            var description = new IncidentDescription(all, failures, incident, topics, masters);
+            described.add(new Incident(
+                    description.summary(numbers.get(i), isolated),
+                    description.headline(false),
+                    !isOutage(lasting, blamed)));
         }
         return described;
+    }
+
+    /** The alert ignores young failures, and brokers that only this server misses. */
+    private static boolean notifies(List<BrokerFailure> incident, Set<BrokerFailure> blamedShutdowns) {
+        List<BrokerFailure> relevant = incident.stream()
+                .filter(failure -> failure.hasLasted() && failure.condition() != Condition.CUT_OFF)
+                .toList();
+        return isOutage(relevant, blamedShutdowns);
     }
 
     private static boolean isOutage(List<BrokerFailure> incident, Set<BrokerFailure> blamedShutdowns) {

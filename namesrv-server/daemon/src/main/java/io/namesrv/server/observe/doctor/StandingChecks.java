@@ -64,6 +64,7 @@ public final class StandingChecks {
     private final ClusterSources sources;
     private final OutageFinder outageFinder;
     private final FirstSeen firstOutages = new FirstSeen();
+    private final OutageSummarizer summarizer = new OutageSummarizer();
 
     /** The checks that read all topics. */
     private final List<StandingCheck> topicChecks = new ArrayList<>();
@@ -144,8 +145,7 @@ public final class StandingChecks {
         UnresponsiveMasters masters = UnresponsiveMasters.of(reported, groups.states(), suggester);
         return new Results(
                 results,
-                OutageSummarizer.summarize(
-                        failures, current.unavailable(), masters, OutageChecks.seemsIsolated(states)),
+                summarizer.summarize(failures, current.unavailable(), masters, OutageChecks.seemsIsolated(states), now),
                 together);
     }
 

@@ -67,6 +67,8 @@ class OutageSummarizerTest {
     }
 
     private final Set<String> young = new HashSet<>();
+    private final OutageSummarizer summarizer = new OutageSummarizer();
+    private Instant now = Instant.EPOCH;
     private final Set<String> drained = new HashSet<>();
     private final List<RouteSnapshot.Topic> topics =
             new ArrayList<>(List.of(topic("orders", IntStream.range(0, GROUPS))));
@@ -239,6 +241,21 @@ class OutageSummarizerTest {
     }
 
     @Test
+    void incident_keeps_its_number_and_releases_it_ten_minutes_after_its_end() {
+        assertThat(numbersAt(1, crash(ONE_MASTER, 0))).containsExactly(1L);
+        assertThat(numbersAt(3)).isEmpty();
+        assertThat(numbersAt(11, crash(ZONE, 10))).containsExactly(2L);
+        assertThat(numbersAt(13, crash(ZONE, 10), crash(".*:100", 12))).containsExactly(2L, 1L);
+    }
+
+    private List<Long> numbersAt(int minute, Loss... losses) {
+        now = Instant.ofEpochSecond(60L * minute);
+        return incidents(losses).stream()
+                .map(incident -> incident.summary().diagnosis().incident())
+                .toList();
+    }
+
+    @Test
     void shutdowns_that_remove_a_topic_one_by_one_are_one_incident() {
         causes.add(Set.of("g0", "g1"));
 
@@ -316,10 +333,11 @@ class OutageSummarizerTest {
         List<BrokerFailure> failures = new ArrayList<>();
         failed.forEach((outage, location) -> failures.add(new BrokerFailure(
                 outage, location, outage.since(), states.isMissingMaster(outage), !young.contains(outage.group()))));
-        return OutageSummarizer.summarize(
+        return summarizer.summarize(
                 new BrokerFailures(failures, brokers),
                 new OutageSummarizer.Topics(causes.size(), 0, false, causes),
                 UnresponsiveMasters.of(outages, states, new CommandSuggester("ns", "ns", false, true, false)),
-                OutageChecks.seemsIsolated(states));
+                OutageChecks.seemsIsolated(states),
+                now);
     }
 }

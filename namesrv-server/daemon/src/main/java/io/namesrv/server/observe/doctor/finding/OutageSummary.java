@@ -29,7 +29,7 @@ public record OutageSummary(
     /**
      * What is known about the incident.
      *
-     * @param incident its number among the continuing incidents, from 1
+     * @param incident its number, from 1; a later incident can have the same number
      * @param state what holds for nearly all of its brokers: down, shut_down, cut_off, rejected or unconfirmed
      * @param scope group, machine, zone or cluster; empty if no place explains the incident
      * @param places the names of these places
