@@ -71,7 +71,7 @@ class OverviewBrowserTest {
         browser.open("");
         String headline = "The master of b2 at 10.1.0.3:10911 does not respond, and producers are still routed to it";
         browser.awaitHeading(headline);
-        assertThat(browser.title()).startsWith("1 warning · ");
+        assertThat(browser.title()).contains(" · " + headline + " · ");
         assertThat(browser.text(".card.warn"))
                 .contains("Warning Late brokers", "The heartbeat of b2/0", "since 20", "Action");
         assertThat(browser.text(".member")).containsPattern("^0 master\n\\d+ s\nLate");
