@@ -160,4 +160,17 @@ class PauseAwareClockTest {
             clock.tick();
         }
     }
+
+    @Test
+    void second_pause_has_its_own_grace_period() {
+        clock.tick();
+        now.addAndGet(60_000);
+        clock.tick();
+        run(40_000);
+        long before = clock.millis();
+
+        now.addAndGet(6_000);
+
+        assertThat(clock.read()).isEqualTo(new PauseAwareClock.Reading(before, 2, before, 6_000));
+    }
 }

@@ -44,6 +44,14 @@ class KVConfigManagerTest {
     }
 
     @Test
+    void size_counts_the_bytes_of_utf_8() {
+        put("n", "k", "é订😀");
+        writer.runAll();
+
+        assertThat(kvConfig.usage().bytes()).isEqualTo(1 + 1 + 2 + 3 + 4);
+    }
+
+    @Test
     void conditional_change_never_replaces_a_change_in_the_same_write() {
         put("NS", "key", "operator");
         var sameKey = kvConfig.submit(KVChange.of("NS", "key", "peer").onlyIf(() -> true));

@@ -148,29 +148,39 @@ class SharedLimitsTest {
                 assertThat(broker.sendAndReceive(RequestCode.BROKER_HEARTBEAT, 2)
                                 .opaque())
                         .isEqualTo(2);
-                assertThat(stranger.send(list).isClosedByServer()).isTrue();
+                assertThat(stranger.send(list.withExtField(PeerType.FIELD, "PEER"))
+                                .isClosedByServer())
+                        .isTrue();
             }
         }
     }
 
     @Test
-    void clients_are_closed_when_their_memory_shrinks_but_an_idle_broker_stays() throws IOException {
+    void longest_idle_clients_are_closed_when_their_memory_shrinks_but_brokers_and_peers_stay() throws IOException {
         AtomicLong memory = new AtomicLong(1 << 20);
         TestOptions options = new TestOptions();
         options.policy = new ConnectionPolicy(new Capacity(100, Bound.SETTING), memory::get, 5, 100, 0, CidrSet.NONE);
         List<SocketClient> clients = new ArrayList<>();
         try (TestServer server = new TestServer(options);
-                SocketClient broker = server.connect()) {
+                SocketClient broker = server.connect();
+                SocketClient peer = server.connect()) {
             broker.sendAndReceive(RequestCode.BROKER_HEARTBEAT, 1);
+            peer.send(SocketClient.request(ECHO, 1).withExtField(PeerType.FIELD, "PEER"))
+                    .receive();
             for (int i = 0; i < 50; i++) {
                 clients.add(server.connect());
                 clients.get(i).sendAndReceive(ECHO, 1);
             }
 
+            await().until(() -> server.server.connectionStats().stream().allMatch(stats -> stats.idleMillis() > 1));
+            SocketClient active = clients.get(25);
+            active.sendAndReceive(ECHO, 2);
             memory.set(0);
             server.server.closeSurplusConnections();
 
             await().until(() -> server.server.connections().size() == 5);
+            assertThat(active.sendAndReceive(ECHO, 3).opaque()).isEqualTo(3);
+            assertThat(peer.sendAndReceive(ECHO, 2).opaque()).isEqualTo(2);
             assertThat(broker.sendAndReceive(RequestCode.BROKER_HEARTBEAT, 2).opaque())
                     .isEqualTo(2);
         } finally {

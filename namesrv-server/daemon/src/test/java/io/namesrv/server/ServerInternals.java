@@ -4,6 +4,7 @@ import io.namesrv.core.Guarded;
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.remoting.LinkState;
 import io.namesrv.remoting.RequestExecutor;
+import io.namesrv.remoting.netty.internal.ConnectionPolicy;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventDetails;
@@ -12,6 +13,7 @@ import io.namesrv.server.observe.doctor.Inspector;
 import io.namesrv.server.observe.status.ReadinessState;
 import io.namesrv.server.peer.compare.PeerComparisonJob;
 import io.namesrv.server.peer.directory.PeerDirectory;
+import io.namesrv.server.peer.repair.SyncReport;
 import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.query.RouteChangeMonitor;
@@ -29,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -236,5 +239,20 @@ public record ServerInternals(NamesrvController controller) {
                 .filter(response -> now - response.getValue() < millis)
                 .map(response -> response.getKey().brokerName())
                 .toList();
+    }
+
+    public SyncReport syncNow() {
+        return controller
+                .routeModule
+                .repair()
+                .sync(Optional.empty(), false, "test")
+                .join();
+    }
+
+    /** Returns the bytes of heap that the route tables and watches leave for connections. */
+    public long memoryForConnections() {
+        return field(controller.remoting.server(), "policy", ConnectionPolicy.class)
+                .memory()
+                .getAsLong();
     }
 }

@@ -9,7 +9,6 @@ import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.support.DaemonConnection;
-import io.namesrv.server.support.ManualJobs;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
@@ -17,7 +16,6 @@ import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -218,20 +216,13 @@ class AclDaemonTest {
     }
 
     @Test
-    void open_connection_loses_its_permissions_when_its_address_is_no_longer_trusted() throws Exception {
-        Path file = Files.writeString(
-                daemon.home().resolve("acl.yml"), ACCOUNTS + "trusted: [{address: '*', namesrvPerm: ANY}]");
-        try (ManualJobs jobs = new ManualJobs(daemon.with("aclFile", file))) {
-            assertThat(daemon.request(PUT)).isEqualTo(Reply.SUCCESS);
+    void wrong_signatures_also_block_the_verified_connection_that_sends_them() throws IOException {
+        assertThat(responseCode(PUT, "operator")).isZero();
 
-            Files.writeString(file, ACCOUNTS);
-            jobs.run("accounts", Duration.ofSeconds(1));
-            jobs.run("accounts", Duration.ofSeconds(1)); // a file is applied when two reads agree
-
-            assertThat(daemon.request(PUT).code()).isEqualTo(16);
-            assertThat(daemon.internals().events(EventType.ACCOUNTS_RELOADED))
-                    .extracting(EventDetails::text)
-                    .containsExactly("accounts: 4, trusted entries: 0");
+        for (int i = 0; i < 10; i++) {
+            daemon.request(PUT.signed("operator", "another-secret"));
         }
+
+        assertThat(responseCode(PUT, "operator")).isEqualTo(16);
     }
 }

@@ -4,6 +4,7 @@ import static io.namesrv.remoting.protocol.RequestCode.ADD_WRITE_PERM_OF_BROKER;
 import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
 import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.REGISTER_TOPIC_IN_NAMESRV;
 import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -143,6 +144,20 @@ class AuditDaemonTest {
 
         assertThat(eventTexts("perm_wiped")).hasSize(1);
         assertThat(eventTexts("perm_restored")).hasSize(1);
+    }
+
+    @Test
+    void registered_topic_is_recorded_with_the_account() throws Exception {
+        responseCode(TestBroker.master().register());
+
+        responseCode(Request.of(REGISTER_TOPIC_IN_NAMESRV).with("topic", "t9").body("""
+                {"queueDatas":[{"brokerName":"b1","perm":6,"readQueueNums":1,"writeQueueNums":1}]}"""));
+
+        assertThat(daemon.internals().events(EventType.TOPIC_CREATED))
+                .extracting(EventDetails::peer)
+                .last()
+                .asString()
+                .endsWith(" accessKey=" + ACCOUNT);
     }
 
     @Test

@@ -9,6 +9,8 @@ import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.config.TlsOptionsLoader;
+import io.namesrv.server.event.EventDetails;
+import io.namesrv.server.event.EventType;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Reply;
@@ -189,5 +191,18 @@ class CertificatesDaemonTest {
                 .stream()
                 .map(event -> event.getString("peer"))
                 .toList();
+    }
+
+    @Test
+    void line_break_in_a_certificate_name_is_escaped() throws Exception {
+        restart("require", true);
+
+        responseCodes(authority.issue("CN=a\\0Ab"), PUT);
+
+        assertThat(daemon.internals().events(EventType.ACCESS_REFUSED))
+                .extracting(EventDetails::peer)
+                .singleElement()
+                .asString()
+                .endsWith(" certificate=a\\u000Ab");
     }
 }

@@ -44,6 +44,15 @@ class AdminServiceDaemonTest {
     }
 
     @Test
+    void metrics_port_is_bound_to_its_configured_address() throws Exception {
+        daemon.with("adminPort", 0).with("metricsPort", PORT).with("metricsBindAddress", "127.0.0.1");
+
+        try (NamesrvController second = daemon.newController()) {
+            assertThatThrownBy(second::start).hasMessageStartingWith("cannot listen on 127.0.0.1:" + PORT);
+        }
+    }
+
+    @Test
     void configured_port_that_is_in_use_stops_the_startup() throws Exception {
         try (NamesrvController second = daemon.newController()) {
             assertThatThrownBy(second::start)

@@ -16,6 +16,8 @@ import static org.awaitility.Awaitility.await;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.core.testing.MostlyWaits;
+import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
@@ -493,5 +495,32 @@ final class BootstrapDaemonTest {
         }
 
         assertThat(daemon.controller().kvConfig().all()).containsOnlyKeys("listed");
+    }
+
+    @Test
+    @MostlyWaits
+    void transfer_ends_after_the_configured_timeout() throws Exception {
+        try (FakeNamesrv stalling = FakeNamesrv.unresponsive()) {
+            stalling.respondWith(request -> request.code() == GET_KVLIST_BY_NAMESPACE
+                    ? new CompletableFuture<>()
+                    : OlderPeer.APACHE_5.respond(peer, request));
+            daemon.with("bootstrapTimeoutSeconds", 1);
+            bootstrapFrom(stalling.address());
+
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(daemon.internals().syncNow().failures())
+                            .singleElement()
+                            .asString()
+                            .endsWith("not complete within bootstrapTimeoutSeconds"));
+        }
+    }
+
+    @Test
+    void server_identifies_itself_as_a_peer_so_that_connection_limits_spare_it() throws Exception {
+        try (FakeNamesrv apache = OlderPeer.APACHE_5.relaying(peer)) {
+            bootstrapFrom(apache.address());
+
+            assertThat(apache.requests).extracting(PeerType::statedIn).containsOnly(PeerType.PEER);
+        }
     }
 }

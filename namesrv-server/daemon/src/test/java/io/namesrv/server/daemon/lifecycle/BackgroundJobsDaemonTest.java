@@ -56,6 +56,10 @@ final class BackgroundJobsDaemonTest {
             jobs.run("key times", SECOND);
 
             assertThat(daemon.dataFile("kvConfig.json.times")).content().contains("\"k\":1700000000000");
+
+            millis.set(1_600_000_000_000L);
+            daemon.stop();
+            assertThat(daemon.dataFile("kvConfig.json.times")).content().contains("\"k\":1600000000000");
         }
     }
 

@@ -56,4 +56,22 @@ final class MemoryDaemonTest {
                                 .code()))
                 .isEqualTo(Map.of("k", 0));
     }
+
+    @Test
+    void topics_and_watches_reduce_the_memory_for_connections() throws Exception {
+        long empty = daemon.internals().memoryForConnections();
+
+        daemon.register(master());
+        long withTopics = daemon.internals().memoryForConnections();
+        daemon.connect()
+                .send(Request.route("RMQ_SYS_ROUTE_WATCH")
+                        .with("routeWatch", 1)
+                        .with("routeWaitMillis", 30_000)
+                        .body("t9 none\n"));
+        daemon.awaitWatchers(1);
+
+        assertThat(withTopics)
+                .isLessThan(empty)
+                .isGreaterThan(daemon.internals().memoryForConnections());
+    }
 }

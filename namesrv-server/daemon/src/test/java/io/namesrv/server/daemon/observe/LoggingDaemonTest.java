@@ -1,5 +1,8 @@
 package io.namesrv.server.daemon.observe;
 
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,8 +11,13 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.core.testing.LogLines;
+import io.namesrv.server.request.operation.KVConfigProcessor;
+import io.namesrv.server.request.operation.NamesrvConfigProcessor;
 import io.namesrv.server.request.registration.RegistrationProcessor;
+import io.namesrv.server.route.change.RouteChangePublisher;
+import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Http;
+import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -70,6 +78,30 @@ final class LoggingDaemonTest {
             assertThat(logger.getLevel()).isEqualTo(Level.ERROR);
         } finally {
             logger.setLevel(previousLevel);
+        }
+    }
+
+    @Test
+    void each_change_of_an_operator_is_logged_in_one_line() throws Exception {
+        DaemonConnection operator = daemon.connect();
+        String from = " from=127.0.0.1:" + operator.localPort();
+        try (LogLines keys = new LogLines(KVConfigProcessor.class);
+                LogLines settings = new LogLines(NamesrvConfigProcessor.class);
+                LogLines routes = new LogLines(RouteChangePublisher.class)) {
+            operator.request(Request.putKey("n\n", "k\n", "v"));
+            operator.request(Request.of(UPDATE_NAMESRV_CONFIG).body("evictionMisses=2"));
+            operator.request(Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", "t\n"));
+            operator.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b\n"));
+
+            assertThat(keys.lines())
+                    .containsExactly("INFO key/value configuration changed operation=put namespace=n\\u000A"
+                            + " key=k\\u000A before=none after=\"v\"" + from);
+            assertThat(settings.lines())
+                    .containsExactly("INFO setting changed key=evictionMisses before=1 after=2" + from);
+            assertThat(routes.lines())
+                    .containsExactly(
+                            "INFO topic deleted topic=t\\u000A rows=0" + from,
+                            "INFO write permission changed cause=PERM_WIPED broker=b\\u000A topics=0" + from);
         }
     }
 }

@@ -194,6 +194,9 @@ class MetricFamiliesDaemonTest {
         List.of("differences", "last_success_seconds", "failures_total")
                 .forEach(name -> names.add(PREFIX + "compare_" + name));
 
+        assertThat(families(scrape()))
+                .contains(PREFIX
+                        + "problem_since_seconds gauge [advice, cause, check, command, meaning, object, severity]");
         assertThat(names).containsAll(AlertRules.seriesNames()).containsAll(GrafanaBoard.seriesNames());
         assertThat(GrafanaBoard.seriesNames())
                 .hasSizeGreaterThan(30)

@@ -24,6 +24,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,12 +35,13 @@ import org.mockito.Mockito;
 class BrokerConnectionListenerTest {
     private static final int TOPICS = 30;
 
+    private final AtomicLong now = new AtomicLong();
     private final AtomicBoolean clockFails = new AtomicBoolean();
     private final RouteInfoManager routes = new RouteInfoManager(() -> {
         if (clockFails.getAndSet(false)) {
             throw new IllegalStateException("simulated failure");
         }
-        return 0;
+        return now.get();
     });
     private final EventLog events = new EventLog(1000, Clock.systemUTC());
     private final RouteChangePublisher publisher = new RouteChangePublisher(
@@ -70,7 +72,7 @@ class BrokerConnectionListenerTest {
         Connection connection = Mockito.mock(Connection.class);
         Mockito.when(connection.id()).thenReturn(id);
         Mockito.when(connection.remote()).thenReturn("peer-" + id);
-        Mockito.when(connection.remoteAddress()).thenReturn(new InetSocketAddress("127.0.0.1", 1));
+        Mockito.when(connection.remoteAddress()).thenReturn(new InetSocketAddress("192.0.2.1", 1));
         listener.closed(connection, reason);
     }
 
@@ -143,14 +145,16 @@ class BrokerConnectionListenerTest {
     @ParameterizedTest
     @CsvSource({
         "IDLE, 120000",
-        "LIMIT, 120000",
+        "LIMIT, 121000",
         "SLOW_READER, 120000",
         "ERROR, 120000",
         "EVICTED, 120000",
         "SHUTDOWN, 120000",
-        "OVERLOAD, 30000"
+        "OVERLOAD, 31000"
     })
     void broker_stays_if_the_server_has_caused_the_close(CloseReason reason, long deadlineMillis) {
+        now.set(1_000);
+
         close(2, reason);
 
         assertThat(routes.membersOfGroup("b2"))

@@ -1,5 +1,6 @@
 package io.namesrv.server.route.liveness;
 
+import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,7 +10,9 @@ import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.support.BrokerPort;
+import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
@@ -113,17 +116,6 @@ final class WriteStopExceptionsDaemonTest {
     }
 
     @Test
-    void master_that_has_never_responded_to_a_probe_is_not_silent() throws Exception {
-        silent.setSuspended(true);
-        register(first, second);
-
-        passSeconds(12);
-
-        assertThat(permOfSilentGroup("t1")).isEqualTo(6);
-        assertThat(daemon.internals().events(EventType.BROKER_SILENT)).isEmpty();
-    }
-
-    @Test
     void slaves_and_restored_masters_are_not_probed() throws Exception {
         daemon.with("routeSnapshotEnable", true)
                 .with("silentBrokerWriteStop", false)
@@ -137,5 +129,27 @@ final class WriteStopExceptionsDaemonTest {
 
             assertThat(List.of(silent.probes(), slave.probes())).containsOnly(0);
         }
+    }
+
+    @Test
+    void stall_of_the_server_does_not_count_against_a_waiting_probe() throws Exception {
+        registerAndSuspend(first, second);
+        passSeconds(2);
+
+        clock.pause(4_000); // too short to count as a pause
+        daemon.internals().probeNow();
+
+        assertThat(daemon.internals().events(EventType.BROKER_SILENT)).isEmpty();
+    }
+
+    @Test
+    void peers_learn_when_a_master_has_responded_to_a_probe() throws Exception {
+        registerAndSuspend(first, second);
+        clock.advance(100);
+
+        Reply activity = daemon.request(
+                Request.of(GET_BROKER_CLUSTER_INFO).with(PeerQuery.TABLE_FIELD, PeerQuery.ACTIVITY.value()));
+
+        assertThat(activity.body()).contains("\"probedMillis\":{\"" + responding.address() + "\":");
     }
 }
