@@ -34,10 +34,59 @@
 
   <build>
     <plugins>
+      <!-- The shaded jar of the previous build must not be shaded again. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <forceCreation>true</forceCreation>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
+          <!-- Gives the server its own copy of the classes that namesrv-client also provides, because their signatures
+               contain Netty's types. The next execution adds them under their public names, for programs without that jar. -->
+          <execution>
+            <id>shade-server</id>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <phase>package</phase>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>io.namesrv:namesrv-server</include>
+                  <include>io.namesrv:namesrv-client</include>
+                  <include>io.namesrv:namesrv-remoting</include>
+                </includes>
+              </artifactSet>
+              <relocations>
+                <relocation>
+                  <pattern>io.namesrv.remoting</pattern>
+                  <shadedPattern>io.namesrv.embedded.shaded.namesrv.remoting</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.namesrv.server.client</pattern>
+                  <shadedPattern>io.namesrv.embedded.shaded.namesrv.server.client</shadedPattern>
+                </relocation>
+              </relocations>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                    <exclude>io/namesrv/server/startup/**</exclude>
+                    <exclude>io/namesrv/server/logging/CountingAsyncAppender.class</exclude>
+                    <exclude>io/namesrv/server/logging/ReopeningFileAppender.class</exclude>
+                    <exclude>io/namesrv/server/NamesrvStartup*.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+            </configuration>
+          </execution>
           <execution>
             <id>shade</id>
             <goals>
@@ -84,10 +133,8 @@
                 <filter>
                   <artifact>io.namesrv:namesrv-server</artifact>
                   <excludes>
-                    <exclude>io/namesrv/server/startup/**</exclude>
-                    <exclude>io/namesrv/server/logging/CountingAsyncAppender.class</exclude>
-                    <exclude>io/namesrv/server/logging/ReopeningFileAppender.class</exclude>
-                    <exclude>io/namesrv/server/NamesrvStartup*.class</exclude>
+                    <!-- The previous execution has added the server. -->
+                    <exclude>**</exclude>
                   </excludes>
                 </filter>
               </filters>

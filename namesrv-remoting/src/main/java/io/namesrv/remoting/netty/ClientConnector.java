@@ -68,8 +68,11 @@ final class ClientConnector {
     }
 
     private void initPipeline(Channel channel, InetSocketAddress server, ClientConnection connection) {
-        tls.get().ifPresent(context -> {
-            SslHandler handler = context.newHandler(channel.alloc(), server.getHostString(), server.getPort());
+        Optional<?> supplied = tls.get();
+        supplied.ifPresent(context -> {
+            SslHandler handler = context instanceof SslContext own
+                    ? own.newHandler(channel.alloc(), server.getHostString(), server.getPort())
+                    : new SslHandler(ForeignSslContext.newEngine(context, server));
             handler.setHandshakeTimeoutMillis(options.connectTimeout().toMillis());
             channel.pipeline().addLast(handler);
         });

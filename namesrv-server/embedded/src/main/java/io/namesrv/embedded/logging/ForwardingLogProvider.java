@@ -7,6 +7,7 @@ import org.slf4j.helpers.NOP_FallbackServiceProvider;
 public final class ForwardingLogProvider extends NOP_FallbackServiceProvider {
     @Override
     public ILoggerFactory getLoggerFactory() {
-        return ForwardingLogger::of;
+        // Applications configure the loggers of relocated classes under their original names.
+        return name -> ForwardingLogger.of(name.replace(".embedded.shaded.namesrv.", "."));
     }
 }

@@ -1,0 +1,69 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+
+  <groupId>com.example</groupId>
+  <artifactId>client</artifactId>
+  <version>1</version>
+
+  <properties>
+    <maven.compiler.release>17</maven.compiler.release>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <version>5.14.1</version>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <version>3.16.0</version>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <version>3.6.1</version>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <id>client-first</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.namesrv</groupId>
+          <artifactId>namesrv-client</artifactId>
+          <version>@project.version@</version>
+        </dependency>
+        <dependency>
+          <groupId>io.namesrv</groupId>
+          <artifactId>namesrv-embedded</artifactId>
+          <version>@project.version@</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>embedded-first</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.namesrv</groupId>
+          <artifactId>namesrv-embedded</artifactId>
+          <version>@project.version@</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.namesrv</groupId>
+          <artifactId>namesrv-client</artifactId>
+          <version>@project.version@</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>
