@@ -70,6 +70,7 @@ public final class RequestStats implements RequestObserver {
     private final ConcurrentMap<Kind, LongAdder> counts = new ConcurrentHashMap<>();
     private final LongAdder routesFound = counter(RequestCode.GET_ROUTEINFO_BY_TOPIC, ResponseCode.SUCCESS);
     private final LongAdder routesUnknown = counter(RequestCode.GET_ROUTEINFO_BY_TOPIC, ResponseCode.TOPIC_NOT_EXIST);
+    private final LongAdder errors = new LongAdder();
     private final LongAdder rejected = new LongAdder();
     private final LongAdder cacheHits = new LongAdder();
     private final LongAdder cacheMisses = new LongAdder();
@@ -143,7 +144,10 @@ public final class RequestStats implements RequestObserver {
         };
         latency.add(count, nanos);
         if (result != ResponseCode.SUCCESS) {
-            rejected.add(count);
+            errors.add(count);
+            if (result != ResponseCode.TOPIC_NOT_EXIST && result != ResponseCode.QUERY_NOT_FOUND) {
+                rejected.add(count);
+            }
         }
         if (oneway) {
             counter(new Kind(code, 0, true)).add(count);
@@ -225,6 +229,11 @@ public final class RequestStats implements RequestObserver {
     }
 
     /** Returns the number of requests with an error response. */
+    public long errors() {
+        return errors.sum();
+    }
+
+    /** Returns the number of errors, without the responses that a topic or key does not exist. */
     public long rejected() {
         return rejected.sum();
     }

@@ -183,7 +183,7 @@ public final class StatusReport {
                 server.pending(),
                 server.pendingOutboundBytes(),
                 requestStats.requests(),
-                requestStats.rejected(),
+                requestStats.errors(),
                 throughputSampler.rates(),
                 throughputSampler.history(),
                 throughputSampler.latency(),

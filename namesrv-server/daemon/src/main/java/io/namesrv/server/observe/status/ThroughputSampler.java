@@ -62,7 +62,7 @@ public final class ThroughputSampler implements Runnable {
             counts.put(REQUESTS, requests.requests());
             counts.put("routes", requests.requests(RequestCode.GET_ROUTEINFO_BY_TOPIC));
             counts.put("registrations", requests.requests(RequestCode.REGISTER_BROKER));
-            counts.put("refused", requests.rejected());
+            counts.put("refused", requests.errors());
             counts.put("bytesIn", inbound.totalBytesReceived());
             counts.put("bytesOut", server.totalBytesSent());
             counts.put(REJECTED_CONNECTIONS, server.rejectedConnections());

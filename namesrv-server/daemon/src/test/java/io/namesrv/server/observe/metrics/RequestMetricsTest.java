@@ -9,6 +9,8 @@ import io.namesrv.core.testing.LogLines;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.RequestOutcome;
+import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.observe.status.RequestStats;
@@ -174,5 +176,15 @@ class RequestMetricsTest {
                 .containsEntry(
                         "rocketmq_namesrv_requests_total{code=\"unknown\",result=\"oneway\",type=\"OTHER\"}", 1.0)
                 .containsEntry("rocketmq_namesrv_requests_total{code=\"103\",result=\"oneway\",type=\"PUT\"}", 2.0);
+    }
+
+    @Test
+    void log_does_not_count_missing_topics_and_keys_as_rejected() {
+        observe(RequestCode.GET_ROUTEINFO_BY_TOPIC, "routes", 0, 0, ResponseCode.TOPIC_NOT_EXIST, false);
+        observe(RequestCode.GET_KV_CONFIG, "routes", 0, 0, ResponseCode.QUERY_NOT_FOUND, false);
+        observe(RequestCode.GET_ROUTEINFO_BY_TOPIC, "routes", 0, 0, ResponseCode.NO_PERMISSION, false);
+
+        assertThat(requests.rejected()).isOne();
+        assertThat(requests.errors()).isEqualTo(3);
     }
 }
