@@ -135,7 +135,7 @@ public final class PreflightCheck {
     }
 
     private void checkAccounts(Path file) throws IOException {
-        AccountsFile.check(file).ifPresent(text -> warning("aclFile: " + file + ": " + text));
+        AccountsFile.check(file).forEach(text -> warning("aclFile: " + file + ": " + text));
         if (AccountsFile.isWorldReadable(file)) {
             warning("aclFile: " + file + " " + AccountsFile.WORLD_READABLE_WARNING);
         }

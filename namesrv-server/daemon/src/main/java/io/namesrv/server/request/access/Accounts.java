@@ -97,6 +97,14 @@ record Accounts(Map<String, Account> byAccessKey, List<Trusted> trusted) {
                         + "; remove the entry for all addresses when all programs sign their requests");
     }
 
+    /** Returns a warning if a trusted entry denies everything. It has no effect, because matching entries add up. */
+    Optional<String> ineffectiveDenyWarning() {
+        return trusted.stream().anyMatch(entry -> entry.permissions().isEmpty())
+                ? Optional.of(
+                        "DENY under trusted has no effect, because it overrides no other entry or account; narrow the entries that grant access instead")
+                : Optional.empty();
+    }
+
     Optional<Account> find(String accessKey) {
         return Optional.ofNullable(byAccessKey.get(accessKey));
     }

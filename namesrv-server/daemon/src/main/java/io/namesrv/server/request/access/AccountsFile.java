@@ -18,7 +18,6 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -89,11 +88,13 @@ public final class AccountsFile {
     /**
      * Checks whether a file is valid.
      *
-     * @return a warning if the file trusts everybody
+     * @return warnings about entries that allow more than their author may expect
      * @throws IOException if the file cannot be read or is invalid
      */
-    public static Optional<String> check(Path file) throws IOException {
-        return parse(file, source(file).read()).openAccessWarning();
+    public static List<String> check(Path file) throws IOException {
+        Accounts accounts = parse(file, source(file).read());
+        return Stream.concat(accounts.openAccessWarning().stream(), accounts.ineffectiveDenyWarning().stream())
+                .toList();
     }
 
     /** Returns whether all users of this machine can read the file. */

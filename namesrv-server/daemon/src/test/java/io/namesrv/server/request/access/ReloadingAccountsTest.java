@@ -120,7 +120,7 @@ class ReloadingAccountsTest {
         Path file = Files.writeString(directory.resolve("accounts.yml"), text);
 
         assertThat(new ReloadingAccounts(file, true).warning())
-                .isEqualTo(AccountsFile.check(file))
+                .isEqualTo(AccountsFile.check(file).stream().findFirst())
                 .isEqualTo(Optional.ofNullable(permissions)
                         .map(names -> "everybody is trusted with " + names
                                 + "; remove the entry for all addresses when all programs sign their requests"));

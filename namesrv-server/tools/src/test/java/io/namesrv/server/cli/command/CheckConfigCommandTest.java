@@ -356,4 +356,21 @@ final class CheckConfigCommandTest {
 
         assertThat(errors(end)).containsExactly("rocketmq.serialize.type: XML (expected: JSON or ROCKETMQ)");
     }
+
+    @Test
+    void deny_under_trusted_is_a_warning() throws Exception {
+        Path file = Files.writeString(home.resolve("acl.yml"), """
+                trusted:
+                  - address: 10.2.0.0/16
+                  - address: 10.2.0.7
+                    namesrvPerm: DENY
+                """);
+
+        Result end = invocation().with("aclEnable", true).with("aclFile", file).run("check-config");
+
+        assertThat(end.exitCode()).isZero();
+        assertThat(lines(end, "warning: aclFile: " + file + ": "))
+                .containsExactly(
+                        "DENY under trusted has no effect, because it overrides no other entry or account; narrow the entries that grant access instead");
+    }
 }
