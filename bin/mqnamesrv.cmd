@@ -48,6 +48,7 @@ set "others=%options:-Xms=%"
 set "others=%others:-Xmx=%"
 set "others=%others:HeapSize=%"
 set "others=%others:RAMPercentage=%"
+set "others=%others:MaxRAM=%"
 if not defined HEAP_OPTS if "%others%"=="%options%" set "HEAP_OPTS=-Xms128m -Xmx1g -XX:GCTimeRatio=2"
 
 rem The default collector is G1. On a small machine the JVM would choose the serial one, which fails with a large -Xmn.

@@ -150,7 +150,9 @@ memory_mib() {
         break
     done 2>/dev/null </proc/meminfo
     for bytes in $(cgroup_limits); do
-        [ "$bytes" != max ] || continue
+        # "No limit" is max, or a number of 19 or 20 digits, which can overflow the shell's arithmetic.
+        case $bytes in *[!0-9]*) continue ;; esac
+        [ ${#bytes} -lt 19 ] || continue
         [ $((bytes / 1048576)) -ge "$available" ] || available=$((bytes / 1048576))
     done
     echo "$available"
@@ -220,7 +222,7 @@ heap_options() {
         echo "$HEAP_OPTS"
     elif [ -n "${JAVA_HEAP_SIZE-}" ]; then
         echo "-Xms$JAVA_HEAP_SIZE" "-Xmx$JAVA_HEAP_SIZE"
-    elif sets_heap_size "$user_options"; then
+    elif sets_heap_size "$user_options" || [ "${user_options#*-XX:MaxRAM}" != "$user_options" ]; then
         :
     elif memory=$(memory_mib) && [ "$memory" -lt 2048 ]; then
         # A percentage would depend on the JVM, and many JDKs see no limit on kernels such as Linux 6.12.

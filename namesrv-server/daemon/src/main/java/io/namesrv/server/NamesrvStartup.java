@@ -225,7 +225,7 @@ public final class NamesrvStartup {
                 "started in {} ms",
                 Duration.ofNanos(System.nanoTime() - startNanos).toMillis());
         PlannedCapacity capacity = PlannedCapacity.of(loaded.config(), tlsOptions);
-        capacity.warning(loaded.config()).ifPresent(log::warn);
+        capacity.warning(loaded.config(), tlsOptions).ifPresent(log::warn);
         log.info(capacity.describe());
         String listening = loaded.config().get(ConfigKeys.BIND_ADDRESS) + ":" + address.getPort();
         controller.peerRoutes().ifPresent(console::print);

@@ -5,6 +5,7 @@ import io.namesrv.remoting.netty.internal.Capacity.Bound;
 import io.namesrv.remoting.netty.internal.ConnectionPolicy;
 import io.namesrv.remoting.netty.internal.FileDescriptorLimit;
 import io.namesrv.remoting.netty.internal.TlsCost;
+import io.namesrv.remoting.tls.TlsMode;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.MemoryBudget;
@@ -71,15 +72,24 @@ public record PlannedCapacity(
                 + topics + " topics (limit: " + topicsBound + ")";
     }
 
-    /** Returns a warning if the open files do not allow the connections that the operator has configured. */
-    public Optional<String> warning(NamesrvConfig config) {
+    /** Returns a warning if the open files or the memory for TLS do not allow the connections that the operator has configured. */
+    public Optional<String> warning(NamesrvConfig config, TlsOptions options) {
         int configured = config.get(LimitKeys.CONNECTIONS_MAX);
-        if (plain.bound() != Bound.OPEN_FILES
-                || !config.isSet(LimitKeys.CONNECTIONS_MAX)
-                || configured == Integer.MAX_VALUE) {
+        if (!config.isSet(LimitKeys.CONNECTIONS_MAX) || configured == Integer.MAX_VALUE) {
             return Optional.empty();
         }
-        return Optional.of("connectionsMax: " + configured + ", but the limit of open files allows only "
-                + plain.connections() + " connections; raise LimitNOFILE or ulimit -n");
+
+        // By default, the server accepts TLS with a test certificate, but no client uses it.
+        boolean expectsTls =
+                options.mode() == TlsMode.ENFORCING || (options.mode() == TlsMode.PERMISSIVE && !options.testMode());
+        if (expectsTls && tls.bound() == Bound.HEAP && tls.connections() < configured) {
+            return Optional.of("connectionsMax: " + configured + ", but the heap allows only " + tls.connections()
+                    + " connections with TLS; raise JAVA_HEAP_SIZE");
+        }
+        if (plain.bound() == Bound.OPEN_FILES) {
+            return Optional.of("connectionsMax: " + configured + ", but the limit of open files allows only "
+                    + plain.connections() + " connections; raise LimitNOFILE or ulimit -n");
+        }
+        return Optional.empty();
     }
 }

@@ -104,7 +104,7 @@ public final class PreflightCheck {
         try {
             PlannedCapacity capacity =
                     PlannedCapacity.of(MemoryBudget.of(config).fit(), tls);
-            capacity.warning(config).ifPresent(this::warning);
+            capacity.warning(config, tls).ifPresent(this::warning);
             return Optional.of(capacity);
         } catch (ConfigException e) {
             error(String.valueOf(e.getMessage()));

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests which JVM options the start script takes from the environment, without starting a JVM. */
+/** Tests which JVM options the start script takes from the environment. Most tests start no JVM. */
 final class HeapOptionsIT {
     @TempDir
     private Path home;
@@ -174,5 +174,34 @@ final class HeapOptionsIT {
 
         assertThat(scripts.run("sh", "mqnamesrv").out())
                 .contains("\n--add-opens\njava.base/java.lang=ALL-UNNAMED\n-Dshown=x\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_OPT", "JAVA_OPT_EXT", "JAVA_TOOL_OPTIONS"})
+    void max_ram_replaces_the_default_heap_but_not_an_explicit_one(String variable) throws Exception {
+        scripts.withAppended(variable, "-XX:MaxRAM=512m");
+        assertThat(heapOptions("sh", "mqnamesrv")).isEmpty();
+
+        scripts.with("JAVA_HEAP_SIZE", "300m");
+        assertThat(heapOptions("sh", "mqnamesrv")).containsExactly("-Xms300m", "-Xmx300m");
+    }
+
+    @Test
+    void largest_unsigned_number_is_no_limit() throws Exception {
+        assertThat(optionsWithKernelFiles(
+                        "echo 18446744073709551615 >/sys/fs/cgroup/memory.max\nexec bash runserver.sh Main"))
+                .containsSequence("-Xms128m", "-Xmx1g");
+    }
+
+    @Test
+    void check_config_warns_if_the_heap_is_too_small_for_the_configured_tls_clients() throws Exception {
+        Scripts small = new Scripts(home).with("JAVA_HEAP_SIZE", "64m").with("NAMESRV_CONF_CONNECTIONS_MAX", "4000");
+        small.assumeCommandWorks("sh", "-c", "ulimit -n 8192");
+        assertThat(small.run("sh", "mqnamesrv", "check-config").out()).doesNotContain("warning: connectionsMax");
+
+        small.withAppended("JAVA_OPT", "-Dtls.server.mode=enforcing");
+        assertThat(small.run("sh", "mqnamesrv", "check-config").out())
+                .containsPattern(
+                        "warning: connectionsMax: 4000, but the heap allows only \\d+ connections with TLS; raise JAVA_HEAP_SIZE");
     }
 }
