@@ -112,7 +112,7 @@ public final class RequestHeaders {
                     actingMaster(fields),
                     fields.bool("compressed"),
                     bodyCrc32(fields),
-                    fields.optional("__ZONE_NAME").orElse(""));
+                    fields.optional("__ZONE_NAME").map(ZoneNames::read).orElse(""));
         }
 
         /** Clears the sign bit, as Apache's brokers do. Other brokers send the checksum as an unsigned number. */

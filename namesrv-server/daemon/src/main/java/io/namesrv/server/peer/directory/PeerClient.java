@@ -14,6 +14,7 @@ import io.namesrv.server.client.ResponseBodyParser;
 import io.namesrv.server.client.wire.QueryFields;
 import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.protocol.PeerQuery;
+import io.namesrv.server.protocol.ZoneNames;
 import io.namesrv.server.request.usage.MissingTopicsField;
 import io.namesrv.server.route.snapshot.SnapshotPart;
 import io.namesrv.server.route.view.AddressView;
@@ -162,7 +163,14 @@ public final class PeerClient {
                     group.enableActingMaster() ? ActingMasterSupport.ENABLED : ActingMasterSupport.DISABLED;
             group.brokerAddrs().forEach((id, address) -> {
                 Broker broker = new Broker(
-                        group.cluster(), group.brokerName(), id, address, "", acting, group.zoneName(), timeout);
+                        group.cluster(),
+                        group.brokerName(),
+                        id,
+                        address,
+                        "",
+                        acting,
+                        ZoneNames.read(group.zoneName()),
+                        timeout);
                 members.add(new Member(broker, DataVersion.NONE, List.of()));
             });
         }

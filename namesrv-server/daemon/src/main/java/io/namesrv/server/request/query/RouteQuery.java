@@ -5,6 +5,7 @@ import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.server.client.wire.QueryFields;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
+import io.namesrv.server.protocol.ZoneNames;
 import java.util.Optional;
 
 /**
@@ -20,8 +21,9 @@ record RouteQuery(String topic, BodyVariant variant, Optional<String> knownVersi
     static RouteQuery from(RemotingCommand request) throws RemotingCommandException {
         ExtFields fields = request.fields();
         Dialect dialect = Dialect.ofRoute(fields.bool("acceptStandardJsonOnly"), request.version());
-        Optional<String> zoneName =
-                fields.optional("__ZONE_NAME").filter(zone -> fields.bool("__ZONE_MODE") && !zone.isBlank());
+        Optional<String> zoneName = fields.optional("__ZONE_NAME")
+                .map(ZoneNames::read)
+                .filter(zone -> fields.bool("__ZONE_MODE") && !zone.isBlank());
         return new RouteQuery(
                 fields.required("topic"),
                 new BodyVariant(dialect, zoneName),
