@@ -57,4 +57,15 @@ class ChecksBrowserTest {
                         "Groups without a master 1",
                         "b1");
     }
+
+    @Test
+    void impact_of_the_last_group_of_a_zone_names_zone_mode() throws Exception {
+        daemon.register(master().with("__ZONE_NAME", "east"), numbered(2).topics(new Topic("t1"), new Topic("t2")));
+
+        browser.open("#/impact/b1");
+
+        browser.awaitText("Clients in zone mode would be affected.");
+        assertThat(browser.text("main h2, main li").lines())
+                .containsExactly("Topics without a writable queue for producers in zone mode in east 2", "t1", "t2");
+    }
 }

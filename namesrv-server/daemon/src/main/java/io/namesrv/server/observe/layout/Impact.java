@@ -17,6 +17,8 @@ import java.util.List;
  * @param slaveless the groups of which only the master remains. A synchronous master then cannot confirm messages.
  * @param minority the groups of three or more members of which at most half remain, so that DLedger stops
  * @param slaveOnly the topics whose readable queues remain only on slaves, which can reject reads
+ * @param zoneMode the topics that become unwritable only for producers in zone mode. They do not count as a loss,
+ *     because the server does not know whether a producer uses this mode.
  * @param affectsOrderTopics whether producers use these order configurations; if not, they do not count as a loss
  */
 public record Impact(
@@ -30,7 +32,11 @@ public record Impact(
         TruncatedNames slaveless,
         TruncatedNames minority,
         TruncatedNames slaveOnly,
+        List<ZoneLoss> zoneMode,
         @RecordJson.Omit boolean affectsOrderTopics) {
     /** The default for the maximum number of names in each list. */
     public static final int DEFAULT_LIMIT = 100;
+
+    /** The topics that lose their last writable queue in a zone. */
+    public record ZoneLoss(String zone, TruncatedNames unwritable) {}
 }

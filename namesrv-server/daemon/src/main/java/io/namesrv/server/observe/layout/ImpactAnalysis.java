@@ -4,12 +4,14 @@ import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.server.json.TruncatedNames;
+import io.namesrv.server.protocol.ZoneNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -38,7 +40,7 @@ public final class ImpactAnalysis {
     }
 
     /** @param affected whether a member of the group stops */
-    private record GroupChange(Members before, Members after, boolean affected) {}
+    private record GroupChange(Members before, Members after, boolean affected, String zone) {}
 
     /** The queues of a topic that clients can use, and whether a master has any of the readable ones. */
     private record Capacity(long writable, long readable, boolean readableOnMaster) {}
@@ -47,9 +49,10 @@ public final class ImpactAnalysis {
             List<Placement> unwritable,
             List<Placement> unreadable,
             List<Placement> reduced,
-            List<Placement> slaveOnly) {}
+            List<Placement> slaveOnly,
+            Map<String, List<Placement>> unwritableByZone) {}
 
-    private static final GroupChange REMOVED = new GroupChange(Members.NONE, Members.NONE, false);
+    private static final GroupChange REMOVED = new GroupChange(Members.NONE, Members.NONE, false, "");
 
     private final ClusterLayout layout;
     private final boolean orderConfsApply;
@@ -87,7 +90,12 @@ public final class ImpactAnalysis {
                 minorityGroups.add(name);
             }
             groups.put(
-                    name, new GroupChange(Members.of(group.brokerAddrs().keySet()), Members.of(remaining), affected));
+                    name,
+                    new GroupChange(
+                            Members.of(group.brokerAddrs().keySet()),
+                            Members.of(remaining),
+                            affected,
+                            group.zoneName()));
         });
     }
 
@@ -101,7 +109,12 @@ public final class ImpactAnalysis {
 
     /** Calculates the impact, with at most {@code limit} names in each list of losses. */
     public Impact run(int limit) {
-        Losses losses = new Losses(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        Losses losses = new Losses(
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new TreeMap<>(ZoneNames.ORDER));
         layout.placements().forEach(placement -> addLosses(placement, losses));
         TruncatedNames unwritable = topicsOf(losses.unwritable(), limit);
         TruncatedNames unreadable = topicsOf(losses.unreadable(), limit);
@@ -112,6 +125,9 @@ public final class ImpactAnalysis {
         TruncatedNames slaveless = TruncatedNames.of(slavelessGroups.stream(), limit);
         TruncatedNames minority = TruncatedNames.of(minorityGroups.stream(), limit);
         TruncatedNames slaveOnly = topicsOf(losses.slaveOnly(), limit);
+        List<Impact.ZoneLoss> zoneMode = losses.unwritableByZone().entrySet().stream()
+                .map(zone -> new Impact.ZoneLoss(zone.getKey(), topicsOf(zone.getValue(), limit)))
+                .toList();
         boolean affectsOrderTopics = orderConfsApply && orderConfs.total() > 0;
         boolean loss = affectsOrderTopics
                 || Stream.of(unwritable, unreadable, reduced, masterless, slaveless, minority, slaveOnly)
@@ -127,6 +143,7 @@ public final class ImpactAnalysis {
                 slaveless,
                 minority,
                 slaveOnly,
+                zoneMode,
                 affectsOrderTopics);
     }
 
@@ -154,16 +171,14 @@ public final class ImpactAnalysis {
      * to zero. Otherwise, they are reduced if a count drops below half.
      */
     private void addLosses(Placement placement, Losses losses) {
-        if (placement.queues().stream()
-                .noneMatch(queue ->
-                        groups.getOrDefault(queue.brokerName(), REMOVED).affected())) {
+        if (!isAffected(placement.queues())) {
             return;
         }
         Map<String, Integer> ordered = orderConfsApply && placement.pinned()
                 ? layout.orderConf(placement.topics().get(0)).queues()
                 : Map.of();
-        Capacity before = capacity(placement, ordered, GroupChange::before);
-        Capacity after = capacity(placement, ordered, GroupChange::after);
+        Capacity before = capacity(placement.queues(), ordered, GroupChange::before);
+        Capacity after = capacity(placement.queues(), ordered, GroupChange::after);
         if (before.readableOnMaster() && !after.readableOnMaster() && after.readable() > 0) {
             losses.slaveOnly().add(placement);
         }
@@ -172,6 +187,8 @@ public final class ImpactAnalysis {
         boolean losesMost = 2 * after.writable() < before.writable() || 2 * after.readable() < before.readable();
         if (losesWrites) {
             losses.unwritable().add(placement);
+        } else {
+            addZoneLosses(placement, ordered, losses);
         }
         if (losesReads) {
             losses.unreadable().add(placement);
@@ -181,12 +198,38 @@ public final class ImpactAnalysis {
         }
     }
 
+    /** A producer in zone mode gets only the masters of its own zone. */
+    private void addZoneLosses(Placement placement, Map<String, Integer> ordered, Losses losses) {
+        Map<String, List<TopicQueueEntry>> byZone = new TreeMap<>(ZoneNames.ORDER);
+        for (TopicQueueEntry queue : placement.queues()) {
+            String zone = groups.getOrDefault(queue.brokerName(), REMOVED).zone();
+            if (!zone.isBlank()) {
+                byZone.computeIfAbsent(zone, first -> new ArrayList<>()).add(queue);
+            }
+        }
+        byZone.forEach((zone, queues) -> {
+            if (isAffected(queues)
+                    && capacity(queues, ordered, GroupChange::before).writable() > 0
+                    && capacity(queues, ordered, GroupChange::after).writable() == 0) {
+                losses.unwritableByZone()
+                        .computeIfAbsent(zone, first -> new ArrayList<>())
+                        .add(placement);
+            }
+        });
+    }
+
+    private boolean isAffected(List<TopicQueueEntry> queues) {
+        return queues.stream()
+                .anyMatch(queue ->
+                        groups.getOrDefault(queue.brokerName(), REMOVED).affected());
+    }
+
     private Capacity capacity(
-            Placement placement, Map<String, Integer> ordered, Function<GroupChange, Members> membersOf) {
+            List<TopicQueueEntry> queues, Map<String, Integer> ordered, Function<GroupChange, Members> membersOf) {
         long writable = 0;
         long readable = 0;
         boolean readableOnMaster = false;
-        for (TopicQueueEntry queue : placement.queues()) {
+        for (TopicQueueEntry queue : queues) {
             Members members = membersOf.apply(groups.getOrDefault(queue.brokerName(), REMOVED));
             if (members != Members.NONE) {
                 readable += readableQueues(queue);

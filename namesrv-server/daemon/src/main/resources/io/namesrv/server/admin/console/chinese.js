@@ -152,6 +152,8 @@ export const CHINESE = {
   'Groups without a majority, where DLedger stops': '失去多数派的 Broker 组（DLedger 会停止服务）',
   'Without {}': '如果 {0} 下线',
   'Clients would be affected.': '客户端将受到影响。',
+  'Clients in zone mode would be affected.': '可用区模式下的客户端将受到影响。',
+  'Topics without a writable queue for producers in zone mode in {}': '{0} 中可用区模式的生产者无法写入的主题',
   'Every topic would stay available.': '所有主题仍然可用。',
   ' Clients notice a stop within {}, a failed machine within {} s.':
     '客户端感知正常停机最多需要 {0}，感知宕机最多需要 {1} 秒。',

@@ -19,13 +19,20 @@ function lossSection(heading, {total, items}, link) {
   return total > 0 && [h.h2(withSize(heading, total)), h.ul({class: 'names'}, names), andMore(total - items.length)];
 }
 
-function verdict({loss, noticeMs}) {
-  const stopped = duration(noticeMs.stopped);
-  const failed = number(noticeMs.failed / 1000);
-  return h.p(
-    loss ? badge('error', t`Clients would be affected.`) : badge('ok', t`Every topic would stay available.`),
-    t` Clients notice a stop within ${stopped}, a failed machine within ${failed} s.`,
-  );
+function zoneSection({zone, unwritable}) {
+  return lossSection(t`Topics without a writable queue for producers in zone mode in ${zone}`, unwritable, topicLink);
+}
+
+function verdictBadge({loss, zoneMode}) {
+  if (loss) return badge('error', t`Clients would be affected.`);
+  if (zoneMode.length > 0) return badge('warn', t`Clients in zone mode would be affected.`);
+  return badge('ok', t`Every topic would stay available.`);
+}
+
+function verdict(result) {
+  const stopped = duration(result.noticeMs.stopped);
+  const failed = number(result.noticeMs.failed / 1000);
+  return h.p(verdictBadge(result), t` Clients notice a stop within ${stopped}, a failed machine within ${failed} s.`);
 }
 
 /** What clients lose if the brokers in the address stop. */
@@ -34,7 +41,8 @@ export function impact(page) {
   const draw = result => {
     const link = field => (GROUP_LOSSES.includes(field) ? brokerLink : topicLink);
     const section = field => lossSection(LOSSES[field], result[field], link(field));
-    page.render(t`Without ${list(result.brokers).join('')}`, verdict(result), Object.keys(LOSSES).map(section));
+    const sections = [...Object.keys(LOSSES).map(section), ...result.zoneMode.map(zoneSection)];
+    page.render(t`Without ${list(result.brokers).join('')}`, verdict(result), sections);
   };
   page.watch(path, draw, () => true);
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code impact}: shows what clients lose if brokers stop. */
-@Command(footer = "Exit code 1 if clients can lose anything.")
+@Command(footer = "Exit code 1 if clients can lose anything. A warning about zone mode does not count.")
 public final class ImpactCommand extends AdminCommand {
     @Parameters(
             paramLabel = "BROKER",

@@ -3,6 +3,7 @@ package io.namesrv.server.cli.output;
 import io.namesrv.core.Plurals;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.layout.Impact;
+import io.namesrv.server.peer.compare.Difference;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,9 +28,23 @@ public final class ImpactPrinter {
         add(lines, impact.slaveless(), "broker group", "would have no slave: sends fail if they wait for a replica");
         add(lines, impact.minority(), "broker group", "would lose the majority: sends fail with DLedger");
         if (!impact.loss()) {
-            lines.add(new StyledText("  every topic would keep at least half of its queues", AnsiStyle.GOOD));
+            String condition = impact.zoneMode().isEmpty() ? "" : "without zone mode, ";
+            lines.add(new StyledText(
+                    "  " + condition + "every topic would keep at least half of its queues", AnsiStyle.GOOD));
         }
+        impact.zoneMode().forEach(loss -> lines.add(warning(loss)));
         return lines;
+    }
+
+    private static StyledText warning(Impact.ZoneLoss loss) {
+        TruncatedNames topics = loss.unwritable();
+        List<String> examples =
+                topics.items().stream().limit(Difference.MAX_EXAMPLES).toList();
+        return new StyledText(
+                "warning: producers in zone mode (rocketmq.zone.mode) in " + loss.zone()
+                        + " would have no writable group for " + Plurals.count(topics.total(), "topic") + ": "
+                        + new TruncatedNames(topics.total(), examples).examples(),
+                AnsiStyle.WARNING);
     }
 
     private static void add(List<StyledText> lines, TruncatedNames names, String noun, String loss) {
