@@ -37,7 +37,7 @@ public enum PeerQuery {
     DIGESTS("digests"),
     /**
      * The brokers that are too unreliable to take over the traffic of a drained broker group, and the groups that are
-     * lost. The command {@code drain} sends this query.
+     * lost or drained. The command {@code drain} sends this query.
      */
     UNRELIABLE_BROKERS("unreliableBrokers"),
     /** The clients that query the topic in the field {@code topic}. */

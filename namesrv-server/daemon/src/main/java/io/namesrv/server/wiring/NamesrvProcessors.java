@@ -22,6 +22,7 @@ import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
 import io.namesrv.server.observe.metrics.RequestMetrics;
 import io.namesrv.server.observe.usage.UsageProcessor;
 import io.namesrv.server.peer.compare.DigestQuery;
+import io.namesrv.server.peer.repair.DrainExtent;
 import io.namesrv.server.peer.repair.PeerQueryProcessor;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.request.access.NamesrvAccessControl;
@@ -172,7 +173,10 @@ final class NamesrvProcessors {
                 routeModule.usage());
         var cluster = new ClusterProcessor(state.routes(), routeModule.queryService(), routeModule.responseCache());
         var clusterQueries = new DigestQuery(routeModule.queryService(), startupGate, context.dynamicConfig())
-                .orElse(UnreliableBrokersQuery.processor(groupStates, cluster::getBrokerClusterInfo));
+                .orElse(UnreliableBrokersQuery.processor(
+                        groupStates,
+                        group -> DrainExtent.of(state.routes(), group) != DrainExtent.NONE,
+                        cluster::getBrokerClusterInfo));
         var peerQueries = new PeerQueryProcessor(
                 state.routes(),
                 routeModule.drains(),

@@ -31,6 +31,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -44,10 +45,8 @@ public final class BrokerDrain implements AutoCloseable {
      *
      * @param unreliable the brokers of other groups that do not count as a replacement
      * @param failures the failed queries for these brokers, by server address
-     * @param readOnly the selected groups that are read-only before the drain
      */
-    public record Preview(
-            Impact impact, TruncatedNames unreliable, Map<String, ProbeFailure> failures, List<String> readOnly) {}
+    public record Preview(Impact impact, TruncatedNames unreliable, Map<String, ProbeFailure> failures) {}
 
     private static final ProbeFailure AWAITED = ProbeFailure.of(
             new IOException(
@@ -97,20 +96,50 @@ public final class BrokerDrain implements AutoCloseable {
         return !reachable.isEmpty();
     }
 
+    /** Returns the sorted groups that are now drained at any responding server. */
+    public Set<String> drainedGroups() throws InterruptedException {
+        return DrainedGroups.query(initial, unreliableBrokers(initial));
+    }
+
+    /** Splits the arguments that are lists of names. The name of a registered or {@code drained} group stays whole. */
+    public List<String> split(List<String> arguments, Set<String> drained) {
+        GroupSelector selector = new GroupSelector(initial);
+        return arguments.stream()
+                .flatMap(argument -> selector.split(argument, drained).stream())
+                .toList();
+    }
+
+    /** Returns the groups whose zone is unknown until their master registers. */
+    public List<String> groupsOfUnknownZone() {
+        return zoneSelector().awaitedGroups();
+    }
+
+    /** Reads the brokers after their states, so that a master that registers in between has its own zone. */
+    private ZoneSelector zoneSelector() {
+        UnreliableBrokers states = unreliableBrokers(initial);
+        return new ZoneSelector(ServerInventories.queryWithoutTopics(initial.responding()), states);
+    }
+
     /**
      * Returns the sorted groups that typed names and zones select.
      *
      * @throws IllegalArgumentException if a zone has no master, or if one of several groups to drain is unknown
      */
-    public List<String> select(List<String> names, List<String> zones, boolean undo) {
+    public List<String> select(List<String> names, List<String> zones, boolean undo, Consumer<String> warnings) {
         GroupSelector selector = new GroupSelector(initial);
-        Set<String> groups = new TreeSet<>();
-        names.forEach(name -> groups.add(selector.groupOf(name, undo)));
-        zones.forEach(zone -> groups.addAll(selector.groupsIn(zone)));
+        List<String> named = names.stream()
+                .map(name -> selector.groupOf(name, undo))
+                .distinct()
+                .toList();
+        Set<String> groups = new TreeSet<>(named);
+        if (!zones.isEmpty()) {
+            ZoneSelector zoneSelector = zoneSelector();
+            zones.forEach(zone -> groups.addAll(zoneSelector.groupsIn(zone, warnings)));
+        }
         if (!undo && groups.size() > 1) {
             Set<String> lost = unreliableBrokers(initial).lostGroups();
             TruncatedNames unknown =
-                    sample(groups.stream().filter(group -> !selector.isListed(group) && !lost.contains(group)));
+                    sample(named.stream().filter(group -> !selector.isListed(group) && !lost.contains(group)));
             if (unknown.total() > 0) {
                 throw new IllegalArgumentException(
                         "no name server knows a broker " + unknown.examples() + ", nothing was changed");
@@ -152,11 +181,7 @@ public final class BrokerDrain implements AutoCloseable {
         TruncatedNames others = sample(unreliable.names().stream()
                 .filter(name -> groups.stream().noneMatch(group -> name.startsWith(group + "/"))));
         Impact impact = routes.impact(Set.copyOf(groups), clustersOf(server), orderConfs, unreliable.names());
-        return Optional.of(new Preview(
-                impact,
-                others,
-                unreliable.failures(),
-                groups.stream().filter(routes.readOnlyGroups()::contains).toList()));
+        return Optional.of(new Preview(impact, others, unreliable.failures()));
     }
 
     private ClusterInfo clustersOf(ServerProbe server) {
@@ -221,11 +246,7 @@ public final class BrokerDrain implements AutoCloseable {
                 aliases.put(address, state.firstAddress());
             }
             TruncatedNames writable = sample(state.permissions().writable());
-            boolean endsEarly = !undo
-                    && !state.stored()
-                    && before.awaitedGroups()
-                            .getOrDefault(state.firstAddress(), List.of())
-                            .contains(broker);
+            boolean endsEarly = !undo && !state.stored() && before.awaitsMaster(state.firstAddress(), broker);
             DrainResult.Outcome outcome = new DrainResult.Outcome(
                     state.firstAddress(),
                     requests.touched(address),
@@ -259,8 +280,8 @@ public final class BrokerDrain implements AutoCloseable {
 
     /** Returns whether a server still expects the master of a group. It does so until the master registers or is late. */
     public boolean awaitsMasters(List<String> groups) {
-        return unreliableBrokers(initial).awaitedGroups().values().stream()
-                .anyMatch(awaited -> !Collections.disjoint(awaited, groups));
+        return unreliableBrokers(initial).reports().values().stream()
+                .anyMatch(report -> !Collections.disjoint(report.awaitedGroups(), groups));
     }
 
     /** Reads the routes again after a drain. Returns why the drain is not confirmed, by server address. */

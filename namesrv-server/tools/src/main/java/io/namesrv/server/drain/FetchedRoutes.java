@@ -1,7 +1,6 @@
 package io.namesrv.server.drain;
 
 import io.namesrv.core.data.ClusterInfo;
-import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.TopicQueueEntry;
@@ -14,11 +13,9 @@ import io.namesrv.server.observe.layout.ImpactAnalysis;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Collects the routes of a server for an impact analysis. Stores equal queues only once. Thread-safe. */
 final class FetchedRoutes {
@@ -37,16 +34,6 @@ final class FetchedRoutes {
             topics.add(new RouteSnapshot.Topic(topic, lists.computeIfAbsent(queues, first -> first)));
             orderConfsApply |= !found.route().orderTopicConf().isEmpty();
         }
-    }
-
-    /** Returns the groups that have queues, but no writable ones. */
-    synchronized Set<String> readOnlyGroups() {
-        Set<String> groups =
-                entries.keySet().stream().map(QueueData::brokerName).collect(Collectors.toCollection(HashSet::new));
-        entries.keySet().stream()
-                .filter(queues -> (queues.perm() & PermName.WRITE) != 0)
-                .forEach(queues -> groups.remove(queues.brokerName()));
-        return groups;
     }
 
     /** Calculates what clients lose if all brokers of some groups stop. */

@@ -1,6 +1,7 @@
 package io.namesrv.server.drain;
 
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.data.MasterAddress;
 import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
 import io.namesrv.server.peer.compare.ProbeFailure;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,13 +22,13 @@ import java.util.Set;
  *
  * @param names names such as {@code broker-a/0}
  * @param lostGroups the groups that at least one server reports as lost
- * @param awaitedGroups the groups whose next registration ends a drain, by server address
+ * @param reports the responses of the servers that support the query, by server address
  * @param failures the failed queries, by server address
  */
 record UnreliableBrokers(
         Set<String> names,
         Set<String> lostGroups,
-        Map<String, List<String>> awaitedGroups,
+        Map<String, UnreliableBrokersQuery.Body> reports,
         Map<String, ProbeFailure> failures) {
 
     /** Queries all responding servers. Servers that report no outages, such as Apache's, do not count. */
@@ -41,7 +41,7 @@ record UnreliableBrokers(
         Set<String> unreliable = new HashSet<>();
         Set<String> working = new HashSet<>();
         Set<String> lostGroups = new HashSet<>();
-        Map<String, List<String>> awaitedGroups = new HashMap<>();
+        Map<String, UnreliableBrokersQuery.Body> reports = new HashMap<>();
         responses.forEach((server, response) -> response.ifPresent(reported -> {
             Set<String> members =
                     membersOf(Objects.requireNonNull(inventories.clusters().get(server)));
@@ -49,10 +49,28 @@ record UnreliableBrokers(
             working.addAll(members);
             unreliable.addAll(reported.brokers());
             lostGroups.addAll(reported.lostGroups());
-            awaitedGroups.put(server, reported.awaitedGroups());
+            reports.put(server, reported);
         }));
         unreliable.removeAll(working);
-        return new UnreliableBrokers(unreliable, lostGroups, awaitedGroups, failures);
+        return new UnreliableBrokers(unreliable, lostGroups, reports, failures);
+    }
+
+    /** Returns whether a server expects the first registration of a group's master, which ends a drain. */
+    boolean awaitsMaster(String server, String group) {
+        return reportOf(server)
+                .filter(report -> report.awaitedGroups().contains(group))
+                .isPresent();
+    }
+
+    /** Returns whether a server reports an outage of a group's master. */
+    boolean doubtsMaster(String server, String group) {
+        return reportOf(server)
+                .filter(report -> report.brokers().contains(group + "/" + MasterAddress.ID))
+                .isPresent();
+    }
+
+    Optional<UnreliableBrokersQuery.Body> reportOf(String server) {
+        return Optional.ofNullable(reports.get(server));
     }
 
     private static Set<String> membersOf(ClusterInfo clusters) {

@@ -25,6 +25,7 @@ public final class CliInvocation {
     private Runnable pauseTask = () -> {};
     private int maxPauses = 100;
     private Optional<ByteArrayOutputStream> reader = Optional.empty();
+    private Optional<ByteArrayOutputStream> errorReader = Optional.empty();
 
     /** Creates an invocation with this home directory, which can be empty. */
     public CliInvocation(Path home) {
@@ -77,9 +78,15 @@ public final class CliInvocation {
         return this;
     }
 
+    /** Like {@link #captureOutput}, for standard error. */
+    public CliInvocation captureErrors(ByteArrayOutputStream other) {
+        errorReader = Optional.of(other);
+        return this;
+    }
+
     public Result run(String... args) {
         ByteArrayOutputStream out = reader.orElseGet(ByteArrayOutputStream::new);
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = errorReader.orElseGet(ByteArrayOutputStream::new);
         AtomicInteger left = new AtomicInteger(maxPauses);
         Terminal terminal = new Terminal(
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),

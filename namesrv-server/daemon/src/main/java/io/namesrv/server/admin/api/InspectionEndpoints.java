@@ -19,15 +19,17 @@ import io.namesrv.server.observe.layout.Impact;
 import io.namesrv.server.observe.layout.ImpactAnalysis;
 import io.namesrv.server.peer.compare.ComparisonResult;
 import io.namesrv.server.peer.compare.PeerComparisonJob;
+import io.namesrv.server.protocol.ZoneNames;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -105,8 +107,8 @@ public final class InspectionEndpoints {
         int limit = request.number("limit", Impact.DEFAULT_LIMIT, 1, NAMES_MAX);
         List<BrokerLiveInfo> brokers = sources.routes().brokers();
         Set<BrokerLiveInfo> selected = new HashSet<>();
-        selected.addAll(select(request, "broker", brokers, InspectionEndpoints::namesOf));
-        selected.addAll(select(request, "zone", brokers, broker -> List.of(broker.zoneName())));
+        selected.addAll(select(request, "broker", brokers, InspectionEndpoints::namesOf, Comparator.naturalOrder()));
+        selected.addAll(select(request, "zone", brokers, broker -> List.of(broker.zoneName()), ZoneNames.ORDER));
         if (selected.isEmpty()) {
             throw AdminException.badRequest("broker or zone is required");
         }
@@ -130,8 +132,9 @@ public final class InspectionEndpoints {
             AdminRequest request,
             String parameter,
             List<BrokerLiveInfo> brokers,
-            Function<BrokerLiveInfo, List<String>> names) {
-        Map<String, List<BrokerLiveInfo>> byName = new HashMap<>();
+            Function<BrokerLiveInfo, List<String>> names,
+            Comparator<String> nameOrder) {
+        Map<String, List<BrokerLiveInfo>> byName = new TreeMap<>(nameOrder);
         for (BrokerLiveInfo broker : brokers) {
             names.apply(broker)
                     .forEach(name -> byName.computeIfAbsent(name, first -> new ArrayList<>())
@@ -142,7 +145,7 @@ public final class InspectionEndpoints {
             List<String> words = byName.containsKey(value) ? List.of(value) : words(value, byName.keySet());
             for (String word : words.isEmpty() ? List.of(value) : words) {
                 List<BrokerLiveInfo> matches = byName.getOrDefault(word, byName.get(addressKey(word)));
-                if (matches == null || word.isEmpty()) {
+                if (matches == null || UserText.strip(word).isEmpty()) {
                     throw BrokerEndpoints.brokerNotFound(
                             parameter + " \"" + UntrustedText.sanitizeForLog(word) + "\" matches no registered broker");
                 }

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The {@linkplain PeerQuery query} for {@link GroupStates#unreliableBrokers}, which routes do not show. */
@@ -21,15 +22,21 @@ public final class UnreliableBrokersQuery {
      *
      * @param brokers names such as {@code broker-a/0}
      * @param lostGroups the groups whose brokers were all removed; empty in responses of release 1.0
-     * @param awaitedGroups the groups whose provisional master is registered at no peer, so that its next registration
+     * @param awaitedGroups the groups whose provisional master is registered at no namesrv peer, so that its next registration
      *     ends a drain; empty in responses of releases up to 1.2
+     * @param drainedGroups the groups with a drain that is not sticky; absent in responses of releases up to 1.3
      */
-    public record Body(List<String> brokers, List<String> lostGroups, List<String> awaitedGroups) {}
+    public record Body(
+            List<String> brokers,
+            List<String> lostGroups,
+            List<String> awaitedGroups,
+            Optional<List<String>> drainedGroups) {}
 
     private UnreliableBrokersQuery() {}
 
     /** Returns a processor that passes all other cluster queries to {@code clusterQueries}. */
-    public static RequestProcessor processor(Supplier<GroupStates> states, RequestProcessor clusterQueries) {
+    public static RequestProcessor processor(
+            Supplier<GroupStates> states, Predicate<String> isDrained, RequestProcessor clusterQueries) {
         return (connection, request) -> {
             if (!QUERY.matches(request)) {
                 return clusterQueries.process(connection, request);
@@ -46,7 +53,10 @@ public final class UnreliableBrokersQuery {
                             && outage.witnesses().isEmpty())
                     .map(Outage::group)
                     .toList();
-            Body body = new Body(List.copyOf(current.unreliableBrokers()), lostGroups, awaitedGroups);
+            List<String> drainedGroups =
+                    current.groups().keySet().stream().filter(isDrained).toList();
+            Body body = new Body(
+                    List.copyOf(current.unreliableBrokers()), lostGroups, awaitedGroups, Optional.of(drainedGroups));
             return RemotingCommand.success(RecordJson.encode(body)).withExtField(PeerQuery.TABLE_FIELD, QUERY.value());
         };
     }

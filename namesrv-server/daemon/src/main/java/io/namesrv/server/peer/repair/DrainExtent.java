@@ -21,7 +21,7 @@ public enum DrainExtent {
         return drainedTopics < topics ? MOST_TOPICS : ALL_TOPICS;
     }
 
-    static DrainExtent of(RouteInfoManager routes, String group) {
+    public static DrainExtent of(RouteInfoManager routes, String group) {
         return of(routes.drainedTopicCount(group), routes.topicCount(group));
     }
 }

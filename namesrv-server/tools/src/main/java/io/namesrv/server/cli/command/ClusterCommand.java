@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
 abstract class ClusterCommand extends ConfiguredCommand {
     private static final String VARIABLE = "NAMESRV_ADDR";
     private static final int DEFAULT_PORT = 9876;
+    private static final int DEFAULT_TIMEOUT_SECONDS = 5;
     private static final long PROGRESS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     @Option(
@@ -43,7 +44,7 @@ abstract class ClusterCommand extends ConfiguredCommand {
     @Option(
             names = "--request-timeout",
             paramLabel = "SECONDS",
-            defaultValue = "5",
+            defaultValue = "" + DEFAULT_TIMEOUT_SECONDS,
             description = "wait at most SECONDS for a response (default: ${DEFAULT-VALUE})")
     private int requestTimeout;
 
@@ -150,6 +151,9 @@ abstract class ClusterCommand extends ConfiguredCommand {
         }
         if (credentials != null) {
             options.addAll(List.of("--credentials", credentials.toString()));
+        }
+        if (requestTimeout > DEFAULT_TIMEOUT_SECONDS) {
+            options.addAll(List.of("--request-timeout", Integer.toString(requestTimeout)));
         }
         return options;
     }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,7 +33,7 @@ public final class DrainCommand extends ClusterCommand {
 
     @Parameters(
             paramLabel = "BROKER",
-            description = "a broker group (broker-a), or its master (broker-a/0, 10.0.0.1:10911)")
+            description = "a broker group (broker-a), or its master (broker-a/0, 10.0.0.1:10911); can be a list")
     private List<String> brokers = List.of();
 
     @Option(
@@ -67,29 +68,34 @@ public final class DrainCommand extends ClusterCommand {
         if (brokers.isEmpty() && zones.isEmpty()) {
             throw new CliException("expected a BROKER or --zone, see mqnamesrv drain --help");
         }
-        List<String> addresses = servers.isEmpty() ? findServers("name all of them with -n") : servers;
-        try (BrokerDrain drain =
-                new BrokerDrain(parseAddresses(addresses), compareOptions(), tls(), cliContext.clock())) {
+        servers = parseAddresses(servers.isEmpty() ? findServers("name all of them with -n") : servers);
+        try (BrokerDrain drain = new BrokerDrain(servers, compareOptions(), tls(), cliContext.clock())) {
+            Set<String> drainedBefore = drain.drainedGroups();
+            brokers = drain.split(brokers, undo ? drainedBefore : Set.of());
             if (!namesOneGroup() && !drain.failuresIfNoneLists().isEmpty()) {
                 drain.failuresIfNoneLists()
                         .forEach((server, failure) -> terminal().error(server + ": " + failure.summary()));
                 return ExitCode.of(drain.reached(), false);
             }
-            List<String> groups = drain.select(brokers, zones, undo);
-            if (undo && !zones.isEmpty()) {
-                terminal()
-                        .error(
-                                "note: --zone omits groups whose master is down or has moved; mqnamesrv status lists the remaining drains");
-            }
+            List<String> groups = select(drain, drainedBefore);
             if (!undo && !noImpact) {
                 reviewImpact(drain, groups);
             }
+            if (!undo && drain.reached()) {
+                announceUndo(groups, drainedBefore);
+            }
             List<DrainResult> results = drain.run(groups, undo, progress());
             if (results.stream().anyMatch(BrokerDrain::awaitsMaster)) {
-                waitForMasters(drain, groups);
+                waitForMasters(drain, groups, "that ends the drain");
                 results = drain.run(groups, undo, progress());
             }
-            print(results);
+            List<String> remaining = drainedBefore.stream()
+                    .filter(group -> !groups.contains(group))
+                    .toList();
+            print(results, drainedBefore, remaining);
+            if (undo) {
+                reportRemaining(remaining);
+            }
             boolean successful = results.stream().allMatch(DrainResult::isSuccessful);
             if (wait) {
                 DrainResultPrinter.refreshTime(results).ifPresent(this::waitUntil);
@@ -101,10 +107,45 @@ public final class DrainCommand extends ClusterCommand {
         }
     }
 
-    private void waitForMasters(BrokerDrain drain, List<String> groups) {
+    private List<String> select(BrokerDrain drain, Set<String> drained) {
+        try {
+            List<String> awaited = zones.isEmpty() ? List.of() : drain.groupsOfUnknownZone();
+            if (!awaited.isEmpty()) {
+                waitForMasters(drain, awaited, "its zone is not confirmed");
+            }
+            return drain.select(brokers, zones, undo, warning -> terminal().error("warning: " + warning));
+        } catch (IllegalArgumentException e) {
+            if (undo) {
+                reportRemaining(List.copyOf(drained));
+            }
+            throw e;
+        }
+    }
+
+    /** Precedes the first change, because the operator can interrupt the command at any time. */
+    private void announceUndo(List<String> groups, Set<String> drainedBefore) {
+        List<String> repeated = groups.stream().filter(drainedBefore::contains).toList();
+        if (!repeated.isEmpty()) {
+            terminal().error("already drained, and included in the undo: " + String.join(", ", repeated));
+        }
+        terminal().errorRaw("Draining. To undo, also after an interruption: " + undoCommand(groups));
+    }
+
+    private void reportRemaining(List<String> drained) {
+        if (!drained.isEmpty()) {
+            terminal().error("still drained: " + String.join(", ", drained));
+            terminal().errorRaw("When their maintenance is over, run: " + undoCommand(drained));
+        }
+    }
+
+    private String undoCommand(List<String> groups) {
+        return DrainResultPrinter.undoCommand(groups, String.join(";", servers), connectionOptions());
+    }
+
+    private void waitForMasters(BrokerDrain drain, List<String> groups, String reason) {
         terminal()
-                .error(
-                        "waiting for a master to register at a name server that has just started or was paused, because that ends the drain");
+                .error("waiting for a master to register at a name server that has just started or was paused, because "
+                        + reason);
         for (int second = 0; second < REGISTRATION_WAIT_SECONDS; second++) {
             if (!drain.awaitsMasters(groups) || !cliContext.sleeper().sleep(Duration.ofSeconds(1))) {
                 return;
@@ -117,13 +158,13 @@ public final class DrainCommand extends ClusterCommand {
         return brokers.size() == 1 && zones.isEmpty();
     }
 
-    private void print(List<DrainResult> results) {
+    private void print(List<DrainResult> results, Set<String> drainedBefore, List<String> remaining) {
         if (json) {
             terminal()
                     .json(
                             namesOneGroup()
-                                    ? DrainResultPrinter.json(results.get(0))
-                                    : DrainResultPrinter.json(results, connectionOptions()));
+                                    ? DrainResultPrinter.json(results.get(0), drainedBefore)
+                                    : DrainResultPrinter.json(results, drainedBefore, remaining, connectionOptions()));
         } else if (namesOneGroup()) {
             DrainResultPrinter.lines(
                             results.get(0),
@@ -162,11 +203,6 @@ public final class DrainCommand extends ClusterCommand {
                     .forEach((server, failure) -> terminal()
                             .error("warning: cannot read the states of the brokers at " + server + ": "
                                     + failure.summary()));
-            if (!namesOneGroup() && !preview.readOnly().isEmpty()) {
-                terminal()
-                        .error("already read-only, omit from the undo to keep an earlier drain: "
-                                + String.join(", ", preview.readOnly()));
-            }
             TruncatedNames unreliable = preview.unreliable();
             if (impact.loss() && unreliable.total() > 0) {
                 terminal()

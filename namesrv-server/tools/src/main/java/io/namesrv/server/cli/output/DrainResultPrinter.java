@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,12 +47,18 @@ public final class DrainResultPrinter {
             boolean undo,
             boolean everywhere,
             boolean known,
+            boolean drainedBefore,
             boolean well,
             Optional<String> noticedAt,
             List<Outcome> servers,
             Map<String, String> aliases) {}
 
-    private record SeveralJson(boolean undo, boolean well, Optional<String> undoCommand, List<Json> groups) {}
+    private record SeveralJson(
+            boolean undo,
+            boolean well,
+            Optional<String> undoCommand,
+            Optional<List<String>> remainingDrains,
+            List<Json> groups) {}
 
     private DrainResultPrinter() {}
 
@@ -77,7 +84,7 @@ public final class DrainResultPrinter {
             lines.add("The name " + broker
                     + " is stored (permWipeSticky): if a broker with this name registers, producers"
                     + " cannot use it. To remove the name, run: "
-                    + undoCommand(List.of(broker), storing, connectionOptions));
+                    + undoCommand(List.of(result.broker()), storing, connectionOptions));
         }
         lines.addAll(describeNextSteps(List.of(result), now));
         return lines;
@@ -215,16 +222,18 @@ public final class DrainResultPrinter {
 
     /** Returns the command that ends these drains. It names the groups, because masters can leave their zone. */
     public static Optional<String> undoCommand(List<DrainResult> results, List<String> connectionOptions) {
-        List<String> groups = results.stream()
-                .map(result -> UntrustedText.sanitizeForLog(result.broker()))
-                .toList();
+        List<String> groups = results.stream().map(DrainResult::broker).toList();
         return results.get(0).undo()
                 ? Optional.empty()
                 : Optional.of(undoCommand(groups, addresses(results, server -> true), connectionOptions));
     }
 
-    private static String undoCommand(List<String> groups, String servers, List<String> connectionOptions) {
-        String names = groups.stream().map(ShellQuoting::quote).collect(Collectors.joining(" "));
+    /** Returns the command that ends the drains of groups at {@code servers}, which are separated by semicolons. */
+    public static String undoCommand(List<String> groups, String servers, List<String> connectionOptions) {
+        String names = groups.stream()
+                .map(UntrustedText::sanitizeForLog)
+                .map(ShellQuoting::quote)
+                .collect(Collectors.joining(" "));
         String options = Stream.concat(Stream.of("--undo", "--on", servers), connectionOptions.stream())
                 .map(ShellQuoting::quote)
                 .collect(Collectors.joining(" "));
@@ -281,19 +290,25 @@ public final class DrainResultPrinter {
         return Plurals.count(topics.total(), "topic") + (topics.total() == 0 ? "" : ": " + topics.examples());
     }
 
-    public static String json(List<DrainResult> results, List<String> connectionOptions) {
+    /** Returns the results of several groups. {@code remaining} has the other groups that stay drained after an undo. */
+    public static String json(
+            List<DrainResult> results,
+            Set<String> drainedBefore,
+            List<String> remaining,
+            List<String> connectionOptions) {
         return RecordJson.toText(new SeveralJson(
                 results.get(0).undo(),
                 results.stream().allMatch(DrainResult::isSuccessful),
                 undoCommand(results, connectionOptions),
-                results.stream().map(DrainResultPrinter::toJson).toList()));
+                results.get(0).undo() ? Optional.of(remaining) : Optional.empty(),
+                results.stream().map(result -> toJson(result, drainedBefore)).toList()));
     }
 
-    public static String json(DrainResult result) {
-        return RecordJson.toText(toJson(result));
+    public static String json(DrainResult result, Set<String> drainedBefore) {
+        return RecordJson.toText(toJson(result, drainedBefore));
     }
 
-    private static Json toJson(DrainResult result) {
+    private static Json toJson(DrainResult result, Set<String> drainedBefore) {
         Optional<String> noticedAt = result.lastSuccess()
                 .map(last -> last.plus(ROUTE_REFRESH_TIME)
                         .truncatedTo(ChronoUnit.MILLIS)
@@ -303,6 +318,7 @@ public final class DrainResultPrinter {
                 result.undo(),
                 result.everywhere(),
                 result.known(),
+                drainedBefore.contains(result.broker()),
                 result.isSuccessful(),
                 noticedAt,
                 result.servers(),

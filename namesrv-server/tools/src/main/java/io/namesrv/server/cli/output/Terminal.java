@@ -107,9 +107,13 @@ public final class Terminal {
 
     /** Prints a line to standard error, after flushing standard output. */
     public void error(String text) {
+        errorRaw(TerminalText.escape(text));
+    }
+
+    /** Like {@link #error}, but for a trusted text, which is neither escaped nor truncated. */
+    public void errorRaw(String text) {
         out.flush();
-        String escaped = TerminalText.escape(text);
-        err.append(escaped).append('\n');
+        err.append(text).append('\n');
         err.flush();
     }
 

@@ -11,7 +11,9 @@ import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.support.FakeNamesrv;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -113,7 +115,7 @@ class DrainCommandTest {
             assertThat(end).isEqualTo(new Result(1, """
                     %s: write permission removed, 0 topics (the broker is not registered)
                     No name server knows a broker typo, check the name.
-                    """.formatted(server.address()), ""));
+                    """.formatted(server.address()), announcement("typo", server)));
         }
     }
 
@@ -126,7 +128,28 @@ class DrainCommandTest {
             // The clock is read after the request (0 s), for the output (25 s) and for the countdown (50 s and 75 s).
             assertThat(end.out()).contains(", in 35 s.");
             // A slow machine also prints the progress.
-            assertThat(end.err().replace("1 of 1 topics\n", "")).isEqualTo("10 s left\n");
+            assertThat(end.err().replace("1 of 1 topics\n", "")).isEqualTo(announcement("b1", server) + "10 s left\n");
         }
+    }
+
+    @Test
+    void undo_is_printed_before_the_first_change() throws Exception {
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        CompletableFuture<String> printed = new CompletableFuture<>();
+        try (FakeNamesrv server = FakeNamesrv.unresponsive().respondWith(request -> {
+            if (request.code() == WIPE_WRITE_PERM_OF_BROKER) {
+                printed.complete(err.toString(StandardCharsets.UTF_8));
+            }
+            return CompletableFuture.completedFuture(RemotingCommand.error(16, "access denied"));
+        })) {
+            new CliInvocation(Path.of("none")).captureErrors(err).run("drain", "b1", "-n", server.address());
+
+            assertThat(printed).isCompletedWithValue(announcement("b1", server));
+        }
+    }
+
+    private static String announcement(String group, FakeNamesrv server) {
+        return "Draining. To undo, also after an interruption: mqnamesrv drain " + group + " --undo --on "
+                + server.address() + "\n";
     }
 }

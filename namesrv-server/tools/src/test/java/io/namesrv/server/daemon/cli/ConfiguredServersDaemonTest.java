@@ -38,7 +38,7 @@ class ConfiguredServersDaemonTest {
         Result result = cli.with("comparePeers", peer).run("drain", "b1", "--no-impact");
 
         assertThat(result.exitCode()).isZero();
-        assertThat(result.err()).isEqualTo("name servers: " + both + " (from the settings)\n");
+        assertThat(result.err()).startsWith("name servers: " + both + " (from the settings)\nDraining.");
         assertThat(result.out()).contains(peer + ": write permission removed");
     }
 

@@ -79,7 +79,7 @@ class TypedNamesDaemonTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"b-1,b-2 | ,", "b\u20131 | \u2013", "\u201Cb-1\u201D | \u201C"})
+            value = {", | ,", "b\u20131 | \u2013", "\u201Cb-1\u201D | \u201C"})
     void drain_names_a_pasted_character_and_stores_nothing(String name, String character) throws Exception {
         daemon.with("permWipeSticky", true).restart();
         daemon.register(numbered(1).name("b-1"), numbered(2).name("b-2"));

@@ -8,9 +8,11 @@ import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.alibaba.fastjson2.JSON;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CommandResult;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.TestBroker.Topic;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests {@code mqnamesrv drain --undo} with a server that changes permissions as Apache's does. */
+/** Tests {@code mqnamesrv drain} with a server that changes permissions as Apache's does. */
 final class DrainBesideApacheDaemonTest {
     private static final Map<String, Integer> DECLARED = Map.of("SELF_TEST_TOPIC", 6, "orders", 6, "archive", 4);
     private static final Map<String, Integer> ALL_OPEN = Map.of("SELF_TEST_TOPIC", 6, "orders", 6, "archive", 6);
@@ -34,6 +36,8 @@ final class DrainBesideApacheDaemonTest {
 
     private final Map<String, Integer> apachePerms = new ConcurrentHashMap<>(DECLARED);
     private volatile int rejectedCode;
+    private volatile String group = """
+            {"brokerAddrs":{"0":"10.0.0.1:10911"},"brokerName":"b1","cluster":"c1"}""";
     private FakeNamesrv apache;
 
     @BeforeEach
@@ -50,8 +54,6 @@ final class DrainBesideApacheDaemonTest {
         if (request.code() == rejectedCode) {
             return RemotingCommand.error(1, "disable");
         }
-        String group = """
-                {"brokerAddrs":{"0":"10.0.0.1:10911"},"brokerName":"b1","cluster":"c1"}""";
         return switch (request.code()) {
             case WIPE_WRITE_PERM_OF_BROKER, ADD_WRITE_PERM_OF_BROKER -> changePerms(request);
             case GET_ROUTEINFO_BY_TOPIC ->
@@ -192,5 +194,48 @@ final class DrainBesideApacheDaemonTest {
         assertThat(apachePerms).isEqualTo(DECLARED);
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.out()).contains("nothing was changed, because the routes cannot be read", "PARTIAL: 0 of 1");
+    }
+
+    private void startFromApache() throws Exception {
+        daemon.with("bootstrapPeers", apache.address())
+                .with("comparePeers", apache.address())
+                .with("bootstrapTimeoutSeconds", 600)
+                .restart();
+    }
+
+    @Test
+    void drain_after_a_start_from_apache_fails_until_the_master_registers() throws Exception {
+        startFromApache();
+
+        CliInvocation.Result result = new CliInvocation(daemon.home())
+                .maxPauses(0)
+                .run("drain", "b1", "-n", apache.address() + ";" + daemon.address());
+
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.out()).contains("its registration will end the drain");
+    }
+
+    @Test
+    void zone_of_a_slave_that_was_loaded_from_apache_selects_no_group() throws Exception {
+        group = """
+                {"brokerAddrs":{"0":"10.0.0.1:10911","1":"10.0.0.2:10911"},"brokerName":"b1","cluster":"c1","zoneName":"west\\r"}""";
+        startFromApache();
+        CliInvocation cli = new CliInvocation(daemon.home()).maxPauses(1);
+
+        assertThat(cli.run("drain", "--zone", "west", "-n", daemon.address()).err())
+                .contains("cannot tell the zones of masters that have not registered yet, nothing was changed");
+
+        cli.duringPauses(
+                () -> assertThatNoException().isThrownBy(() -> daemon.register(master().with("__ZONE_NAME", "east"))));
+        assertThat(cli.run("drain", "--zone", "east", "-n", daemon.address()).out())
+                .contains("write permission removed, 1 group");
+    }
+
+    @Test
+    void earlier_drain_is_recognized_in_the_routes() {
+        String[] command = {"drain", "b1", "--json", "-n", apache.address()};
+
+        assertThat(JSON.parseObject(CommandResult.run(command).out())).containsEntry("drainedBefore", false);
+        assertThat(JSON.parseObject(CommandResult.run(command).out())).containsEntry("drainedBefore", true);
     }
 }

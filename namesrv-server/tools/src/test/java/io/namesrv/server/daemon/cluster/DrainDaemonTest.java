@@ -21,7 +21,6 @@ import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
-import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -136,7 +135,7 @@ class DrainDaemonTest {
 
         CommandResult result = CommandResult.run("drain", "b1", "--on", bothAddresses());
 
-        assertThat(result.err()).isEqualTo("""
+        assertThat(result.err()).startsWith("""
                 If you stop b1 after the drain:
                   1 topic would have no writable queue
                     t1
@@ -153,7 +152,8 @@ class DrainDaemonTest {
         first.register(master(), numbered(2).topics(new Topic("t1"), new Topic("t2")));
 
         assertThat(drainTyping("", "b2").err())
-                .isEqualTo("If you stop b2 after the drain:\n  every topic would keep at least half of its queues\n");
+                .startsWith(
+                        "If you stop b2 after the drain:\n  every topic would keep at least half of its queues\nDraining.");
         for (String input : List.of("", "\n", "no\n")) {
             CliInvocation.Result cancelled = drainTyping(input, "b1");
             assertThat(cancelled.exitCode()).isEqualTo(1);
@@ -193,7 +193,8 @@ class DrainDaemonTest {
 
         first.register(master(), other);
         assertThat(drainTyping("", "b1", "--on", second.address()).err())
-                .isEqualTo("If you stop b1 after the drain:\n  every topic would keep at least half of its queues\n");
+                .startsWith(
+                        "If you stop b1 after the drain:\n  every topic would keep at least half of its queues\nDraining.");
         assertThat(perms(second)).containsExactly(4, 6);
     }
 
@@ -408,16 +409,31 @@ class DrainDaemonTest {
     }
 
     private CliInvocation.Result drainAndWait(Runnable duringTheWait) {
-        // The command flushes its result before it waits.
-        ByteArrayOutputStream output = new ByteArrayOutputStream() {
-            @Override
-            public void flush() {
-                duringTheWait.run();
-            }
-        };
         return new CliInvocation(first.home())
                 .maxPauses(0)
-                .captureOutput(output)
+                .duringPauses(duringTheWait)
                 .run("drain", "b1", "-n", first.address(), "--no-impact", "--wait");
+    }
+
+    @Test
+    void servers_that_hear_a_master_decide_on_its_zone() throws Exception {
+        TestBroker staying = TestBroker.numbered(2).with("__ZONE_NAME", "east");
+        first.with("routeSnapshotEnable", true).restart();
+        first.register(master().with("__ZONE_NAME", "east"), staying);
+        second.register(master().addr("10.2.0.1:10911").with("__ZONE_NAME", "west"), staying);
+        String warning = "warning: the name servers disagree on the zone of b1 (east at %s, west at %s); --zone east ";
+
+        assertThat(drainEast().err())
+                .startsWith(warning.formatted(first.address(), second.address()) + "includes it\n");
+
+        first.restart();
+        first.register(staying);
+        assertThat(drainEast().err())
+                .startsWith(warning.formatted(first.address(), second.address()) + "omits it\n")
+                .contains("mqnamesrv drain b2 --undo");
+    }
+
+    private CommandResult drainEast() {
+        return CommandResult.run("drain", "--zone", "east", "-n", first.address() + ";" + second.address());
     }
 }

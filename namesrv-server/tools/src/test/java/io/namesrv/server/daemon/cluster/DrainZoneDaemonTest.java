@@ -5,24 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.core.testing.MostlyWaits;
+import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.support.FakeNamesrv;
+import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests {@code mqnamesrv drain} with several groups. The zone east has the masters of b1 and b2, and the slave of b3. */
 class DrainZoneDaemonTest {
+    private final int adminPort = FreePorts.forServer();
+
     @RegisterExtension
-    final TestDaemon daemon = new TestDaemon().with("permWipeSticky", true);
+    final TestDaemon daemon = new TestDaemon().with("permWipeSticky", true).with("adminPort", adminPort);
 
     private static TestBroker broker(int number, String zone) {
         return TestBroker.numbered(number)
@@ -41,6 +47,12 @@ class DrainZoneDaemonTest {
                 .typing(input)
                 .maxPauses(0)
                 .run(("drain -n " + daemon.address() + " " + arguments).split(" "));
+    }
+
+    private Result impact(String... arguments) {
+        return new CliInvocation(daemon.home())
+                .with("adminPort", adminPort)
+                .run(Stream.concat(Stream.of("impact"), Stream.of(arguments)).toArray(String[]::new));
     }
 
     private List<Integer> perms() {
@@ -102,11 +114,104 @@ class DrainZoneDaemonTest {
     }
 
     @Test
-    void limits_of_the_undo_of_a_zone_are_stated() {
+    void repeated_drain_marks_the_earlier_drains_and_prints_the_whole_undo() {
         drain("", "b1");
 
-        assertThat(drain("", "--zone east --yes").err()).contains("omit from the undo to keep an earlier drain: b1\n");
-        assertThat(drain("", "--zone east --undo").err()).startsWith("note: --zone omits groups whose master is down");
+        Result result = drain("", "--zone east --no-impact --json --request-timeout 30");
+
+        assertThat(result.err())
+                .startsWith(
+                        "already drained, and included in the undo: b1\nDraining. To undo, also after an interruption: mqnamesrv drain b1 b2 --undo --on "
+                                + daemon.address() + " --request-timeout 30\n");
+        assertThat(JSON.parseObject(result.out()).getList("groups", JSONObject.class))
+                .extracting(group -> group.getBoolean("drainedBefore"))
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void undo_of_a_zone_names_the_drains_of_masters_that_have_moved() throws Exception {
+        drain("", "--zone east --yes");
+        daemon.request(broker(2, "east").unregister());
+        daemon.awaitGroupRemoved("b2");
+        daemon.register(broker(2, "west").addr("10.2.0.2:10911"));
+        String undo = "drain b2 --undo --on " + daemon.address();
+        String remaining = "still drained: b2\nWhen their maintenance is over, run: mqnamesrv " + undo + "\n";
+
+        Result result = drain("", "--zone east --undo --json");
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.err()).endsWith(remaining);
+        assertThat(JSON.parseObject(result.out()).getList("remainingDrains", String.class))
+                .containsExactly("b2");
+        assertThat(drain("", "--zone north --undo").err()).startsWith(remaining + "no master is registered");
+        assertThat(new CliInvocation(daemon.home()).run(undo.split(" ")).err()).doesNotContain("still drained");
+        assertThat(perms()).containsExactly(6, 6, 6);
+    }
+
+    @Test
+    void undo_names_a_drain_that_is_not_sticky_but_no_read_only_broker() throws Exception {
+        daemon.with("permWipeSticky", false).restart();
+        daemon.register(
+                broker(1, "east"),
+                broker(3, "west"),
+                broker(4, "west").topics(new Topic("SELF_TEST_TOPIC").perm(4), new Topic("orders").perm(4)));
+        drain("", "b1 b3 --yes");
+
+        assertThat(drain("", "--zone east --undo").err()).contains("still drained: b3\n");
+    }
+
+    @Test
+    void zone_omits_a_group_without_a_master() throws Exception {
+        daemon.register(broker(4, "east").id(1));
+
+        assertThat(drain("", "--zone east --yes").out()).contains("To undo: mqnamesrv drain b1 b2 --undo");
+    }
+
+    @Test
+    void zone_includes_all_its_spellings() throws Exception {
+        daemon.register(broker(4, "West"), broker(5, "west").with("__ZONE_NAME", "west\r"));
+
+        assertThat(impact("--zone", "WEST").out()).startsWith("Without b3/0, b4/0, b5/0:\n");
+        assertThat(drain("", "--zone west --yes").exitCode()).isZero();
+        assertThat(perms()).containsExactly(6, 6, 4, 4, 4);
+    }
+
+    @Test
+    void client_whose_zone_has_a_line_end_gets_the_brokers_of_that_zone() throws Exception {
+        daemon.register(broker(4, "north").with("__ZONE_NAME", "north\r"));
+        Request query = Request.of(RequestCode.GET_ROUTEINFO_BY_TOPIC)
+                .with("topic", "orders")
+                .with("__ZONE_MODE", "true")
+                .with("__ZONE_NAME", "north\r");
+
+        assertThat(daemon.request(query).body())
+                .contains("\"zoneName\":\"north\"")
+                .doesNotContain("east");
+    }
+
+    @Test
+    void list_of_groups_is_drained_and_restored() {
+        assertThat(drain("", "b1,b2/0 --yes").out()).contains("To undo: mqnamesrv drain b1 b2 --undo");
+        assertThat(perms()).containsExactly(4, 4, 6);
+
+        assertThat(drain("", "b1\uFF0Cb2 --undo").exitCode()).isZero();
+        assertThat(perms()).containsExactly(6, 6, 6);
+    }
+
+    @Test
+    void only_the_last_writable_group_of_a_zone_causes_the_warning_about_zone_mode() throws Exception {
+        daemon.register(
+                broker(4, "east").with("__ZONE_NAME", ""), broker(5, "east").with("__ZONE_NAME", "north"));
+        String warning =
+                "warning: producers in zone mode (rocketmq.zone.mode) in east would have no writable group for 2 topics: only-east, orders\n";
+
+        Result impact = impact("b1", "b2");
+        assertThat(impact.exitCode()).isZero();
+        assertThat(impact.out())
+                .contains("  without zone mode, every topic would keep at least half of its queues\n" + warning);
+        assertThat(impact("b4").out()).doesNotContain("zone mode");
+        assertThat(drain("", "b1").err()).doesNotContain("zone mode");
+        assertThat(drain("", "b2").err()).containsSubsequence(warning, "Draining.");
     }
 
     @Test

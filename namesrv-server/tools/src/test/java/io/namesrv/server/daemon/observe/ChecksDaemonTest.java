@@ -63,7 +63,7 @@ class ChecksDaemonTest extends ChecksFixture {
         assertThat(run("impact", "b1").exitCode()).isEqualTo(1);
         assertThat(run("impact", "b3").exitCode()).isZero();
         assertThat(run("drain", "b1", "--on", "127.0.0.1:" + daemon.port()).err())
-                .endsWith("warning: producers of order topics ignore the drain and continue to send to b1\n");
+                .contains("warning: producers of order topics ignore the drain and continue to send to b1\n");
     }
 
     @Test

@@ -260,9 +260,11 @@ public final class OutageFinder {
      */
     private Outage consultPeers(List<Peer> peers, Observation own, @Nullable Lockout lockout) {
         if (own.kind() == Kind.UNCONFIRMED || own.kind() == Kind.REJECTED) {
-            // This server does not miss the broker, so the peers have nothing to confirm.
+            // This server does not miss the broker, so the peers have nothing to confirm. A drain outlasts the
+            // registration only if a peer provides the data version, which Apache's server does not.
             List<String> registeredAt = peers.stream()
                     .filter(peer -> peer.view().responds()
+                            && peer.view().brokers().providesTables()
                             && peer.offersOf(own.broker()).stream().anyMatch(BrokerOffer::isRegistered))
                     .map(peer -> peer.view().address())
                     .toList();
