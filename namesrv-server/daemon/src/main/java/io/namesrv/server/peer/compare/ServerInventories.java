@@ -151,7 +151,8 @@ public record ServerInventories(
             Function<ServerProbe, CompletableFuture<T>> request,
             Map<String, ProbeFailure> failures) {
         Map<String, CompletableFuture<T>> pending = new LinkedHashMap<>();
-        servers.forEach(server -> pending.put(server.address(), request.apply(server)));
+        servers.forEach(server ->
+                pending.put(server.address(), server.lookUpHost().thenCompose(done -> request.apply(server))));
         Map<String, T> values = new LinkedHashMap<>();
         pending.forEach((server, response) -> {
             try {

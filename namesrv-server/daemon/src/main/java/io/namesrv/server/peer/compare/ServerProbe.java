@@ -1,6 +1,8 @@
 package io.namesrv.server.peer.compare;
 
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.remoting.PeerType;
+import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.netty.NoResponseException;
 import io.namesrv.server.client.Answer;
 import io.namesrv.server.client.Answers;
@@ -11,7 +13,11 @@ import io.namesrv.server.client.RouteAnswer;
 import io.namesrv.server.client.RouteVersion;
 import io.namesrv.server.client.ServerDescription;
 import io.netty.handler.ssl.SslContext;
+import io.netty.util.NetUtil;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +29,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +48,13 @@ public final class ServerProbe implements AutoCloseable {
 
     static final int MAX_SERVERS = 16;
 
+    /** A resolver usually waits 5 seconds for each dead DNS server, and again for each search domain. */
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(20);
+
+    private static final ThreadFactory LOOKUP_THREADS = new DefaultThreadFactory("namesrv-lookup", true);
+
     private final String address;
+    private final CompareOptions options;
     private final NamesrvClient client;
     private final Supplier<Optional<SslContext>> tls;
     private long routeQueries;
@@ -52,6 +66,7 @@ public final class ServerProbe implements AutoCloseable {
 
     private ServerProbe(String address, CompareOptions options, Supplier<Optional<SslContext>> tls) {
         this.address = address;
+        this.options = options;
         this.tls = tls;
         this.client = new NamesrvClient(
                         address,
@@ -87,6 +102,31 @@ public final class ServerProbe implements AutoCloseable {
 
     public String address() {
         return address;
+    }
+
+    /**
+     * Loads the server's host name into the JVM's cache, so that a slow DNS server does not use up the timeouts of the next
+     * request. A name server does not wait for this, because it repeats its comparisons anyway. The result never fails.
+     */
+    CompletableFuture<Void> lookUpHost() {
+        String host = HostPort.parse(address).orElseThrow().getHostString();
+        if (options.peerType() == PeerType.PEER || NetUtil.isValidIpV4Address(host)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        long timeoutMillis =
+                Math.max(LOOKUP_TIMEOUT.toMillis(), options.requestTimeout().toMillis());
+        return CompletableFuture.runAsync(
+                        () -> lookUp(host),
+                        task -> LOOKUP_THREADS.newThread(task).start())
+                .completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS);
+    }
+
+    private static void lookUp(String host) {
+        try {
+            InetAddress.getAllByName(host);
+        } catch (UnknownHostException ignored) {
+            // The request reports the unknown host.
+        }
     }
 
     boolean usesTls() {
