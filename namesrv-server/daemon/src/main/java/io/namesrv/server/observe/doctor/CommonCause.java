@@ -3,6 +3,7 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.json.Labeled;
 import io.namesrv.server.observe.doctor.finding.Phrase;
+import io.namesrv.server.protocol.ZoneNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -75,7 +76,9 @@ record CommonCause(Scope scope, List<String> names, int affected, int brokers) {
         Map<String, Integer> sizes = countByPlace(scope, all);
         Map<String, Set<String>> failedGroups = affected.stream()
                 .collect(Collectors.groupingBy(
-                        broker -> broker.placeIn(scope), Collectors.mapping(Location::group, Collectors.toSet())));
+                        broker -> broker.placeIn(scope),
+                        () -> mapOfPlaces(scope),
+                        Collectors.mapping(Location::group, Collectors.toSet())));
         List<String> names = new ArrayList<>();
         int affectedInside = 0;
         int brokersInside = 0;
@@ -96,10 +99,14 @@ record CommonCause(Scope scope, List<String> names, int affected, int brokers) {
     }
 
     private static Map<String, Integer> countByPlace(Scope scope, Collection<Location> brokers) {
-        Map<String, Integer> counts = new TreeMap<>();
+        Map<String, Integer> counts = mapOfPlaces(scope);
         brokers.forEach(broker -> counts.merge(broker.placeIn(scope), 1, Integer::sum));
         counts.remove("");
         return counts;
+    }
+
+    private static <T> Map<String, T> mapOfPlaces(Scope scope) {
+        return scope == Scope.ZONE ? new TreeMap<>(ZoneNames.ORDER) : new TreeMap<>();
     }
 
     /** Returns whether the places have most of the affected brokers, while most of the brokers elsewhere work. */

@@ -7,6 +7,7 @@ import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Outage.Kind;
+import io.namesrv.server.protocol.ZoneNames;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,7 +53,7 @@ record UnresponsiveMasters(int total, int routed, long irreplaceable, List<Strin
     private static List<String> drain(List<String> groups, GroupStates states, CommandSuggester suggester) {
         String zone = Objects.requireNonNull(states.groups().get(groups.get(0))).zoneName();
         List<String> ofZone = states.groups().values().stream()
-                .filter(group -> group.hasMaster() && group.zoneName().equals(zone))
+                .filter(group -> group.hasMaster() && ZoneNames.isSame(group.zoneName(), zone))
                 .map(BrokerData::brokerName)
                 .toList();
         List<String> byZone = ofZone.equals(groups) ? suggester.drainZone(zone) : List.of();

@@ -75,4 +75,14 @@ class CommonCauseTest {
                 .contains(List.of("m0"));
         assertThat(CommonCause.onlyMachine(ALL, ALL)).isEmpty();
     }
+
+    @Test
+    void spellings_of_a_zone_are_one_place() {
+        List<Location> affected =
+                List.of(new Location("x", "x:1", "west", "c0"), new Location("y", "y:1", "West", "c1"));
+
+        assertThat(CommonCause.find(
+                        affected, Stream.concat(affected.stream(), ALL.stream()).toList()))
+                .contains(new CommonCause(CommonCause.Scope.ZONE, List.of("west"), 2, 2));
+    }
 }

@@ -69,6 +69,7 @@ class OutageSummarizerTest {
     private final Set<String> young = new HashSet<>();
     private final OutageSummarizer summarizer = new OutageSummarizer();
     private Instant now = Instant.EPOCH;
+    private final Map<String, BrokerData> otherGroups = new TreeMap<>();
     private final Set<String> drained = new HashSet<>();
     private final List<RouteSnapshot.Topic> topics =
             new ArrayList<>(List.of(topic("orders", IntStream.range(0, GROUPS))));
@@ -207,6 +208,14 @@ class OutageSummarizerTest {
     }
 
     @Test
+    void command_names_no_zone_that_has_a_working_master_under_another_spelling() {
+        otherGroups.put("h", new BrokerData("c", "h", new TreeMap<>(Map.of(0L, "10.9.0.0:100")), false, "Z1"));
+
+        assertThat(summarize(hang(ZONE)).orElseThrow().commands())
+                .containsExactly("mqnamesrv drain g1 g10 g13 g16 g4 g7 -n ns");
+    }
+
+    @Test
     void command_omits_working_groups_drained_groups_and_the_last_groups_of_a_topic() {
         assertThat(summarize(hang(MACHINE)).orElseThrow().commands()).containsExactly("mqnamesrv drain g0 g3 g6 -n ns");
 
@@ -298,7 +307,7 @@ class OutageSummarizerTest {
     private List<Incident> incidents(Loss... losses) {
         List<Location> brokers = new ArrayList<>();
         Map<Outage, Location> failed = new LinkedHashMap<>();
-        TreeMap<String, BrokerData> groups = new TreeMap<>();
+        TreeMap<String, BrokerData> groups = new TreeMap<>(otherGroups);
         for (int group = 0; group < GROUPS; group++) {
             String name = "g" + group;
             TreeMap<Long, String> members = new TreeMap<>();
