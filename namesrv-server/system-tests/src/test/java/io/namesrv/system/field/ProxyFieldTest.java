@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -76,6 +77,38 @@ final class ProxyFieldTest {
                         "gRPC at the same time: 100 sent, 100 received");
             }
             server.stop(namesrv);
+        }
+    }
+
+    @Test
+    void grpc_producer_creates_no_topic_and_ignores_the_drain_of_an_order_topic(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        BrokerSetup a = Clusters.master("field-a").with("autoCreateTopicEnable", "true");
+        BrokerSetup b = Clusters.master("field-b");
+        int grpc = FreePorts.forServer();
+        try (Processes processes = new Processes()) {
+            NamesrvProcess namesrv = processes.add(
+                    NamesrvProcess.start(directory, 0, Map.of("orderMessageEnable", "true", "permWipeSticky", "true")));
+            ApachePeers peers = ApachePeers.allPrograms(Clusters.NEWEST, directory, namesrv.address());
+            processes.add(peers.startBroker(a));
+            processes.add(peers.startBroker(b));
+            Clusters.awaitRegistered(namesrv, a, b);
+            peers.mqadmin(
+                    "updateTopic", "-c", Clusters.CLUSTER, "-t", "Ordered", "-o", "true", "-a", "+message.type=NORMAL");
+            assertThat(peers.mqadmin("wipeWritePerm", "-b", b.name())).contains(" OK");
+            startProxy(processes, peers, grpc, FreePorts.forServer());
+            ApachePeers clients = ApachePeers.grpc(directory);
+
+            processes
+                    .add(clients.startClient("missing", "GrpcClient", "127.0.0.1:" + grpc, "Missing", "1"))
+                    .awaitOutput(Pattern.compile("No topic route info"), Clusters.REGISTRATION_LIMIT);
+            processes
+                    .add(clients.startClient("ordered", "GrpcClient", "127.0.0.1:" + grpc, "Ordered", "32"))
+                    .awaitOutput(Pattern.compile("sent 32 of 32"), Clusters.REGISTRATION_LIMIT);
+
+            assertThat(peers.mqadmin("topicList")).contains("TBW102").doesNotContain("Missing");
+            // The columns are the group, the queue, and its first and last offset.
+            assertThat(peers.mqadmin("topicStatus", "-t", "Ordered")).containsPattern("field-b +\\d+ +0 +[1-9]");
         }
     }
 

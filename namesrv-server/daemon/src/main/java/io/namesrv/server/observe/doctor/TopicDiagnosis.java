@@ -22,6 +22,7 @@ import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
+import io.namesrv.server.observe.layout.OrderConf;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Duration;
@@ -104,6 +105,11 @@ final class TopicDiagnosis {
 
     boolean isOrdered(String topic) {
         return !orderConfs.getOrDefault(topic, "").isEmpty();
+    }
+
+    /** Returns whether the order configuration of a topic sends producers to a group, whatever its state. */
+    boolean isInOrderConf(String topic, String group) {
+        return OrderConf.parse(orderConfs.getOrDefault(topic, "")).queues().getOrDefault(group, 0) > 0;
     }
 
     boolean isReadable(TopicQueueEntry entry) {
@@ -352,13 +358,13 @@ final class TopicDiagnosis {
             return new Finding(topic, text);
         }
         text = Phrase.of(
-                "{} TBW102 is writable on {}, so the first send creates the topic, unless autoCreateTopicEnable was switched off later.",
+                "{} TBW102 is writable on {}, so the first send creates the topic, unless autoCreateTopicEnable was switched off later. gRPC clients create no topic.",
                 text,
                 Phrase.join(creators));
         if (sources.connections().connections().stream().anyMatch(client -> client.version() == VERSION_4_3_0)) {
             text = Phrase.of("{} Clients of 4.3.0 fail, because they query AUTO_CREATE_TOPIC_KEY instead.", text);
         }
-        return new Finding(topic, text).advising(Advice.SEND_FIRST, List.of());
+        return new Finding(topic, text);
     }
 
     /** Returns the groups that create a topic when a producer sends to it. */

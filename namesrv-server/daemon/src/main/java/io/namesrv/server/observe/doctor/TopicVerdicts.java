@@ -226,9 +226,19 @@ final class TopicVerdicts {
         List<TopicQueueEntry> visible = queues.stream()
                 .filter(entry -> shown.contains(entry.brokerName()))
                 .toList();
-        if (visible.isEmpty() || (writers(visible).isEmpty() && !writers(queues).isEmpty())) {
+        if (visible.isEmpty()) {
             Phrase sentence = Phrase.of(
                     "This client cannot use {}: its zone or address view omits the broker groups of the topic.", topic);
+            return Verdict.failure(Severity.ERROR, sentence);
+        }
+        if (writers(visible).isEmpty() && !writers(queues).isEmpty()) {
+            Phrase reason = Phrase.join(diagnosis.obstacles(topic, visible, List.of()).stream()
+                    .map(Obstacle::clause)
+                    .toList());
+            Phrase sentence = Phrase.of(
+                    "This client cannot send to {}: {}. Its zone or address view omits the writable groups.",
+                    topic,
+                    reason);
             return Verdict.failure(Severity.ERROR, sentence);
         }
         return available(visible, route.orElseThrow());
@@ -299,7 +309,7 @@ final class TopicVerdicts {
                     Phrase.join(obstacles.stream().map(Obstacle::clause).toList());
             int groups = visible.size() + lost.size();
             long failing = obstacles.stream()
-                    .filter(obstacle -> isStillUsed(obstacle, route))
+                    .filter(obstacle -> !writers.contains(obstacle.group()) && isStillUsed(obstacle, route))
                     .count();
             sentences.add(
                     1,
@@ -329,13 +339,15 @@ final class TopicVerdicts {
         return new Verdict(ok, severities.stream().findFirst().map(Severity::label), sentences, List.of(), commands);
     }
 
-    /** Returns whether the route still sends producers to a master that does not respond. */
+    /** Returns whether the route still sends producers to a group that accepts no messages. */
     private boolean isStillUsed(Obstacle obstacle, TopicRouteData route) {
+        if (diagnosis.isOrdered(topic)) {
+            return diagnosis.isInOrderConf(topic, obstacle.group());
+        }
         return obstacle.state() == GroupState.UNRESPONSIVE
-                && (diagnosis.isOrdered(topic)
-                        || route.queueDatas().stream()
-                                .anyMatch(data -> data.brokerName().equals(obstacle.group())
-                                        && (data.perm() & PermName.WRITE) != 0));
+                && route.queueDatas().stream()
+                        .anyMatch(data ->
+                                data.brokerName().equals(obstacle.group()) && (data.perm() & PermName.WRITE) != 0);
     }
 
     private boolean isReachable(String group) {

@@ -13,7 +13,7 @@ import java.util.Map;
  */
 public record OrderConf(Map<String, Integer> queues, boolean valid) {
     /** Parses a value. If the value is invalid, the result contains the parts that can be recognized. */
-    static OrderConf parse(String value) {
+    public static OrderConf parse(String value) {
         Map<String, Integer> queues = new LinkedHashMap<>();
         boolean valid = isValid(value);
         for (String entry : value.split(valid ? ";" : "[;,]", -1)) {

@@ -54,7 +54,7 @@ export const CHINESE_DIAGNOSES = {
   'Brokers with more queues get more messages.': '队列多的 Broker 会收到更多消息。',
   'Add queues to the smaller brokers; messages in removed queues cannot be read. More queues change the queue of a message key.':
     '为队列少的 Broker 增加队列；队列被删除后，其中的消息无法读取。增加队列会改变消息 Key 对应的队列。',
-  'Producers do not use the broker.': '生产者不会使用该 Broker。',
+  'Producers do not use the broker, except for order topics.': '生产者不会使用该 Broker，有顺序消息配置的主题除外。',
   'Clients get different responses from different name servers.': '客户端从不同的 NameServer 得到不同的响应。',
   'The command sets the most frequent value, or the value of this name server in a tie. If there is no command, change the configuration file and restart.':
     '该命令会设置出现次数最多的值，次数相同时采用本节点的值。如果没有命令，请修改配置文件并重启。',
@@ -67,8 +67,7 @@ export const CHINESE_DIAGNOSES = {
     '如果规则拼写有误，该视图的客户端会得到 Broker 的其他地址，或得不到地址。',
   'Correct the rule. Remove or silence the rule of a broker that is stopped on purpose.':
     '更正该规则。如果 Broker 是有意下线，请删除或屏蔽对应的规则。',
-  'The group is read-only in the routes. Consumers still read from it.':
-    '该组在路由中为只读，消费者仍从该组读取消息。',
+  'The group is read-only in the routes. Consumers still read from it.': '该组在路由中为只读，消费者仍从该组读取消息。',
   'End the drain when the maintenance is over.': '维护完成后结束摘流。',
   'Keep the drain until the broker responds again.': '在 Broker 恢复响应之前保持摘流。',
   'Set brokerPermission of the broker back to 6 when the maintenance is over.':
@@ -93,8 +92,6 @@ export const CHINESE_DIAGNOSES = {
     '恢复该 Broker 的存储，或用这些命令重新创建主题。message.type 等属性请用 -a 一并指定。不再需要的主题请用 mqadmin deleteTopic 删除。',
   'If the topic was removed on purpose, restart the clients that still query it, such as rocketmq-exporter. Otherwise, create it again, and add attributes such as message.type with -a.':
     '如果是有意删除，请重启仍在查询该主题的客户端，例如 rocketmq-exporter。否则请重新创建，并用 -a 指定 message.type 等属性。',
-  'If the name is right, send a first message or create the topic. Otherwise, correct the name in the client.':
-    '如果名称正确，请发送第一条消息或创建该主题；否则请更正客户端中的名称。',
   'Correct the name in the client. Do not create a topic with this name.': '更正客户端中的名称。不要创建同名主题。',
   'Remove the blank from brokerClusterName or brokerName, and restart the broker.':
     '删除 brokerClusterName 或 brokerName 中的空格，并重启 Broker。',
@@ -212,6 +209,8 @@ export const CHINESE_DIAGNOSES = {
   '{} is only on {}, although cluster {} has more broker groups.': '{0} 只在 {1} 上，而集群 {2} 还有其他 Broker 组。',
   'Clients get no route for {}: this name server rejects route queries for another {} s (needWaitForService).':
     '客户端获取不到 {0} 的路由：本节点暂不接受路由查询，还需等待 {1} 秒（needWaitForService）。',
+  'This client cannot send to {}: {}. Its zone or address view omits the writable groups.':
+    '该客户端无法向 {0} 发送消息：{1}。其可用区或地址视图不包含可写的 Broker 组。',
   'This client cannot use {}: its zone or address view omits the broker groups of the topic.':
     '该客户端无法使用 {0}：其可用区或地址视图不包含该主题的 Broker 组。',
   'Clients get a route for {}, but their requests can fail.': '客户端能获取到 {0} 的路由，但请求可能失败。',
@@ -272,8 +271,8 @@ export const CHINESE_DIAGNOSES = {
     '{0} 的 Master 不再注册以下仍在其路由中的主题：{1}。',
   '{} Sends do not create it, because TBW102 has no writable group (autoCreateTopicEnable).':
     '{0}发送消息不会创建该主题，因为 TBW102 没有可写的 Broker 组（autoCreateTopicEnable）。',
-  '{} TBW102 is writable on {}, so the first send creates the topic, unless autoCreateTopicEnable was switched off later.':
-    '{0}TBW102 在 {1} 上可写，因此第一次发送会创建该主题，除非后来关闭了 autoCreateTopicEnable。',
+  '{} TBW102 is writable on {}, so the first send creates the topic, unless autoCreateTopicEnable was switched off later. gRPC clients create no topic.':
+    '{0}TBW102 在 {1} 上可写，因此第一次发送会创建该主题，除非后来关闭了 autoCreateTopicEnable。gRPC 客户端不会创建主题。',
   '{} Clients of 4.3.0 fail, because they query AUTO_CREATE_TOPIC_KEY instead.':
     '{0}4.3.0 的客户端会失败，因为它们查询的是 AUTO_CREATE_TOPIC_KEY。',
   '{} has {}': '{0} 上为 {1}',

@@ -146,6 +146,38 @@ class DiagnosesDaemonTest extends ProblemsFixture {
     }
 
     @Test
+    void drain_of_the_last_group_of_a_zone_is_named() throws Exception {
+        daemon.register(
+                broker(1, "orders").with("__ZONE_NAME", "z1"),
+                broker(2, "orders").with("__ZONE_NAME", "z2"));
+        drain("b1");
+
+        assertThat(http.json("/api/v1/explain?topic=orders&zone=z1")
+                        .getJSONObject("verdict")
+                        .getString("sentences"))
+                .contains(
+                        "This client cannot send to orders: b1 is drained. Its zone or address view omits the writable groups.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b1:4;b2:4, '2 of its 2 groups, but sends to 1 of them fail'", "b1:4, 1 of its 2 groups"})
+    void order_configuration_keeps_producers_on_a_group_without_a_master(String conf, String use) throws Exception {
+        daemon.with("orderMessageEnable", true).restart();
+        daemon.register(
+                broker(1, "orders"),
+                broker(2, "orders"),
+                broker(2, "orders").id(1).addr("10.2.0.2:10911"));
+        daemon.request(Request.of(PUT_KV_CONFIG)
+                .with("namespace", "ORDER_TOPIC_CONFIG")
+                .with("key", "orders")
+                .with("value", conf));
+        daemon.request(broker(2).unregister());
+
+        await().untilAsserted(
+                        () -> assertThat(verdict("orders")).contains("Producers use " + use + ": b2 has no master."));
+    }
+
+    @Test
     void skipped_topics_are_reported_until_a_registration_fits() throws Exception {
         daemon.with("topicsPerBrokerMax", 5)
                 .with("checksSilenced", "limit_nearly_reached")
@@ -294,10 +326,12 @@ class DiagnosesDaemonTest extends ProblemsFixture {
         keepQuerying("orders");
         String cause =
                 "Clients get no route for orders: no broker has registered this topic. TBW102 is writable on b1, so the first send"
-                        + " creates the topic, unless autoCreateTopicEnable was switched off later.";
+                        + " creates the topic, unless autoCreateTopicEnable was switched off later. gRPC clients create no topic.";
 
         assertThat(problems()).containsExactly("topic_missing: " + cause);
-        assertThat(verdict("orders")).containsExactly(cause, Advice.SEND_FIRST.text());
+        assertThat(verdict("orders"))
+                .containsExactly(
+                        cause, CheckDescription.of(CheckName.TOPIC_MISSING).advice());
 
         drain("b1");
         assertThat(verdict("orders").get(0))

@@ -37,8 +37,6 @@ public enum Advice {
     STOP_CLIENTS_OR_CREATE(
             "If the topic was removed on purpose, restart the clients that still query it, such as rocketmq-exporter. "
                     + "Otherwise, create it again, and add attributes such as message.type with -a."),
-    SEND_FIRST(
-            "If the name is right, send a first message or create the topic. Otherwise, correct the name in the client."),
     ADMIT_SERVER(
             "If this name server belongs to that cluster, add its address to adminAllowCidrs there, and give the account in its conf/tools.yml the permissions READ and ADMIN. Otherwise, remove the peer from comparePeers and bootstrapPeers."),
     CORRECT_CLIENT("Correct the name in the client. Do not create a topic with this name."),

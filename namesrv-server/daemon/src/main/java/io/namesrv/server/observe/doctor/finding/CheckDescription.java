@@ -127,7 +127,8 @@ public record CheckDescription(Severity severity, String meaning, String advice)
                         "Add queues to the smaller brokers; messages in removed queues cannot be read. More "
                                 + "queues change the queue of a message key.");
             case WRITE_PERM_WITHHELD ->
-                Severity.RISK.describe("Producers do not use the broker.", Advice.END_DRAIN.text());
+                Severity.RISK.describe(
+                        "Producers do not use the broker, except for order topics.", Advice.END_DRAIN.text());
             case PEER_SETTINGS_DIFFER ->
                 Severity.RISK.describe(
                         "Clients get different responses from different name servers.",
