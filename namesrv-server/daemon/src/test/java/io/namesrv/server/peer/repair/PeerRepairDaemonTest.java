@@ -369,12 +369,12 @@ final class PeerRepairDaemonTest extends PeerRepairFixture {
 
     @Test
     void drain_that_has_ended_at_one_peer_does_not_return_with_the_topics_of_another() throws Exception {
+        startBeside(peerAddress() + ";" + secondPeer.address(), true);
+        daemon.internals().stopPeerJobs();
         for (TestDaemon server : List.of(peer, secondPeer)) {
             server.register(BROKER);
             server.request(DRAIN);
         }
-        startBeside(peerAddress() + ";" + secondPeer.address(), true);
-        daemon.internals().stopPeerJobs();
         pass(4, BROKER);
         assertThat(perm()).isEqualTo(4);
         secondPeer.request(BROKER.unregister());

@@ -2,7 +2,9 @@ package io.namesrv.server.request.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.protocol.PeerQuery;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +23,8 @@ class AccessPermissionTest {
     })
     void each_request_needs_its_documented_permission(AccessPermission permission, String codes) {
         assertThat(codes.split(" "))
-                .allSatisfy(code -> assertThat(AccessPermission.requiredFor(Integer.parseInt(code)))
+                .allSatisfy(code -> assertThat(
+                                AccessPermission.requiredFor(RemotingCommand.request(Integer.parseInt(code), Map.of())))
                         .isEqualTo(permission));
     }
 

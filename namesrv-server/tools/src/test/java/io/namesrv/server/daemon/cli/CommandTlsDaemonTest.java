@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
+import io.namesrv.server.event.EventType;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.MutualTls;
 import io.namesrv.server.support.TestDaemon;
@@ -19,9 +20,7 @@ final class CommandTlsDaemonTest {
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon();
 
-    private MutualTls tls;
-
-    private Result run(boolean trustsServers, String command) {
+    private Result run(MutualTls tls, boolean trustsServers, String command) {
         CliInvocation invocation =
                 new CliInvocation(daemon.home()).with("nsaddrList", daemon.address() + ";" + peer.address());
         tls.properties(trustsServers).forEach(invocation::property);
@@ -31,7 +30,7 @@ final class CommandTlsDaemonTest {
     @ParameterizedTest
     @ValueSource(strings = {"compare", "drain b1"})
     void command_uses_the_tls_settings_of_the_shell_and_verifies_the_servers(String command) throws Exception {
-        tls = new MutualTls(daemon.home());
+        MutualTls tls = new MutualTls(daemon.home());
         peer.with(tls.options(true)).restart();
         daemon.with(tls.options(true)).restart();
         try (DaemonConnection first = tls.connect(daemon);
@@ -39,11 +38,12 @@ final class CommandTlsDaemonTest {
             TestDaemon.register(first, master());
             TestDaemon.register(second, master());
 
-            Result untrusted = run(false, command);
-            Result trusted = run(true, command);
-
-            assertThat(untrusted.exitCode()).as(untrusted.toString()).isEqualTo(69);
+            Result trusted = run(tls, true, command);
             assertThat(trusted.exitCode()).as(trusted.toString()).isZero();
+            assertThat(daemon.internals().events(EventType.ACCESS_REFUSED)).isEmpty();
+
+            Result untrusted = run(tls, false, command);
+            assertThat(untrusted.exitCode()).as(untrusted.toString()).isEqualTo(69);
         }
     }
 }
