@@ -86,6 +86,8 @@ public final class BufferQuota {
         if (before <= threshold.get()) {
             return true; // another thread has closed connections in the meantime
         }
+        // Raised first, because a connection can release its bytes, which lowers the threshold, while it is closed.
+        threshold.set(before + limit / 10);
         long excess = before - (limit - limit / 10);
         List<Usage> candidates = new ArrayList<>();
         for (Account account : accounts) {
@@ -106,7 +108,6 @@ public final class BufferQuota {
                 disconnect(largest);
             }
         }
-        threshold.set(before + limit / 10);
         return accepted;
     }
 
