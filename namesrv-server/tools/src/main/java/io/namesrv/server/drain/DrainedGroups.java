@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /** Finds the groups that are drained at any responding server, without reading all routes. */
@@ -23,28 +24,42 @@ final class DrainedGroups {
 
     /** Returns the sorted names, including those of sticky drains whose group is not registered. */
     static Set<String> query(ServerInventories inventories, UnreliableBrokers states) throws InterruptedException {
-        Set<String> drained = new ConcurrentSkipListSet<>();
+        Set<String> drained = new TreeSet<>();
         ServerInventories.queryAll(
                         inventories.responding(),
                         server -> server.keyValues(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED),
                         new HashMap<>())
                 .values()
                 .forEach(sticky -> drained.addAll(sticky.keySet()));
+        List<ServerProbe> withReport = new ArrayList<>();
         List<ServerProbe> withoutReport = new ArrayList<>();
         for (ServerProbe server : inventories.responding()) {
-            states.reportOf(server.address())
-                    .flatMap(UnreliableBrokersQuery.Body::drainedGroups)
-                    .ifPresentOrElse(drained::addAll, () -> withoutReport.add(server));
+            var reported = states.reportOf(server.address()).flatMap(UnreliableBrokersQuery.Body::drainedGroups);
+            reported.ifPresent(drained::addAll);
+            (reported.isPresent() ? withReport : withoutReport).add(server);
         }
-        // Apache's server shows a drain only in its routes, where it looks like a read-only broker.
+
+        // Apache's server shows a drain only in its routes, where it looks like a read-only broker. A group that is
+        // read-only at a server that reports no drain is such a broker.
+        Set<String> readOnly = readOnlyAt(withoutReport, inventories);
+        if (!drained.containsAll(readOnly)) {
+            readOnly.removeAll(readOnlyAt(withReport, inventories));
+            drained.addAll(readOnly);
+        }
+        return drained;
+    }
+
+    private static Set<String> readOnlyAt(List<ServerProbe> servers, ServerInventories inventories)
+            throws InterruptedException {
+        Set<String> groups = new ConcurrentSkipListSet<>();
         RouteFetcher.fetch(
-                withoutReport,
+                servers,
                 List.of(BrokerPermissions.SELF_TEST_TOPIC),
                 1,
                 (done, total) -> {},
-                (topic, responses) -> responses.forEach((server, response) -> drained.addAll(readOnlyMasters(
+                (topic, responses) -> responses.forEach((server, response) -> groups.addAll(readOnlyMasters(
                         response, Objects.requireNonNull(inventories.clusters().get(server))))));
-        return drained;
+        return groups;
     }
 
     /** Omits the groups without a master, because an acting master is read-only too. */

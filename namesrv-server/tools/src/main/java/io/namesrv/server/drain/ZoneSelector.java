@@ -32,28 +32,38 @@ final class ZoneSelector {
 
     private final Map<String, List<Listing>> listingsByGroup = new TreeMap<>();
 
+    /** The groups with slaves whose master only Apache's servers list. */
+    private final Set<String> undecidedGroups = new TreeSet<>();
+
     /** @throws IllegalArgumentException if no server can state the zones of masters */
     ZoneSelector(ServerInventories inventories, UnreliableBrokers states) {
-        // Apache's server has no description.
-        List<String> exact = inventories.clusters().keySet().stream()
-                .filter(server -> inventories
-                        .descriptions()
-                        .getOrDefault(server, Optional.empty())
-                        .isPresent())
-                .toList();
+        Map<String, List<Listing>> atApache = new TreeMap<>();
         inventories.clusters().forEach((server, clusters) -> {
+            // Apache's server has no description.
+            boolean exact = inventories
+                    .descriptions()
+                    .getOrDefault(server, Optional.empty())
+                    .isPresent();
             for (BrokerData group : clusters.brokerAddrTable().values()) {
-                if (exact.isEmpty() && group.brokerAddrs().size() > 1) {
-                    throw new IllegalArgumentException(
-                            "cannot tell the zones of masters from those of slaves, because the servers are Apache's or deny access; name the groups instead");
+                if (!group.hasMaster()) {
+                    continue;
                 }
-                if (group.hasMaster() && (exact.isEmpty() || exact.contains(server))) {
-                    listingsByGroup
+                if (exact || group.brokerAddrs().size() == 1) {
+                    (exact ? listingsByGroup : atApache)
                             .computeIfAbsent(group.brokerName(), first -> new ArrayList<>())
                             .add(new Listing(server, group.zoneName(), certaintyOf(server, group, states)));
+                } else {
+                    undecidedGroups.add(group.brokerName());
                 }
             }
         });
+        if (listingsByGroup.isEmpty() && !undecidedGroups.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "cannot tell the zones of masters from those of slaves, because the servers are Apache's or deny access; name the groups instead");
+        }
+
+        atApache.forEach(listingsByGroup::putIfAbsent);
+        undecidedGroups.removeAll(listingsByGroup.keySet());
     }
 
     private static Certainty certaintyOf(String server, BrokerData group, UnreliableBrokers states) {
@@ -78,7 +88,7 @@ final class ZoneSelector {
     /**
      * Returns the groups whose master is in a zone, or in a list of zones.
      *
-     * @param warnings receives a text for each group that only some servers list in the zone
+     * @param warnings receives texts about the groups whose zone is unknown, or differs between servers
      * @throws IllegalArgumentException if a zone has no master, or if the zone of a master is unknown
      */
     Set<String> groupsIn(String typed, Consumer<String> warnings) {
@@ -86,6 +96,11 @@ final class ZoneSelector {
             throw new IllegalArgumentException(
                     "cannot tell the zones of masters that have not registered yet, nothing was changed; name the groups instead");
         }
+        if (!undecidedGroups.isEmpty()) {
+            warnings.accept("--zone omits these groups, because no namesrv lists their master: "
+                    + String.join(", ", undecidedGroups));
+        }
+
         Map<String, Set<String>> byZone = mastersByZone();
         List<String> zones =
                 byZone.containsKey(typed) || UserText.split(typed).isEmpty() ? List.of(typed) : UserText.split(typed);

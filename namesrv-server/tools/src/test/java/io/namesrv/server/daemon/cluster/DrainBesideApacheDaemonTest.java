@@ -15,9 +15,11 @@ import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CommandResult;
 import io.namesrv.server.support.FakeNamesrv;
+import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -237,5 +239,62 @@ final class DrainBesideApacheDaemonTest {
 
         assertThat(JSON.parseObject(CommandResult.run(command).out())).containsEntry("drainedBefore", false);
         assertThat(JSON.parseObject(CommandResult.run(command).out())).containsEntry("drainedBefore", true);
+    }
+
+    @Test
+    void broker_that_declares_itself_read_only_is_not_reported_as_drained() throws Exception {
+        apachePerms.replaceAll((topic, perm) -> 4);
+
+        assertThat(remainingDrains(mixedList(apachePerms))).isEmpty();
+    }
+
+    @Test
+    void drain_that_only_apache_has_is_reported() throws Exception {
+        drain(apache.address());
+
+        assertThat(remainingDrains(mixedList(DECLARED))).containsExactly("b1");
+    }
+
+    private static List<String> remainingDrains(String servers) {
+        CommandResult result = CommandResult.run("drain", "b2", "b3", "--undo", "--json", "-n", servers);
+        return JSON.parseObject(result.out()).getList("remainingDrains", String.class);
+    }
+
+    @Test
+    void zone_is_found_at_apache_while_namesrv_has_no_brokers() {
+        group = """
+                {"brokerAddrs":{"0":"10.0.0.1:10911"},"brokerName":"b1","cluster":"c1","zoneName":"west"}""";
+
+        CommandResult result =
+                CommandResult.run("drain", "--zone", "west", "-n", apache.address() + ";" + daemon.address());
+
+        assertThat(apachePerms.values()).containsOnly(4);
+        assertThat(result.exitCode()).isZero();
+    }
+
+    @Test
+    void zone_includes_a_group_that_has_registered_only_at_apache() throws Exception {
+        group = """
+                {"brokerAddrs":{"0":"10.0.0.1:10911"},"brokerName":"b1","cluster":"c1","zoneName":"west"}""";
+
+        assertThat(drainWestWithSecondGroup().out()).contains("To undo: mqnamesrv drain b1 b2 --undo");
+    }
+
+    @Test
+    void zone_warns_of_a_group_with_slaves_that_has_registered_only_at_apache() throws Exception {
+        group = """
+                {"brokerAddrs":{"0":"10.0.0.1:10911","1":"10.0.0.9:10911"},"brokerName":"b1","cluster":"c1","zoneName":"east"}""";
+
+        CliInvocation.Result result = drainWestWithSecondGroup();
+
+        assertThat(result.out()).contains("To undo: mqnamesrv drain b2 --undo");
+        assertThat(result.err())
+                .contains("warning: --zone omits these groups, because no namesrv lists their master: b1\n");
+    }
+
+    private CliInvocation.Result drainWestWithSecondGroup() throws IOException {
+        daemon.register(TestBroker.numbered(2).with("__ZONE_NAME", "west"));
+        return new CliInvocation(daemon.home())
+                .run("drain", "--zone", "west", "--no-impact", "-n", apache.address() + ";" + daemon.address());
     }
 }
