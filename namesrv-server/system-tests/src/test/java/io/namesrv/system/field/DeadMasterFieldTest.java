@@ -16,6 +16,7 @@ import io.namesrv.system.peers.NetworkNamespace;
 import io.namesrv.system.peers.Processes;
 import io.namesrv.system.peers.WatchingClients;
 import io.namesrv.system.support.Programs;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,17 +24,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Tests the notifications and the write stop when one real master fails. The group {@code a} runs 5.x, {@code b} runs 4.x,
- * and a controller manages the third group. Writes the figures to {@code target/dead-master.md}.
+ * and a third group has a controller in one test. Writes the figures to {@code target/dead_master_*.md}.
  */
 @Tag("field")
+@Execution(ExecutionMode.CONCURRENT)
 @SuppressWarnings("NullAway.Init") // the test starts the cluster
 final class DeadMasterFieldTest {
     private static final List<Integer> CONTROLLER = List.of(9878);
@@ -51,27 +58,55 @@ final class DeadMasterFieldTest {
     private WatchingClients clients;
     private ChildProcess controlledMaster;
 
-    @Test
-    void dead_master_notifies_once_and_short_failures_do_not() throws Exception {
+    @BeforeAll
+    static void requireMonitoring() {
         assumeTrue(
                 Programs.isOnPath("prometheus") && Programs.isOnPath(Monitoring.ALERTMANAGER),
                 "needs Prometheus and Alertmanager");
-        try {
-            start();
-            surviveShortFailures();
-            loseTwoMachines();
-            enableWriteStop();
-            cutOffOneServer();
-            stopWritesOfDeadMaster();
-            monitoring.titles().forEach(title -> report.add("| notification | " + title + " |"));
-        } finally {
-            Files.write(BuildPaths.home().resolve("namesrv-server/system-tests/target/dead-master.md"), report);
-        }
     }
 
-    private void start() throws Exception {
+    @AfterEach
+    void writeReport(TestInfo test) throws IOException {
+        String name = test.getTestMethod().orElseThrow().getName() + ".md";
+        Files.write(
+                BuildPaths.home().resolve("namesrv-server/system-tests/target").resolve(name), report);
+    }
+
+    @Test
+    void dead_master_notifies_once_and_short_failures_do_not() throws Exception {
+        startTwoGroups("");
+        startControlledGroup();
+        awaitBrokers(4);
+        startTraffic();
+
+        surviveShortFailures();
+        loseTwoMachines();
+        monitoring.titles().forEach(title -> report.add("| notification | " + title + " |"));
+    }
+
+    @Test
+    void dead_master_gets_a_write_stop_and_a_cut_link_does_not() throws Exception {
+        startTwoGroups("silentBrokerWriteStop=true\n");
+        startBroker(
+                Clusters.NEWEST,
+                servers.addHost("c", "10.2.3.1"),
+                "10.2.3.1",
+                BrokerSetup.master(Clusters.CLUSTER, "c", 10911));
+        awaitBrokers(3);
+        createTopic();
+
+        cutOffOneServer();
+        assertThat(loseMachine("c", 1))
+                .contains("Outage in group c: The master of c at 10.2.3.1:10911 does not respond");
+        servers.endIsolation();
+        stopWritesOfDeadMaster();
+    }
+
+    private void startTwoGroups(String settings) throws Exception {
         servers = new ProductionServers(root, processes);
+        servers.set(ProductionServers.SETTINGS, settings);
         servers.restart();
+        monitoring = new Monitoring(servers, root);
         startBroker(
                 Clusters.NEWEST,
                 servers.addHost("a", "10.2.1.1"),
@@ -82,9 +117,17 @@ final class DeadMasterFieldTest {
                 servers.addHost("b", "10.2.2.1"),
                 "10.2.2.1",
                 BrokerSetup.master(Clusters.CLUSTER, "b", 10911));
-        startControlledGroup();
-        awaitBrokers(4);
-        monitoring = new Monitoring(servers, root);
+    }
+
+    private void createTopic() throws Exception {
+        assertThat(ApachePeers.of(Clusters.NEWEST, root, ProductionServers.ADDRESSES)
+                        .on(servers.operatorHost())
+                        .mqadmin("updateTopic", "-c", Clusters.CLUSTER, "-t", Clusters.TOPIC))
+                .contains("success");
+    }
+
+    private void startTraffic() throws Exception {
+        createTopic();
         clients = new WatchingClients(
                 Clusters.NEWEST,
                 processes.add(ApachePeers.withRouteWatch(Clusters.NEWEST, root)
@@ -93,7 +136,7 @@ final class DeadMasterFieldTest {
                         .startClient(
                                 "traffic",
                                 "FailoverClient",
-                                Clusters.CLUSTER,
+                                Clusters.TOPIC,
                                 RoutedCluster.ACCESS_KEY,
                                 RoutedCluster.SECRET_KEY,
                                 "ns=10.0.0.1:9876")));
@@ -161,9 +204,6 @@ final class DeadMasterFieldTest {
         Thread.sleep(start + 600_000 - currentTimeMillis());
 
         assertThat(criticalTitles()).hasSize(2);
-        servers.endIsolation();
-        awaitBrokers(3);
-        servers.command("drain b --undo");
     }
 
     private String loseMachine(String host, int number) throws InterruptedException {
@@ -182,12 +222,6 @@ final class DeadMasterFieldTest {
         return monitoring.titles().stream()
                 .filter(title -> title.startsWith("critical"))
                 .toList();
-    }
-
-    private void enableWriteStop() throws Exception {
-        servers.set(ProductionServers.SETTINGS, "silentBrokerWriteStop=true\n");
-        servers.restart();
-        awaitBrokers(3);
     }
 
     private void cutOffOneServer() throws Exception {
