@@ -443,6 +443,22 @@ class ManagedConnectionTest {
     }
 
     @Test
+    void handshake_without_a_response_ends_after_the_connect_timeout() throws IOException {
+        RawServer silent = open(new RawServer((socket, in) -> in.readAllBytes()));
+        Optional<SslContext> tls = trusting();
+        ClientOptions options = new ClientOptions(
+                SHORT, Duration.ofMinutes(1), 256, 1 << 24, SerializeType.JSON, 479, true, Optional.empty());
+        RemotingClient tlsClient = open(new RemotingClient(options, () -> tls));
+
+        // Repeated, because on a busy machine the timeout can pass before the handshake begins.
+        await().untilAsserted(() -> assertThat(
+                        tlsClient.connection(silent.address()).send(request(TestServer.ECHO), PATIENCE))
+                .failsWithin(PATIENCE)
+                .withThrowableThat()
+                .withMessageContaining("handshake timed out after 150ms"));
+    }
+
+    @Test
     void failing_tls_context_means_not_connected() throws IOException {
         TestServer server = open(new TestServer());
         RemotingClient tlsClient = open(new RemotingClient(ClientOptions.DEFAULT, () -> {
