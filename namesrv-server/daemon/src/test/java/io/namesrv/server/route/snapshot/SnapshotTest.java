@@ -438,6 +438,22 @@ final class SnapshotTest {
     }
 
     @Test
+    void small_change_during_a_slow_full_snapshot_is_persisted_after_a_second() throws Exception {
+        SnapshotWriter writer = newWriter();
+        runAfter(writer, 0);
+        register(1, 1);
+        disk.actionStep = "WRITE full-1.json.namesrv-tmp";
+        disk.action = () -> {
+            register(2, 1);
+            millis += 1_000;
+        };
+
+        writer.writeNow(null);
+
+        assertThat(describeRestored()).contains("topic-2-0").isEqualTo(describe(routes));
+    }
+
+    @Test
     void failed_write_is_retried() throws Exception {
         SnapshotWriter writer = newWriter();
         register(1, 3);
@@ -450,6 +466,20 @@ final class SnapshotTest {
         runAfter(writer, 5_000);
         runAfter(writer, 5_000);
 
+        assertThat(describeRestored()).isEqualTo(describe(routes));
+    }
+
+    @Test
+    void next_write_removes_an_incomplete_line_from_the_change_log() throws Exception {
+        SnapshotWriter writer = newWriter();
+        register(1, 1);
+        flush(writer);
+        Files.writeString(directory().inc(0), "incomplete".repeat(1_000), StandardOpenOption.APPEND);
+
+        register(2, 1);
+        flush(writer);
+
+        assertThat(directory().inc(0)).content().doesNotContain("incomplete");
         assertThat(describeRestored()).isEqualTo(describe(routes));
     }
 
@@ -788,6 +818,22 @@ final class SnapshotTest {
         runAfter(writer, 5_000);
 
         assertThat(directory().lastAlive()).isEmpty();
+    }
+
+    @Test
+    void alive_file_is_not_renewed_if_the_final_snapshot_lacks_changes() throws Exception {
+        SnapshotWriter writer = newWriter();
+        register(1, 1);
+        disk.actionStep = "WRITE full-1.json.namesrv-tmp";
+        disk.action = () -> {
+            routes.collectChanges(10);
+            register(2, 50);
+            millis += 1_000;
+        };
+
+        writer.writeFinalSnapshot();
+
+        assertThat(fileNames()).contains("full-1.json").doesNotContain("alive");
     }
 
     private List<String> fileNames() throws IOException {
