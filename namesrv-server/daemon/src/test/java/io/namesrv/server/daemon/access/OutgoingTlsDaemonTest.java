@@ -72,7 +72,7 @@ final class OutgoingTlsDaemonTest {
         Files.writeString(daemon.home().resolve("conf/tools.yml"), "{accessKey: namesrv, secretKey: made-up-secret}");
         daemon.with(tls.options(true)).restart();
 
-        assertThat(receiveNotification().fields())
+        assertThat(receiveNotification(true).fields())
                 .containsEntry("minBrokerId", "1")
                 .doesNotContainKey("Signature");
     }
@@ -81,16 +81,16 @@ final class OutgoingTlsDaemonTest {
     void broker_with_an_untrusted_certificate_is_not_notified() throws Exception {
         daemon.with(tls.options(false)).restart();
 
-        assertThatThrownBy(this::receiveNotification).isInstanceOfAny(SSLException.class, SocketException.class);
+        assertThatThrownBy(() -> receiveNotification(false)).isInstanceOfAny(SSLException.class, SocketException.class);
     }
 
     /** Removes a master, and returns the request that its slave receives. */
-    private Frame receiveNotification() throws Exception {
+    private Frame receiveNotification(boolean needsClientCertificate) throws Exception {
         try (var port = (SSLServerSocket) tls.context()
                         .getServerSocketFactory()
                         .createServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 DaemonConnection brokers = tls.connect(daemon)) {
-            port.setNeedClientAuth(true);
+            port.setNeedClientAuth(needsClientCertificate);
             port.setSoTimeout(20_000);
             TestBroker master = master().with("enableActingMaster", true).addr("127.0.0.1:" + FreePorts.forServer());
             TestDaemon.register(brokers, master);
