@@ -46,6 +46,27 @@ final class BackgroundJobsDaemonTest {
     }
 
     @Test
+    void scan_waits_for_a_busy_io_thread_that_may_have_unread_heartbeats() throws Exception {
+        try (ManualJobs jobs = new ManualJobs(daemon)) {
+            daemon.register(master());
+            clock.advance(121_000);
+            var groupsWhileBusy = daemon.internals()
+                    .channels()
+                    .get(0)
+                    .eventLoop()
+                    .submit(() -> {
+                        Thread.sleep(300);
+                        return daemon.brokerGroups();
+                    });
+
+            jobs.run("expired broker scanner", Duration.ofSeconds(5));
+
+            assertThat(groupsWhileBusy.get()).containsExactly("b1");
+            assertThat(daemon.brokerGroups()).isEmpty();
+        }
+    }
+
+    @Test
     void stored_times_of_keys_follow_a_change_of_the_system_time() throws Exception {
         AtomicLong millis = new AtomicLong(1_800_000_000_000L);
         InstantSource systemTime = () -> Instant.ofEpochMilli(millis.get());

@@ -192,6 +192,18 @@ final class BrokerOverloadDaemonTest {
                 () -> assertThat(connection.request(registration).remark()).endsWith("100000 bytes (" + setting + ")"));
     }
 
+    @Test
+    void registration_that_a_table_limit_rejects_counts_as_a_heartbeat() throws Exception {
+        daemon.with("brokersPerChannelMax", 1).restart();
+        registered(master());
+        DaemonConnection full = registered(numbered(2));
+
+        assertMasterOutlivesItsTimeout(() -> {
+            TestDaemon.register(full, numbered(2));
+            assertThat(full.request(master().register()).remark()).contains("brokersPerChannelMax");
+        });
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"connectionsMax", "connectionsPerIpMax"})
     void broker_connects_after_clients_have_used_up_the_limit(String setting) throws Exception {

@@ -13,6 +13,8 @@ import io.namesrv.remoting.tls.TlsOptions.Identity;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.process.ServerClocks;
+import io.namesrv.server.support.FakeNamesrv;
+import io.namesrv.server.support.OlderPeer;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.net.InetAddress;
@@ -84,6 +86,26 @@ final class PeerDirectoryTest {
                     .containsExactly("no response in time");
         } finally {
             lookups.release();
+        }
+    }
+
+    @Test
+    void brokers_of_an_apache_peer_get_the_configured_timeout() throws Exception {
+        peer.register(TestBroker.master());
+        try (FakeNamesrv apache = OlderPeer.APACHE_5.relaying(peer)) {
+            NamesrvConfig config = TestConfig.of("bootstrapPeers=" + apache.address(), "brokerExpiredTimeMillis=90000");
+            PeerAddresses peers = new PeerAddresses(config, () -> 0, InetAddress::getAllByName);
+            try (PeerDirectory directory = new PeerDirectory(
+                    config, peers, Optional::empty, ServerClocks.withSystemTime(MonotonicClock.system()))) {
+                await().until(() -> {
+                    directory.refresh();
+                    return !directory.responding().isEmpty();
+                });
+
+                assertThat(directory.responding().get(0).brokers().listed())
+                        .extracting(offer -> offer.broker().timeoutMillis())
+                        .containsExactly(90_000L);
+            }
         }
     }
 
