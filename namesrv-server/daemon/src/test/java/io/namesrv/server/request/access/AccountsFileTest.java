@@ -252,6 +252,15 @@ class AccountsFileTest {
                 .hasMessageEndingWith("address: missing (expected: address, certificate or both)");
     }
 
+    @ParameterizedTest
+    @CsvSource({"abcdefg, 2", "abcdef, 1"})
+    void secret_without_its_invisible_end_is_valid_only_if_it_is_long_enough(String secret, int keys)
+            throws IOException {
+        Accounts accounts = parse("accounts: [{accessKey: a, secretKey: '" + secret + "\u00A0'}]");
+
+        assertThat(accounts.find("a").orElseThrow().keys()).hasSize(keys);
+    }
+
     @Test
     void secret_needs_seven_characters() throws IOException {
         assertThat(parse("accounts: [{accessKey: a, secretKey: abcdefg}]").find("a"))

@@ -303,6 +303,66 @@ final class SnapshotTest {
     }
 
     @Test
+    void promotion_and_removal_of_slaves_are_replayed() throws Exception {
+        SnapshotWriter writer = newWriter();
+        register(1, 1);
+        registerMember(1, "10.0.1.1:10911");
+        registerMember(2, "10.0.1.2:10911");
+        routes.unregisterBroker("c1", "b1", "10.0.0.1:10911", CONNECTION);
+        registerMember(0, "10.0.1.1:10911");
+        routes.unregisterBroker("c1", "b1", "10.0.1.2:10911", CONNECTION);
+
+        flush(writer);
+
+        assertThat(load().orElseThrow().members())
+                .map(member ->
+                        member.broker().brokerId() + " " + member.broker().brokerAddr())
+                .containsExactly("0 10.0.1.1:10911");
+    }
+
+    private void registerMember(long id, String address) {
+        var member = new Registration.Broker("c1", "b1", id, address, "", ActingMasterSupport.ENABLED, "zone", 120_000);
+        routes.registerBroker(
+                new Registration(member, TopicTable.NONE, FilterServers.UNSPECIFIED), CONNECTION, "", false, null);
+    }
+
+    @Test
+    void group_that_returns_is_restored_without_its_previous_topics() throws Exception {
+        SnapshotWriter writer = newWriter();
+        for (int topics = 3; topics > 0; topics--) {
+            routes.unregisterBroker("c1", "b1", "10.0.0.1:10911", CONNECTION);
+            register(1, topics);
+        }
+
+        flush(writer);
+
+        assertThat(describeRestored()).isEqualTo(describe(routes));
+    }
+
+    @Test
+    void topic_that_is_deleted_in_one_cluster_is_restored_in_the_other() throws Exception {
+        SnapshotWriter writer = newWriter();
+        register(1, 1);
+        register(2, 1);
+        routes.deleteTopic("shared-0", "c0", CONNECTION);
+
+        flush(writer);
+
+        assertThat(describeRestored()).contains("shared-0").isEqualTo(describe(routes));
+    }
+
+    @Test
+    void full_snapshot_of_several_chunks_is_restored() throws Exception {
+        SnapshotWriter writer = newWriter();
+        register(1, 1_000);
+
+        writer.writeFinalSnapshot();
+
+        assertThat(describeRestored()).isEqualTo(describe(routes));
+        assertThat(Files.size(directory().full(1))).isGreaterThan(128 << 10);
+    }
+
+    @Test
     void equal_queues_of_many_topics_share_lines() throws Exception {
         SnapshotWriter writer = newWriter();
         register(1, 1_500);
@@ -611,6 +671,15 @@ final class SnapshotTest {
             assertThat(run.fileNames()).as(damage.getKey()).anyMatch(name -> name.startsWith("full-2.json.bad-"));
             assertThat(run.fileNames()).doesNotContain("full-2.json");
         }
+    }
+
+    @Test
+    void damage_that_leaves_valid_json_is_detected_by_the_checksum() throws Exception {
+        twoPairs();
+        Path full = directory().full(2);
+        Files.writeString(full, Files.readString(full).replace("10.0.0.1:10911", "10.0.0.9:10911"));
+
+        assertThat(describeRestored()).contains("10.0.0.1:10911").doesNotContain("10.0.0.9:10911");
     }
 
     @Test
