@@ -19,7 +19,9 @@ import java.util.regex.Pattern;
 
 /** A server or script that runs in its own process, with its own environment. Its output goes to temporary files. */
 public final class DaemonProcess implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    /** A class archive needs 20 seconds of CPU time, and concurrent tests can multiply that. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
     private static final Pattern PORT = Pattern.compile("boot success\\..*, address \\S+:(\\d+)\\R");
 
     /** The exit code and the complete output. */
@@ -89,7 +91,7 @@ public final class DaemonProcess implements AutoCloseable {
         return command;
     }
 
-    /** Waits up to 60 seconds for the message of a successful start, and returns the port in it. */
+    /** Waits up to 3 minutes for the message of a successful start, and returns the port in it. */
     public int awaitStarted() throws IOException {
         Matcher started = PORT.matcher("");
         await().atMost(TIMEOUT).until(() -> started.reset(out()).find() || !process.isAlive());
@@ -99,7 +101,7 @@ public final class DaemonProcess implements AutoCloseable {
         return Integer.parseInt(started.group(1));
     }
 
-    /** Waits up to 60 seconds for the process to exit. */
+    /** Waits up to 3 minutes for the process to exit. */
     public ExitResult awaitExit() throws IOException, InterruptedException {
         if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("the process did not exit" + describeOutput());
