@@ -54,7 +54,7 @@ class AccessibilityBrowserTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', '2 errors, 1 warning, 1 note'",
+        "'', 'The master of b3 at 10.1.0.4:10911 shut down, and 4 topics are unavailable'",
         "#/brokers, Brokers",
         "#/broker/b1, b1",
         "#/broker/b2, b2",

@@ -71,6 +71,7 @@ final class Browser implements ExecutionCondition, BeforeEachCallback, AfterEach
                 .filter(message -> "Network.requestWillBeSent".equals(message.getString("method")))
                 .map(message ->
                         message.getJSONObject("params").getJSONObject("request").getString("url"))
+                .filter(url -> !url.startsWith("data:")) // the pictures of Chromium's own error page
                 .toList();
         script("sessionStorage.clear(); localStorage.clear()");
         driver.get("about:blank");
