@@ -110,7 +110,7 @@ public final class Terminal {
         errorRaw(TerminalText.escape(text));
     }
 
-    /** Like {@link #error}, but for a trusted text, which is neither escaped nor truncated. */
+    /** Prints a line to standard error without escaping or truncating it. The caller must escape untrusted text. */
     public void errorRaw(String text) {
         out.flush();
         err.append(text).append('\n');
