@@ -9,6 +9,7 @@ import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.ManualJobs;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
@@ -16,6 +17,7 @@ import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -224,5 +226,23 @@ class AclDaemonTest {
         }
 
         assertThat(responseCode(PUT, "operator")).isEqualTo(16);
+    }
+
+    @Test
+    void open_connection_loses_its_permissions_when_its_address_is_no_longer_trusted() throws Exception {
+        Path file = Files.writeString(
+                daemon.home().resolve("acl.yml"), ACCOUNTS + "trusted: [{address: '*', namesrvPerm: ANY}]");
+        try (ManualJobs jobs = new ManualJobs(daemon.with("aclFile", file))) {
+            assertThat(daemon.request(PUT)).isEqualTo(Reply.SUCCESS);
+
+            Files.writeString(file, ACCOUNTS);
+            jobs.run("accounts", Duration.ofSeconds(1));
+            jobs.run("accounts", Duration.ofSeconds(1)); // a file is applied when two reads agree
+
+            assertThat(daemon.request(PUT).code()).isEqualTo(16);
+            assertThat(daemon.internals().events(EventType.ACCOUNTS_RELOADED))
+                    .extracting(EventDetails::text)
+                    .containsExactly("accounts: 4, trusted entries: 0");
+        }
     }
 }

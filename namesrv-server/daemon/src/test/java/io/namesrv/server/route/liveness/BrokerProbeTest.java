@@ -19,9 +19,13 @@ class BrokerProbeTest {
     private final BrokerPort port = new BrokerPort();
 
     @AutoClose
-    private final BrokerProbe probe = new BrokerProbe(
-            BrokerProbe.addressOf(port.address(), new InetSocketAddress(InetAddress.getLoopbackAddress(), 1))
-                    .orElseThrow());
+    private final BrokerProbe probe = newProbe();
+
+    private BrokerProbe newProbe() {
+        return new BrokerProbe(
+                BrokerProbe.addressOf(port.address(), new InetSocketAddress(InetAddress.getLoopbackAddress(), 1))
+                        .orElseThrow());
+    }
 
     @BeforeEach
     void suspendAfterFirstResponse() {
@@ -76,5 +80,16 @@ class BrokerProbeTest {
     void host_name_or_local_address_is_replaced_by_the_source_of_the_registration(String registered, String probed) {
         assertThat(BrokerProbe.addressOf(registered + ":10911", new InetSocketAddress("192.0.2.9", 40122)))
                 .contains(new InetSocketAddress(probed, 10911));
+    }
+
+    /** A firewall can block the probes of a healthy broker. */
+    @Test
+    void broker_that_has_never_responded_is_not_silent() {
+        try (BrokerProbe first = newProbe()) {
+            first.start(0);
+
+            assertThat(first.isWaiting()).isTrue();
+            assertThat(first.isSilent(60_000)).isFalse();
+        }
     }
 }
