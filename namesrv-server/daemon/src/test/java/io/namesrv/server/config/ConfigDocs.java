@@ -295,7 +295,7 @@ final class ConfigDocs {
               loads `NAME.prev`, or else Apache NameServer's backup `NAME.bak`. A damaged `-c` file or an unreadable
               file prevents the start.
             - You can edit or delete `kvConfig.json` while the server is stopped.
-            - An earlier release of namesrv may have left a file `NAME.new`. namesrv ignores it and logs a warning.
+            - namesrv ignores a leftover file `NAME.new`, and logs a warning.
 
             ## Reference
 
