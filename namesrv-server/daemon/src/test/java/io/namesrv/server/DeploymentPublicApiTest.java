@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class DeploymentPublicApiTest {
                 new Load(LoadSettings.builder().build()).loadFromString(Files.readString(DISTRIBUTION.resolve(file))));
     }
 
-    /** {@code OpenApiDaemonTest} checks that the server has exactly the routes of its description. */
+    /** {@code OpenApiDaemonTest} checks that the server has the routes and accepts the values of its description. */
     @Test
     void http_routes_and_their_parameters_equal_their_list() throws IOException {
         JSONObject paths =
@@ -41,12 +42,16 @@ class DeploymentPublicApiTest {
                 if (((JSONObject) operation).get("parameters") instanceof JSONArray parameters) {
                     parameters.toList(JSONObject.class).stream()
                             .filter(parameter -> "query".equals(parameter.get("in")))
-                            .forEach(parameter -> lines.add(route + "?" + parameter.get("name")));
+                            .forEach(parameter -> lines.add(route + "?" + describe(parameter)));
                 }
             });
         }
 
         PublicApi.assertListed("public-routes.txt", List.copyOf(lines));
+    }
+
+    private static String describe(JSONObject parameter) {
+        return parameter.get("name") + " " + new TreeMap<>(parameter.getJSONObject("schema"));
     }
 
     @Test

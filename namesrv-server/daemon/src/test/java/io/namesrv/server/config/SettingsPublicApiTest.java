@@ -7,12 +7,17 @@ import org.junit.jupiter.api.Test;
 
 class SettingsPublicApiTest {
     @Test
-    void settings_and_their_defaults_equal_their_list() throws IOException {
+    void settings_with_their_defaults_and_ranges_equal_their_list() throws IOException {
         PublicApi.assertListed(
                 "public-settings.txt",
                 Stream.concat(ConfigKeys.ALL.stream(), TlsKeys.ALL.stream())
-                        .map(key -> key.name() + "=" + key.defaultText())
+                        .map(SettingsPublicApiTest::describe)
                         .sorted()
                         .toList());
+    }
+
+    private static String describe(ConfigKey<?> key) {
+        return key.name() + "=" + key.defaultText() + " (" + key.type().expected() + ")"
+                + (key.isUpdatable() ? " updatable" : "");
     }
 }

@@ -31,19 +31,23 @@ class CommandLineArgumentsTest {
         assertThat(CommandLineArguments.parse(option + "=a b.conf")).isEqualTo(expected);
     }
 
-    @Test
-    void name_server_address_is_accepted_and_ignored() throws UsageException {
-        assertThat(CommandLineArguments.parse("-n", "127.0.0.1:9876", "-c", "x"))
+    @ParameterizedTest
+    @ValueSource(strings = {"-n", "-namesrvAddr", "--namesrvAddr"})
+    void name_server_address_is_accepted_and_ignored(String option) throws UsageException {
+        assertThat(CommandLineArguments.parse(option, "127.0.0.1:9876", "-c", "x"))
                 .isEqualTo(new CommandLineArguments(Action.RUN, Optional.of(Path.of("x")), List.of()));
     }
 
-    @Test
-    void options_select_the_action() throws UsageException {
-        assertThat(CommandLineArguments.parse("-p").action()).isEqualTo(Action.PRINT_CONFIG);
-        assertThat(CommandLineArguments.parse("--help").action()).isEqualTo(Action.HELP);
-        assertThat(CommandLineArguments.parse("-V").action()).isEqualTo(Action.VERSION);
-        assertThat(CommandLineArguments.parse("help").action()).isEqualTo(Action.HELP);
-        assertThat(CommandLineArguments.parse("version").action()).isEqualTo(Action.VERSION);
+    @ParameterizedTest
+    @CsvSource({
+        "PRINT_CONFIG, -p -printConfigItem --printConfigItem",
+        "HELP, -h -help --help help",
+        "VERSION, -V -version --version version"
+    })
+    void options_select_the_action(Action action, String spellings) throws UsageException {
+        for (String option : spellings.split(" ", -1)) {
+            assertThat(CommandLineArguments.parse(option).action()).as(option).isEqualTo(action);
+        }
     }
 
     @Test

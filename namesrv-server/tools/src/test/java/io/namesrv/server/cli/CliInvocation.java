@@ -8,9 +8,12 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Runs a subcommand in the process of the test, with its own settings, environment and output. */
@@ -20,6 +23,7 @@ public final class CliInvocation {
 
     private final Map<String, String> properties = new HashMap<>();
     private final Map<String, String> environment = new HashMap<>();
+    private final List<Duration> pauses = new CopyOnWriteArrayList<>();
     private Clock clock = Clock.systemUTC();
     private String input = "";
     private Runnable pauseTask = () -> {};
@@ -84,6 +88,11 @@ public final class CliInvocation {
         return this;
     }
 
+    /** Returns the lengths of the pauses that the commands have requested. */
+    public List<Duration> pauses() {
+        return List.copyOf(pauses);
+    }
+
     public Result run(String... args) {
         ByteArrayOutputStream out = reader.orElseGet(ByteArrayOutputStream::new);
         ByteArrayOutputStream err = errorReader.orElseGet(ByteArrayOutputStream::new);
@@ -94,6 +103,7 @@ public final class CliInvocation {
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 environment);
         CliContext cliContext = new CliContext(terminal, properties, environment, clock, length -> {
+            pauses.add(length);
             pauseTask.run();
             return left.getAndDecrement() > 0;
         });

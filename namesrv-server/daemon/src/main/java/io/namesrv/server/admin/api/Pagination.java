@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /** Pagination and sorting of lists. The cursor is the position of the next item in the list. */
 public final class Pagination {
-    private static final int LIMIT_DEFAULT = 100;
+    static final int LIMIT_DEFAULT = 100;
     private static final int LIMIT_MAX = 1000;
     private static final Set<String> PARAMETERS = Set.of("limit", "cursor", "sort");
 

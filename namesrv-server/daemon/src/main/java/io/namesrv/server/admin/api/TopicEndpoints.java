@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
 /** The endpoints for topics and their routes. */
 public final class TopicEndpoints {
     private static final int ONE_OFF_MAX = 100;
-    private static final int WAIT_SECONDS = 30;
+    static final int WAIT_SECONDS = 30;
     private static final int WAIT_SECONDS_MAX = 300;
 
     private static final Map<String, Comparator<TopicListItem>> ORDERS = Map.of(

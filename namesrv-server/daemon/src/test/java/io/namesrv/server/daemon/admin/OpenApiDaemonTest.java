@@ -140,6 +140,33 @@ class OpenApiDaemonTest {
     }
 
     @Test
+    void parameters_accept_the_described_ranges_and_choices() throws Exception {
+        List<String> checked = new ArrayList<>();
+        for (Map.Entry<String, JSONObject> operation : operations().entrySet()) {
+            String url = fillIn(operation.getKey().split(" ", 2)[1]);
+            JSONArray parameters = (JSONArray) operation.getValue().getOrDefault("parameters", new JSONArray());
+            for (JSONObject parameter : parameters.toList(JSONObject.class)) {
+                String name = parameter.getString("name");
+                String query = url + (url.contains("?") ? "&" : "?") + name + "=";
+                JSONObject schema = parameter.getJSONObject("schema");
+                if (schema.containsKey("maximum")) {
+                    String range = schema.get("minimum") + ".." + schema.get("maximum");
+                    Http.assertError(send("GET", query + "-1", ""), 400, name + ": expected " + range);
+                    checked.add(name);
+                } else if (schema.get("enum") instanceof JSONArray choices) {
+                    for (Object choice : choices) {
+                        assertThat(send("GET", query + choice, "").statusCode())
+                                .as(query + choice)
+                                .isEqualTo(200);
+                    }
+                    checked.add(name);
+                }
+            }
+        }
+        assertThat(checked).contains("limit", "timeout", "sort", "kind");
+    }
+
+    @Test
     void error_responses_match_the_description() throws Exception {
         JSONObject error =
                 openApi.getJSONObject("components").getJSONObject("schemas").getJSONObject("Error");

@@ -8,8 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -148,9 +151,11 @@ final class StubbedCommandsTest {
     @Test
     void watch_option_needs_no_number() {
         admin.on("/api/v1/topics", 200, page("null"));
+        CliInvocation invocation = new CliInvocation(home).maxPauses(0);
 
-        run(new CliInvocation(home).maxPauses(0), "topics", "--watch", "orders");
+        run(invocation, "topics", "--watch", "orders");
 
+        assertThat(invocation.pauses()).containsExactly(Duration.ofSeconds(5));
         assertThat(admin.requests()).containsExactly("/api/v1/topics?limit=1000&q=orders");
     }
 
@@ -381,6 +386,16 @@ final class StubbedCommandsTest {
 
         assertThat(new CliInvocation(home).run("health", "--admin", form.formatted(admin.address())))
                 .isEqualTo(new Result(0, "", ""));
+    }
+
+    @Test
+    void following_begins_with_the_last_ten_events() {
+        List<String> events = IntStream.rangeClosed(1, 11)
+                .mapToObj(seq -> EVENT.formatted(seq, 0, "kv_changed", "b", ""))
+                .toList();
+        admin.on("/api/v1/events", 200, page("null", events.toArray(String[]::new)));
+
+        assertThat(run("events", "-f", "--json").out().lines()).isEqualTo(events.subList(1, 11));
     }
 
     @Test
