@@ -23,10 +23,15 @@ import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.Future;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -254,5 +259,13 @@ public record ServerInternals(NamesrvController controller) {
         return field(controller.remoting.server(), "policy", ConnectionPolicy.class)
                 .memory()
                 .getAsLong();
+    }
+
+    /** Returns the metrics with the selected names in the text format. This is much faster than a whole scrape. */
+    public String scrape(Predicate<String> names) throws IOException {
+        PrometheusRegistry registry = field(controller.context.metrics(), "registry", PrometheusRegistry.class);
+        ByteArrayOutputStream page = new ByteArrayOutputStream();
+        PrometheusTextFormatWriter.create().write(page, registry.scrape(names));
+        return page.toString(StandardCharsets.UTF_8);
     }
 }

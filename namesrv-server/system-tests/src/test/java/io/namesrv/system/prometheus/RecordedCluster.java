@@ -7,7 +7,6 @@ import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.support.DaemonConnection;
-import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
@@ -24,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +35,8 @@ final class RecordedCluster implements AutoCloseable {
     static final int RECORD_SECONDS = 5;
     private static final int KEEPALIVE_SECONDS = 7;
     private static final int HEARTBEAT_SECONDS = 30;
+    private static final Pattern RECORDED_METRICS =
+            Pattern.compile("rocketmq_namesrv_(up|(outage|problem|check_findings|broker_\\w*count).*)");
 
     enum Fault {
         DEAD_MACHINE,
@@ -48,7 +50,6 @@ final class RecordedCluster implements AutoCloseable {
 
     private final FakeMonotonicClock clock = new FakeMonotonicClock(0);
     private final List<TestDaemon> servers = new ArrayList<>();
-    private final List<Http> metrics = new ArrayList<>();
     private final List<Integer> running = new ArrayList<>();
     private final Map<String, TestBroker> brokers = new TreeMap<>();
     private final Map<Link, DaemonConnection> connections = new HashMap<>();
@@ -61,7 +62,6 @@ final class RecordedCluster implements AutoCloseable {
         List<Integer> ports = Stream.generate(FreePorts::forServer).limit(3).toList();
         InstantSource time = () -> Instant.ofEpochMilli(clock.millis());
         for (int port : ports) {
-            int metricsPort = FreePorts.forServer();
             TestDaemon server = new TestDaemon()
                     .with(clock)
                     .with(time.withZone(ZoneOffset.UTC))
@@ -71,11 +71,9 @@ final class RecordedCluster implements AutoCloseable {
                             ports.stream().map(peer -> "127.0.0.1:" + peer).collect(Collectors.joining(";")))
                     .with("repairFromPeers", true)
                     .with("routeSnapshotEnable", true)
-                    .with("metricsPort", metricsPort)
                     .with("metricsPerBroker", true);
             server.beforeEach(null);
             servers.add(server);
-            metrics.add(new Http(metricsPort));
             attach(servers.size() - 1);
         }
         add("a", 0, 1);
@@ -169,17 +167,14 @@ final class RecordedCluster implements AutoCloseable {
             String target = "{job=\"namesrv\",instance=\"ns" + server + "\"";
             samples.put("up" + target + "}", running.contains(server) ? "1" : "0");
             String page = running.contains(server)
-                    ? metrics.get(server).get("/metrics").body()
+                    ? servers.get(server).internals().scrape(RECORDED_METRICS.asMatchPredicate())
                     : "";
-            page.lines()
-                    .filter(line ->
-                            line.matches("rocketmq_namesrv_(up |outage|problem|check_findings|broker_\\w*count).*"))
-                    .forEach(line -> {
-                        String series = line.substring(0, line.lastIndexOf(' '));
-                        samples.put(
-                                series.endsWith("}") ? series.replaceFirst("\\{", target + ",") : series + target + "}",
-                                line.substring(series.length() + 1));
-                    });
+            page.lines().filter(line -> !line.startsWith("#")).forEach(line -> {
+                String series = line.substring(0, line.lastIndexOf(' '));
+                samples.put(
+                        series.endsWith("}") ? series.replaceFirst("\\{", target + ",") : series + target + "}",
+                        line.substring(series.length() + 1));
+            });
         }
         records.add(samples);
     }
