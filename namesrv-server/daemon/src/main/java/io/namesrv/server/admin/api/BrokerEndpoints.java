@@ -10,6 +10,7 @@ import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.config.CheckName;
+import io.namesrv.server.config.SpellingSuggestion;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.json.RecordJson.Inline;
@@ -20,6 +21,7 @@ import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.GroupStates;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -176,7 +178,9 @@ public final class BrokerEndpoints {
         List<Broker> members = members(copy, name, statesOf(copy));
         List<Event.Json> events = lastEvents(name);
         if (members.isEmpty() && events.isEmpty()) {
-            throw brokerNotFound("no broker with this name is registered");
+            List<String> known =
+                    copy.brokers().stream().map(BrokerLiveInfo::brokerName).toList();
+            throw brokerNotFound("no broker with this name is registered", name, known);
         }
         Optional<String> cluster = members.stream().findFirst().map(Broker::cluster);
         return inspector.submit(() -> {
@@ -192,6 +196,14 @@ public final class BrokerEndpoints {
 
     static AdminException brokerNotFound(String message) {
         return AdminException.notFound(AdminException.BROKER_NOT_FOUND, message, "see /api/v1/brokers for all brokers");
+    }
+
+    /** Like {@link #brokerNotFound(String)}, but suggests a known name if one is similar. */
+    static AdminException brokerNotFound(String message, String name, Collection<String> known) {
+        return SpellingSuggestion.among(known, name)
+                .map(similar -> AdminException.notFound(
+                        AdminException.BROKER_NOT_FOUND, message, "did you mean " + similar + "?"))
+                .orElseGet(() -> brokerNotFound(message));
     }
 
     /** Returns the latest events of a broker group, newest last. */

@@ -147,7 +147,12 @@ public final class InspectionEndpoints {
                 List<BrokerLiveInfo> matches = byName.getOrDefault(word, byName.get(addressKey(word)));
                 if (matches == null || UserText.strip(word).isEmpty()) {
                     throw BrokerEndpoints.brokerNotFound(
-                            parameter + " \"" + UntrustedText.sanitizeForLog(word) + "\" matches no registered broker");
+                            parameter + " \"" + UntrustedText.sanitizeForLog(word) + "\" matches no registered broker",
+                            word,
+                            brokers.stream()
+                                    .map(broker -> names.apply(broker).get(0))
+                                    .filter(name -> !name.isEmpty())
+                                    .toList());
                 }
                 selected.addAll(matches);
             }

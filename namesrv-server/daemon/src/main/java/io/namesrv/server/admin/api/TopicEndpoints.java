@@ -128,6 +128,10 @@ public final class TopicEndpoints {
 
     private CompletableFuture<AdminResponse> topics(AdminRequest request) {
         if (request.choice("unused", List.of(true, false), String::valueOf).orElse(false)) {
+            if (kindOf(request).orElse(TopicKind.NORMAL) != TopicKind.NORMAL) {
+                throw AdminException.badRequest("only normal topics can be listed as unused, because brokers use"
+                        + " the other kinds without querying their routes");
+            }
             return (Pagination.cursor(request) == 0 ? usage.askedTopics() : usage.recentlyAskedTopics())
                     .thenApplyAsync(asked -> unusedTopics(request, asked), request.eventLoop());
         }
@@ -140,7 +144,10 @@ public final class TopicEndpoints {
         return CompletableFuture.completedFuture(response.with("ETag", tag));
     }
 
-    /** Lists only normal topics, because brokers use the other kinds without querying their routes. */
+    private static Optional<TopicKind> kindOf(AdminRequest request) {
+        return request.choice("kind", List.of(TopicKind.values()), TopicKind::label);
+    }
+
     private AdminResponse unusedTopics(AdminRequest request, ClusterUsage.Asked asked) {
         List<TopicListItem> unused = new ArrayList<>();
         List<String> oneOff = new ArrayList<>();
@@ -168,7 +175,7 @@ public final class TopicEndpoints {
     }
 
     private AdminResponse list(AdminRequest request, List<TopicListItem> matching, Optional<UnusedBasis> unused) {
-        Optional<TopicKind> kind = request.choice("kind", List.of(TopicKind.values()), TopicKind::label);
+        Optional<TopicKind> kind = kindOf(request);
         Map<TopicKind, Integer> counts = matching.stream()
                 .collect(Collectors.groupingBy(TopicListItem::kind, Collectors.summingInt(topic -> 1)));
         Map<String, Integer> kinds = new LinkedHashMap<>();

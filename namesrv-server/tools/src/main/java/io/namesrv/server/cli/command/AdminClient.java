@@ -175,7 +175,7 @@ final class AdminClient {
                     RecordJson.read(json, AdminException.Body.class).error();
             // The hints of the server name paths and headers of the HTTP API.
             String hint = switch (error.code()) {
-                case AdminException.BROKER_NOT_FOUND -> "see mqnamesrv brokers for all brokers";
+                case AdminException.BROKER_NOT_FOUND -> error.hint().replace("/api/v1/", "mqnamesrv ");
                 case "unauthorized" -> "set NAMESRV_ADMIN_TOKEN to the adminToken of the server, or pass its -c FILE";
                 default -> error.hint();
             };

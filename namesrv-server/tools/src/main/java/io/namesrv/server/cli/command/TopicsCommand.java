@@ -1,6 +1,7 @@
 package io.namesrv.server.cli.command;
 
 import io.namesrv.core.data.TopicKind;
+import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.api.TopicEndpoints.Summary;
 import io.namesrv.server.admin.api.TopicEndpoints.UnusedBasis;
 import io.namesrv.server.cli.output.CoveragePrinter;
@@ -35,8 +36,14 @@ public final class TopicsCommand extends ListCommand<Summary> {
     private Optional<String> kind = Optional.empty();
 
     @Option(
+            names = "--broker",
+            paramLabel = "NAME",
+            description = "show only the topics of a broker group; those without another group come first")
+    private Optional<String> broker = Optional.empty();
+
+    @Option(
             names = "--unused",
-            description = "show only topics that no client has asked for since the start of the name servers")
+            description = "show only normal topics that no client has queried since the start of the name servers")
     private boolean unused;
 
     /** The coverage of the latest page that was incomplete. A peer can fail for a single page. */
@@ -48,11 +55,19 @@ public final class TopicsCommand extends ListCommand<Summary> {
 
     @Override
     String query() {
-        return AdminClient.parameter("q", text) + AdminClient.parameter("kind", kind) + (unused ? "&unused=true" : "");
+        return AdminClient.parameter("q", text)
+                + AdminClient.parameter("kind", kind)
+                + AdminClient.parameter("broker", broker)
+                + (broker.isPresent() ? "&sort=brokers" : "")
+                + (unused ? "&unused=true" : "");
     }
 
     @Override
     int show(AdminClient client) throws CliException {
+        if (broker.isPresent()) {
+            // Fails for an unknown group, whose empty list would suggest that it can be retired.
+            client.getOrThrow("/api/v1/brokers/" + AdminClient.urlEncode(UserText.strip(broker.get())) + "?limit=1");
+        }
         if (!unused) {
             return super.show(client);
         }
@@ -70,6 +85,7 @@ public final class TopicsCommand extends ListCommand<Summary> {
                                     + String.join(", ", basis.oneOffTopics()));
         }
         CoveragePrinter.print(incomplete.orElse(basis.coverage()), "listed topics may be in use", terminal());
+        CoveragePrinter.printPeriod(basis.coverage(), cliContext.clock().instant(), terminal());
         return incomplete.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }
 

@@ -3,6 +3,7 @@ package io.namesrv.server.cli.output;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.observe.usage.ClusterUsage.Coverage;
 import io.namesrv.server.observe.usage.ClusterUsage.Server;
+import java.time.Instant;
 
 /** Prints to standard error which name servers a result about the use of topics covers. */
 public final class CoveragePrinter {
@@ -26,5 +27,15 @@ public final class CoveragePrinter {
         if (!coverage.complete()) {
             terminal.error("the result is incomplete: " + consequence);
         }
+    }
+
+    /** Prints the period for which all covered servers have records. */
+    public static void printPeriod(Coverage coverage, Instant now, Terminal terminal) {
+        coverage.servers().stream()
+                .flatMap(server -> server.since().stream())
+                .max(Instant::compareTo)
+                .map(since -> Math.max(0, now.toEpochMilli() - since.toEpochMilli()))
+                .ifPresent(millis -> terminal.error("this covers only the last " + HumanReadable.millis(millis)
+                        + ", so a topic that is used less often looks unused"));
     }
 }

@@ -193,4 +193,37 @@ class ClusterUsageTest {
         TestDaemon.register(connection, TestBroker.master());
         await().untilAsserted(() -> assertThat(column(run("clients"), 2)).contains("broker"));
     }
+
+    @Test
+    void unused_topics_state_their_period_and_reject_other_kinds() throws Exception {
+        start(peer.address());
+        observeTwoMinutes();
+        observeTwoMinutes();
+
+        assertThat(run("topics --unused --kind normal").err())
+                .containsPattern("this covers only the last 4m \\d+s, so a topic that is used less often looks unused");
+        assertThat(run("topics --unused --kind dlq")).satisfies(result -> {
+            assertThat(result.exitCode()).isOne();
+            assertThat(result.err()).startsWith("only normal topics can be listed as unused");
+        });
+    }
+
+    @Test
+    void topics_of_a_broker_begin_with_those_that_have_no_other_group() throws Exception {
+        start();
+        daemon.register(TestBroker.master()
+                .name("eastern")
+                .addr("10.0.0.9:10911")
+                .cluster("c1")
+                .topics(new Topic("orders"), new Topic("refunds"), new Topic("%DLQ%shop")));
+
+        CommandResult result = run("topics --broker eastern");
+
+        assertThat(column(result, 0)).containsExactly("%DLQ%shop", "refunds", "orders");
+        assertThat(column(result, 5)).containsExactly("1", "1", "2");
+        assertThat(column(run("topics --broker eastern --kind dlq"), 0)).containsExactly("%DLQ%shop");
+        assertThat(run("topics --broker easten"))
+                .isEqualTo(
+                        new CommandResult(1, "", "no broker with this name is registered (did you mean eastern?)\n"));
+    }
 }
