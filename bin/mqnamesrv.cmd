@@ -48,7 +48,6 @@ set "others=%options:-Xms=%"
 set "others=%others:-Xmx=%"
 set "others=%others:HeapSize=%"
 set "others=%others:RAMPercentage=%"
-set "others=%others:MaxRAM=%"
 if not defined HEAP_OPTS if "%others%"=="%options%" set "HEAP_OPTS=-Xms128m -Xmx1g -XX:GCTimeRatio=2"
 
 rem The default collector is G1. On a small machine the JVM would choose the serial one, which fails with a large -Xmn.
@@ -83,7 +82,7 @@ for /f "skip=10 delims=" %%f in ('dir /b /a-d /o-d "%gc_dir%\gc-*.log*" 2^>nul ^
  -XX:+IgnoreUnrecognizedVMOptions -XX:MaxDirectMemorySize=512m ^
  -XX:Tier3InvocationThreshold=600 -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=1000000 ^
  -Xlog:disable -Xlog:all=warning:stderr:uptime,level,tags ^
- -Xlog:cds*=off:stderr ^
+ -Xlog:cds*=off:stderr -Xlog:async ^
  -Xlog:gc*:file="%gc_dir%\gc-%%p.log":time,tags:filecount=5,filesize=10M ^
  -Dfile.encoding=UTF-8 -Dfastjson2.parser.safeMode=true ^
  --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ^

@@ -72,3 +72,9 @@ install_dir=${bin%/*}
 export ROCKETMQ_HOME
 find_lib
 set -f
+
+# In the locale C, which services often have, the JVM cannot open files whose names contain characters outside of ASCII. It also
+# uses that locale if any variable names one that is not installed, as SSH often does. The command locale then prints a warning.
+use_working_locale() {
+    case $(locale charmap 2>&1) in ANSI_X3.4-1968 | *ASCII | *' '*) export LC_ALL=C.UTF-8 ;; esac
+}

@@ -48,7 +48,6 @@ find_java() {
 # Prints the class path: the jars of this project, then the libraries, then $CLASSPATH. The order must not depend on the
 # locale, because a class data archive is only valid for the class path that it was made with.
 class_path() (
-    # shellcheck disable=SC2030 # only this function needs the locale C
     LC_ALL=C
     set +f
     for jar in "$lib"/namesrv-*.jar; do
@@ -63,7 +62,6 @@ class_path() (
 # Checks whether the class data archive is complete and was made for these jars. The JVM crashes on a truncated archive, for
 # example after the disk was full. JDK 25 also accepts the archive of other jars, and then runs their classes.
 archive_fits() (
-    # shellcheck disable=SC2030 # only this function needs the locale C
     LC_ALL=C
     set +f
     [ "$(wc -c "$lib/namesrv.jsa" "$lib"/*.jar | sed 's/^ *//; $d')" = "$(cat "$lib/namesrv.jsa.length")" ] || return
@@ -141,7 +139,21 @@ cgroup_limits() {
     cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes
 } 2>/dev/null
 
-# Prints the memory of the machine or its container limit in MiB, whichever is smaller.
+# Prints the value of each option -XX:MaxRAM in bytes. The JVM reports an invalid value.
+max_ram_limits() {
+    for option in $user_options; do
+        case $option in -XX:MaxRAM=[1-9]*) size=${option#*=} ;; *) continue ;; esac
+        number=${size%%[!0-9]*}
+        case ${size#"$number"} in
+            '') echo "$number" ;;
+            [kK]) echo $((number << 10)) ;;
+            [mM]) echo $((number << 20)) ;;
+            [gG]) echo $((number << 30)) ;;
+        esac
+    done
+}
+
+# Prints the memory of the machine, its container limit or -XX:MaxRAM in MiB, whichever is smallest.
 memory_mib() {
     available=$((1 << 40))
     while read -r key kib _; do
@@ -149,7 +161,7 @@ memory_mib() {
         available=$((kib / 1024))
         break
     done 2>/dev/null </proc/meminfo
-    for bytes in $(cgroup_limits); do
+    for bytes in $(cgroup_limits) $(max_ram_limits); do
         # "No limit" is max, or a number of 19 or 20 digits, which can overflow the shell's arithmetic.
         case $bytes in *[!0-9]*) continue ;; esac
         [ ${#bytes} -lt 19 ] || continue
@@ -222,7 +234,7 @@ heap_options() {
         echo "$HEAP_OPTS"
     elif [ -n "${JAVA_HEAP_SIZE-}" ]; then
         echo "-Xms$JAVA_HEAP_SIZE" "-Xmx$JAVA_HEAP_SIZE"
-    elif sets_heap_size "$user_options" || [ "${user_options#*-XX:MaxRAM}" != "$user_options" ]; then
+    elif sets_heap_size "$user_options"; then
         :
     elif memory=$(memory_mib) && [ "$memory" -lt 2048 ]; then
         # A percentage would depend on the JVM, and many JDKs see no limit on kernels such as Linux 6.12.
@@ -294,9 +306,7 @@ if [ -z "$lib" ]; then
     warn "no namesrv-server jar in $install_dir/lib; run mqnamesrv, or mvn package in a checkout"
     exit 1
 fi
-# In the locale C, which services often have, the JVM cannot open files whose names contain characters outside of ASCII.
-# shellcheck disable=SC2031
-case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac
+use_working_locale
 # Keeps the C library from translating its error messages, because the manual quotes them.
 export LANGUAGE=C
 check_options JAVA_OPT "${JAVA_OPT-}"
@@ -357,6 +367,8 @@ set -- -Dlogback.configurationFile="$(logback_file $logging)" -Dio.namesrv.insta
 set -- --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "$@"
 set -- -Dfile.encoding=UTF-8 -Dfastjson2.parser.safeMode=true "$@"
 [ -z "$log_dir_writable" ] || set -- "-Xlog:gc*:file=\"$NAMESRV_LOG_DIR/gc-%p.log\":time,tags:filecount=5,filesize=10M" "$@"
+# The JVM would otherwise write its log while all threads are stopped, so a stalled disk would freeze the server.
+[ -n "${NAMESRV_ONE_SHOT-}" ] || set -- -Xlog:async "$@"
 # Without a valid class data archive only the startup takes longer, so its warnings are hidden.
 [ -n "${NAMESRV_DEBUG-}" ] || set -- -Xlog:cds*=off:stderr "$@"
 set -- -Xlog:disable -Xlog:all=warning:stderr:uptime,level,tags "$@"

@@ -178,12 +178,26 @@ final class HeapOptionsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"JAVA_OPT", "JAVA_OPT_EXT", "JAVA_TOOL_OPTIONS"})
-    void max_ram_replaces_the_default_heap_but_not_an_explicit_one(String variable) throws Exception {
+    void max_ram_limits_the_default_heap_but_not_an_explicit_one(String variable) throws Exception {
         scripts.withAppended(variable, "-XX:MaxRAM=512m");
-        assertThat(heapOptions("sh", "mqnamesrv")).isEmpty();
+        assertThat(heapOptions("sh", "mqnamesrv")).containsExactly("-Xms128m", "-Xmx256m");
 
         scripts.with("JAVA_HEAP_SIZE", "300m");
         assertThat(heapOptions("sh", "mqnamesrv")).containsExactly("-Xms300m", "-Xmx300m");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MaxRAM=805306368, 384m",
+        "MaxRAM=786432k, 384m",
+        "MaxRAM=1G, 512m",
+        "MaxRAM=64g, 1g",
+        "MaxRAMFraction=2, 1g"
+    })
+    void max_ram_counts_like_the_limit_of_a_container(String option, String heap) throws Exception {
+        scripts.with("JAVA_OPT_EXT", "-XX:" + option);
+
+        assertThat(optionsWithKernelFiles("")).contains("-Xmx" + heap);
     }
 
     @Test

@@ -214,4 +214,17 @@ final class ScriptJvmIT {
                         "runserver.sh: Java 17 or later is needed, but " + java
                                 + " is 1.8.0_392 (set JAVA_HOME, or use the archive that contains a Java runtime)\n"));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LANG=xx_XX.UTF-8", "LC_CTYPE=UTF-8", "LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8"})
+    void file_with_a_chinese_name_is_read_although_the_locale_is_not_installed(String variables) throws Exception {
+        String script = """
+                file=$HOME/$(printf '\\344\\270\\255').properties
+                echo orderMessageEnable=true >"$file"
+                %s sh mqnamesrv -c "$file" -p
+                rm "$file"
+                """.formatted(variables);
+
+        assertThat(scripts.run("sh", "-c", script).out()).contains("orderMessageEnable=true");
+    }
 }
