@@ -46,8 +46,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
-          <!-- Gives the server its own copy of the classes that namesrv-client also provides, because their signatures
-               contain Netty's types. The next execution adds them under their public names, for programs without that jar. -->
+          <!-- Relocates the classes that namesrv-server and namesrv-client also provide, because their signatures contain
+               Netty's types. The next execution adds the client under its public names, for programs without that jar. -->
           <execution>
             <id>shade-server</id>
             <goals>
@@ -69,8 +69,8 @@
                   <shadedPattern>io.namesrv.embedded.shaded.namesrv.remoting</shadedPattern>
                 </relocation>
                 <relocation>
-                  <pattern>io.namesrv.server.client</pattern>
-                  <shadedPattern>io.namesrv.embedded.shaded.namesrv.server.client</shadedPattern>
+                  <pattern>io.namesrv.server</pattern>
+                  <shadedPattern>io.namesrv.embedded.shaded.namesrv.server</shadedPattern>
                 </relocation>
               </relocations>
               <filters>

@@ -65,5 +65,21 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <id>server-first</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.namesrv</groupId>
+          <artifactId>namesrv-server</artifactId>
+          <version>@project.version@</version>
+        </dependency>
+        <dependency>
+          <groupId>io.namesrv</groupId>
+          <artifactId>namesrv-embedded</artifactId>
+          <version>@project.version@</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>
