@@ -37,10 +37,9 @@ public final class CachedValue<T> {
     }
 
     public synchronized T get() {
-        long now = nanoTime.getAsLong();
-        if (now - readAt >= MAX_AGE.toNanos()) {
+        if (nanoTime.getAsLong() - readAt >= MAX_AGE.toNanos()) {
             value = refresh.apply(value);
-            readAt = now;
+            readAt = nanoTime.getAsLong(); // a slow refresh must not use up the age of its result
         }
         return value;
     }
