@@ -42,10 +42,6 @@ public final class AtomicFile {
     /** The suffix that earlier releases used for the content of an unfinished in-place write. */
     private static final String DRAFT = ".new";
 
-    /** While a file is parsed, its content exists as bytes, as characters, as a string, and as the result. */
-    private static final long MAX_READ_BYTES =
-            Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 5);
-
     /** Parses the content of a file. */
     @FunctionalInterface
     public interface Parser<T> {
@@ -268,7 +264,7 @@ public final class AtomicFile {
         if (repairs) {
             completePendingWrite();
         }
-        Optional<byte[]> content = FileOperations.isDevice(file) ? Optional.empty() : content(file);
+        Optional<byte[]> content = content(file);
         if (content.isEmpty()) {
             return Optional.empty();
         }
@@ -336,12 +332,9 @@ public final class AtomicFile {
 
     private static Optional<byte[]> content(Path file) throws IOException {
         try {
-            Path current = InPlaceWriter.current(file);
-            long size = Files.isRegularFile(current) ? Files.size(current) : 0;
-            if (size > MAX_READ_BYTES) {
-                throw new IOException("the file is too large for this heap: " + size + " bytes");
-            }
-            return Optional.of(Files.readAllBytes(current));
+            return FileOperations.isDevice(file)
+                    ? Optional.empty()
+                    : Optional.of(FileOperations.readAll(InPlaceWriter.current(file)));
         } catch (NoSuchFileException ignored) {
             return Optional.empty();
         } catch (IOException e) {

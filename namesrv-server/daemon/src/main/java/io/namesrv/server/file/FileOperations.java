@@ -35,6 +35,10 @@ public final class FileOperations {
     /** The maximum number of symbolic links that are followed for one path. Linux has the same limit. */
     private static final int MAX_LINKS = 40;
 
+    /** While a file is parsed, its content exists as bytes, as characters, as a string, and as the result. */
+    private static final long MAX_READ_BYTES =
+            Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 5);
+
     private FileOperations() {}
 
     /**
@@ -152,6 +156,30 @@ public final class FileOperations {
         }
     }
 
+    /** Copies the mode if the volume allows it. An SMB share can deny every change of a mode. */
+    private static void copyMode(Path source, Path target) throws IOException {
+        Set<PosixFilePermission> wanted = Files.getPosixFilePermissions(source);
+        try {
+            if (!wanted.equals(Files.getPosixFilePermissions(target))) {
+                Files.setPosixFilePermissions(target, wanted);
+            }
+        } catch (IOException e) {
+            log.warn("cannot keep the mode of file file={} reason={}", source, reason(e));
+        }
+    }
+
+    /** Reads a whole data file. Rejects a device or pipe, whose content may never end. */
+    static byte[] readAll(Path file) throws IOException {
+        if (isDevice(file)) {
+            throw new IOException("it is a device, a pipe or a socket");
+        }
+        long size = Files.size(file);
+        if (size > MAX_READ_BYTES) {
+            throw new IOException("the file is too large for this heap: " + size + " bytes");
+        }
+        return Files.readAllBytes(file);
+    }
+
     /**
      * Writes the content to {@code file} and syncs it. Copies the owner and mode from {@code replaced} if that file
      * exists. Fails if {@code file} has been replaced by a symbolic link.
@@ -161,7 +189,7 @@ public final class FileOperations {
             content.writeTo(channel);
             if (hasModes(file) && Files.exists(replaced)) {
                 copyOwner(replaced, file);
-                Files.setPosixFilePermissions(file, Files.getPosixFilePermissions(replaced));
+                copyMode(replaced, file);
             }
             channel.force(true);
         }
@@ -216,7 +244,7 @@ public final class FileOperations {
     /** Creates a synced copy with the same owner and mode. */
     static Path copy(Path file, Path copy) throws IOException {
         Files.createFile(copy, attributes(copy, OWNER_FILE));
-        fill(copy, Files.readAllBytes(file), file);
+        fill(copy, readAll(file), file);
         return copy;
     }
 

@@ -33,7 +33,7 @@ final class InPlaceWriter {
         }
         if (Files.exists(file)) {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                overwrite(channel, Files.readAllBytes(pending));
+                overwrite(channel, FileOperations.readAll(pending));
             }
         }
         Files.deleteIfExists(pending);
@@ -46,7 +46,7 @@ final class InPlaceWriter {
      */
     static void write(Path file, Path temporary) throws IOException {
         Path pending = pending(file);
-        byte[] previous = Files.readAllBytes(file);
+        byte[] previous = FileOperations.readAll(file);
         byte[] content = Files.readAllBytes(temporary);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             Files.move(temporary, pending, StandardCopyOption.ATOMIC_MOVE);

@@ -4,6 +4,7 @@ import static io.namesrv.server.support.Directories.fileNames;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.file.AtomicFile.BadContentException;
@@ -45,6 +46,16 @@ class AtomicFileTest {
         assertThat(file.readRaw()).contains(bytes("three"));
         assertThat(fileNames(directory)).containsExactly("name", "name.prev");
         assertThat(directory.resolve("name.prev")).hasContent("two");
+    }
+
+    @Test
+    @NeedsPosix
+    void endless_content_of_an_interrupted_write_is_rejected() throws Exception {
+        file.write(bytes("one"));
+        Files.createSymbolicLink(directory.resolve("name.namesrv-new"), Path.of("/dev/zero"));
+
+        assertThatThrownBy(file::completePendingWrite).hasMessage("it is a device, a pipe or a socket");
+        assertThat(path).hasContent("one");
     }
 
     @Test
