@@ -6,11 +6,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Finds mistakes in the lines of a properties file: unknown and repeated keys, lost backslashes, and stray text. */
 final class EntryChecker {
     private static final String XML_COMMENT = "<!--";
     private static final String XML_COMMENT_END = "-->";
+
+    /** Matches the first word of a log line, such as {@code 2025-01-31} or {@code [2025-01-31T12}. */
+    private static final Pattern TIMESTAMP = Pattern.compile("\\[?\\d[\\d/T-]+");
+
+    /** The number of unknown keys that get their own warning. A wrong file, such as a log, can have thousands. */
+    private static final int UNKNOWN_KEYS_MAX = 10;
 
     private final ConfigSource file;
     private final ConfigProblems problems;
@@ -24,6 +31,7 @@ final class EntryChecker {
     void check(List<Entry> entries) {
         Restrictions.checkLayout(entries, ConfigKeys::find, file, problems);
         List<Entry> text = new ArrayList<>();
+        List<Entry> unknown = new ArrayList<>();
         boolean inXmlComment = false;
         for (Entry entry : entries) {
             inXmlComment |= entry.key().startsWith(XML_COMMENT);
@@ -33,14 +41,26 @@ final class EntryChecker {
             } else if (isText(entry, inXmlComment)) {
                 text.add(entry);
             } else if (!UnknownKeys.isForeignKey(entry.key())) {
-                UnknownKeys.report(entry, file, problems);
+                unknown.add(entry);
             }
             inXmlComment &= !entry.line().contains(XML_COMMENT_END);
         }
+        reportUnknown(unknown);
         if (!text.isEmpty()) {
             problems.warning("text that is not a setting, in " + text.size()
                     + " lines (expected: KEY=VALUE, or # before a comment), from "
                     + file.atLine(text.get(0).lineNumber()).location());
+        }
+    }
+
+    private void reportUnknown(List<Entry> entries) {
+        ConfigProblems found = new ConfigProblems();
+        entries.forEach(entry -> UnknownKeys.report(entry, file, found));
+        found.errors().stream().limit(UNKNOWN_KEYS_MAX).forEach(problems::error);
+        found.warnings().stream().limit(UNKNOWN_KEYS_MAX).forEach(problems::warning);
+        if (Math.max(found.errors().size(), found.warnings().size()) > UNKNOWN_KEYS_MAX) {
+            problems.warning(
+                    entries.size() + " unknown settings in all (is this the settings file of a name server?)", file);
         }
     }
 
@@ -69,6 +89,9 @@ final class EntryChecker {
     }
 
     private static boolean isText(Entry entry, boolean inXmlComment) {
+        if (TIMESTAMP.matcher(entry.key()).matches()) {
+            return true;
+        }
         boolean hasSeparator = entry.line().matches("(?s).*[=:\uFF1D\uFF1A].*");
         // A blank also separates a key from its value, as in "clientAllowList 10.0.0.0/8".
         boolean isRestriction = entry.key().matches("[a-z]+[A-Z]\\w*") && UnknownKeys.isRestriction(entry.key());
