@@ -138,7 +138,9 @@ class OpenApiRecordsTest {
             alternatives.forEach(alternative -> addSchema(location, (JSONObject) alternative, lines));
         } else {
             List<?> types = schema.get("type") instanceof JSONArray several ? several : List.of(schema.get("type"));
-            types.forEach(type -> lines.add(location + ": " + type));
+            // Without a format, generated clients store an integer in 32 bits.
+            types.forEach(type ->
+                    lines.add(location + ": " + (type.equals("integer") ? schema.getOrDefault("format", type) : type)));
         }
         if (schema.get("items") instanceof JSONObject items) {
             addSchema(location + "[]", items, lines);
@@ -188,13 +190,14 @@ class OpenApiRecordsTest {
 
     private static List<String> jsonTypes(Class<?> type) {
         return switch (type.getSimpleName()) {
-            case "int", "long", "Integer", "Long" -> List.of("integer");
+            case "int", "Integer" -> List.of("integer");
+            case "long", "Long" -> List.of("int64");
             case "double", "Double" -> List.of("number");
             case "boolean" -> List.of("boolean");
             case "Optional" -> List.of("null");
-            case "OptionalLong" -> List.of("integer", "null");
+            case "OptionalLong" -> List.of("int64", "null");
             case "List" -> List.of("array");
-            case "Object" -> List.of("string", "integer", "boolean"); // the value of a setting
+            case "Object" -> List.of("string", "int64", "boolean"); // the value of a setting
             default -> List.of(type.isRecord() || type == Map.class ? "object" : "string");
         };
     }
