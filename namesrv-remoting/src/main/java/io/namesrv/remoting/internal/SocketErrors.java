@@ -6,6 +6,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.ServerSocket;
+import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -45,6 +46,8 @@ public final class SocketErrors {
         String message = failure.getMessage();
         if (failure instanceof ClosedChannelException) {
             return "connection closed";
+        } else if (failure instanceof UnknownHostException) {
+            return "DNS lookup failed for " + message;
         } else if (message == null) {
             return failure instanceof ConnectException
                     ? REFUSED

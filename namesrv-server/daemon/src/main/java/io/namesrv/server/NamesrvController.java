@@ -282,6 +282,7 @@ public final class NamesrvController implements AutoCloseable {
             files.scheduleWithFixedDelay(statusLog, "summary line", admin.statusReport()::logTotals);
         }
         files.scheduleWithFixedDelay(RELOAD_INTERVAL, "accounts", remoting.access()::reloadAccounts);
+        files.scheduleWithFixedDelay(RELOAD_INTERVAL, "account for peers", peers::reloadAccount);
         if (tls.usesFiles()) {
             files.scheduleWithFixedDelay(RELOAD_INTERVAL, "TLS files", this::reloadTls);
         }

@@ -10,15 +10,20 @@ import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.request.access.ToolsCredentialsFile;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The connections to the peers. Requests are signed with this server's account, if it has one. Thread-safe. */
 final class PeerConnections implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(PeerConnections.class);
+
     /**
      * The client keeps a connection for every address that it has used. To limit their number, the whole client is
      * replaced after this many addresses.
@@ -32,14 +37,37 @@ final class PeerConnections implements AutoCloseable {
     private Optional<Credentials> credentials = Optional.empty();
     private boolean closed;
 
+    /** The last account that was read. {@link #credentials} is that of the open client. */
+    private volatile Optional<Credentials> account = Optional.empty();
+
+    /** Why the last read has failed; null if it was successful. */
+    private volatile @Nullable IOException accountFailure;
+
     PeerConnections(NamesrvConfig config, Supplier<Optional<SslContext>> tls) {
         this.config = config;
         this.tls = tls;
     }
 
-    /** Reads the account that signs the requests to peers. Its file can change at any time. */
+    /** Reads the account without a lock, so that a stalled disk delays no query. A failure keeps the previous account. */
+    void reloadAccount() {
+        Path home = config.get(ConfigKeys.ROCKETMQ_HOME);
+        try {
+            account = account.isPresent() ? ToolsCredentialsFile.reread(home) : ToolsCredentialsFile.ofHome(home);
+            accountFailure = null;
+        } catch (IOException e) {
+            if (accountFailure == null) {
+                log.error("cannot read the account for peers reason={}", e.getMessage());
+            }
+            accountFailure = e;
+        }
+    }
+
     Optional<Credentials> account() throws IOException {
-        return ToolsCredentialsFile.ofHome(config.get(ConfigKeys.ROCKETMQ_HOME));
+        IOException failure = accountFailure;
+        if (failure != null && account.isEmpty()) {
+            throw failure;
+        }
+        return account;
     }
 
     /**

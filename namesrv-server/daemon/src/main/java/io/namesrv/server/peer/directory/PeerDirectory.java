@@ -1,6 +1,8 @@
 package io.namesrv.server.peer.directory;
 
 import io.namesrv.core.data.Registration.Broker;
+import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.remoting.internal.SocketErrors;
 import io.namesrv.remoting.netty.NoResponseException;
 import io.namesrv.remoting.protocol.Credentials;
 import io.namesrv.remoting.protocol.UntrustedText;
@@ -18,7 +20,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Polls the peers, and publishes a {@link PeerView} of each peer. The readiness check, repair, write stops and status
@@ -39,6 +42,8 @@ import java.util.stream.Collectors;
  * that slow DNS lookups and timeouts do not add up. Thread-safe.
  */
 public final class PeerDirectory implements PeerContacts, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(PeerDirectory.class);
+
     /** How long a caller waits for the poll of a peer, including the DNS lookup. */
     public static final Duration TIMEOUT = PeerClient.REQUEST_TIMEOUT.multipliedBy(2);
 
@@ -47,6 +52,10 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
     /** How long a regular poll waits for responses. Later responses are published when they arrive. */
     private static final Duration REGULAR_WAIT = Duration.ofSeconds(1);
 
+    /** How long a poll waits for DNS before it uses the previous addresses of a name. */
+    private static final Duration LOOKUP_WAIT = Duration.ofMillis(500);
+
+    private final LogRateLimiter lookupWarnings = new LogRateLimiter(1, Duration.ofMinutes(1));
     private final NamesrvConfig config;
     private final PeerAddresses addresses;
     private final PeerConnections connections;
@@ -56,13 +65,14 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
             Executors.newCachedThreadPool(new DefaultThreadFactory("namesrv-peers", true));
 
     /**
-     * Configured name → its addresses at the last lookup, in the configured order. This map, {@link #views} and
-     * {@link #running} are guarded by {@code this}.
+     * Configured name → its addresses at the last lookup, in the configured order. This map and the following ones
+     * are guarded by {@code this}.
      */
     private final Map<String, List<String>> resolved = new LinkedHashMap<>();
 
     private final Map<String, PeerView> views = new HashMap<>();
     private final Map<String, CompletableFuture<?>> running = new HashMap<>();
+    private final Map<String, CompletableFuture<?>> lookups = new HashMap<>();
 
     public PeerDirectory(
             NamesrvConfig config, PeerAddresses addresses, Supplier<Optional<SslContext>> tls, ServerClocks clocks) {
@@ -71,6 +81,7 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
         this.connections = new PeerConnections(config, tls);
         this.clocks = clocks;
         addresses.names().forEach(name -> setAddresses(name, Map.of(name, "")));
+        reloadAccount();
     }
 
     /**
@@ -161,7 +172,14 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
         return connections.to(address);
     }
 
-    /** Reads the account that signs the requests to peers. */
+    /** Reads the file with the {@link #account} again. Can block on the disk. Not thread-safe. */
+    public void reloadAccount() {
+        if (!names().isEmpty()) {
+            connections.reloadAccount();
+        }
+    }
+
+    /** Returns the account that signs the requests to peers. Throws if its file is invalid and there is no previous account. */
     public Optional<Credentials> account() throws IOException {
         return connections.account();
     }
@@ -202,13 +220,17 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
         }
         CompletableFuture<Boolean> firstWithBrokers = new CompletableFuture<>();
         for (String name : threads.isShutdown() ? List.<String>of() : names()) {
-            running.compute(
-                    name,
-                    (same, previous) -> previous != null && !previous.isDone()
-                            ? previous
-                            : CompletableFuture.runAsync(() -> poll(name, firstWithBrokers), threads));
+            var ignored = startUnlessRunning(running, name, () -> poll(name, firstWithBrokers));
         }
         return new Poll(CompletableFuture.allOf(running.values().toArray(CompletableFuture[]::new)), firstWithBrokers);
+    }
+
+    private synchronized CompletableFuture<?> startUnlessRunning(
+            Map<String, CompletableFuture<?>> tasks, String name, Runnable task) {
+        return tasks.compute(
+                name,
+                (same, previous) ->
+                        previous != null && !previous.isDone() ? previous : CompletableFuture.runAsync(task, threads));
     }
 
     /**
@@ -227,7 +249,12 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
     private void poll(String name, CompletableFuture<Boolean> firstWithBrokers) {
         List<CompletableFuture<?>> queries = new ArrayList<>();
         try {
-            setAddresses(name, addresses.resolve(name));
+            CompletableFuture<?> lookup = startUnlessRunning(lookups, name, () -> lookUp(name));
+            if (views(name::equals).stream().anyMatch(peer -> peer.ip().isEmpty())) {
+                lookup.join();
+            } else {
+                awaitAtMost(lookup, LOOKUP_WAIT); // an open connection works without DNS
+            }
             for (PeerView peer : views(name::equals)) {
                 queries.add(poll(peer, firstWithBrokers));
             }
@@ -251,6 +278,16 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
                     recordFailure(peer.address(), failure);
                     return null;
                 });
+    }
+
+    /** Updates the addresses of a name. If the lookup fails, the previous addresses stay in effect. */
+    private void lookUp(String name) {
+        try {
+            setAddresses(name, addresses.resolve(name));
+        } catch (IOException e) {
+            lookupWarnings.warn(log, "cannot resolve peer name={} reason={}", name, SocketErrors.describe(e));
+            throw new CompletionException(e);
+        }
     }
 
     private synchronized void setAddresses(String name, Map<String, String> ipByAddress) {
@@ -280,7 +317,7 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
         String reason = UntrustedText.sanitizeForLog(
                 cause instanceof NoResponseException failure
                         ? "no response: " + failure.detail() + tlsHint(failure)
-                        : Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+                        : SocketErrors.describe(cause));
         boolean denied = cause instanceof PeerClient.DeniedException;
         update(address, view -> view.withFailure(reason, denied, clocks.wall().instant()));
     }

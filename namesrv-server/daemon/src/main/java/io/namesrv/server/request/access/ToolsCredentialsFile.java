@@ -15,6 +15,7 @@ import java.util.Set;
  * The default file is {@code conf/tools.yml}, as with {@code mqadmin}.
  */
 public final class ToolsCredentialsFile {
+    private static final String NAME = "conf/tools.yml";
     private static final int BYTES_MAX = 1 << 20;
     private static final String ACCESS_KEY = "accessKey";
     private static final String SECRET_KEY = "secretKey";
@@ -29,8 +30,14 @@ public final class ToolsCredentialsFile {
      * @throws IOException if the file cannot be read or is invalid
      */
     public static Optional<Credentials> ofHome(Path home) throws IOException {
-        Path file = home.resolve("conf").resolve("tools.yml");
+        Path file = home.resolve(NAME);
         return Files.exists(file) ? read(file) : Optional.empty();
+    }
+
+    /** Like {@link #ofHome}, but for a file that was readable before. A failing disk does not count as a deletion. */
+    public static Optional<Credentials> reread(Path home) throws IOException {
+        Path file = home.resolve(NAME);
+        return Files.notExists(file) ? Optional.empty() : read(file);
     }
 
     /**

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.remoting.tls.TlsMode;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.remoting.tls.TlsOptions.ClientAuth;
@@ -19,17 +20,22 @@ import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which addresses of the peers are queried. */
 final class PeerDirectoryTest {
@@ -123,10 +129,12 @@ final class PeerDirectoryTest {
             assertThat(first.checkAdmission()).succeedsWithin(Duration.ofSeconds(30));
 
             machine.set("127.0.0.3");
-            directory.refresh();
 
+            await().untilAsserted(() -> {
+                directory.refresh();
+                assertThat(directory.responding()).extracting(PeerView::ip).containsExactly("127.0.0.3");
+            });
             assertThat(first.checkAdmission()).isCompletedExceptionally();
-            assertThat(directory.responding()).extracting(PeerView::ip).containsExactly("127.0.0.3");
         }
     }
 
@@ -159,5 +167,79 @@ final class PeerDirectoryTest {
 
         assertThat(peers.resolve("namesrv.test:9876")).hasSize(64);
         assertThatThrownBy(() -> peers.resolve("large.test:9876")).hasMessage("the name has more than 64 addresses");
+    }
+
+    private static PeerDirectory directoryOf(PeerAddresses.Resolver resolver, String... settings) {
+        NamesrvConfig config = TestConfig.of(settings);
+        return new PeerDirectory(
+                config,
+                new PeerAddresses(config, () -> 0, resolver),
+                Optional::empty,
+                ServerClocks.withSystemTime(MonotonicClock.system()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void known_peer_is_polled_while_dns_fails_or_hangs(boolean hangs) throws Exception {
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        Semaphore lookups = new Semaphore(0);
+        PeerAddresses.Resolver resolver = host -> {
+            if (isFirst.getAndSet(false)) {
+                return addresses("127.0.0.1");
+            }
+            if (hangs) {
+                lookups.acquireUninterruptibly();
+            }
+            throw new UnknownHostException(host);
+        };
+        try (PeerDirectory directory = directoryOf(resolver, "comparePeers=" + peer.address())) {
+            directory.refresh();
+            peer.register(TestBroker.master());
+
+            await().untilAsserted(() -> {
+                directory.refresh();
+                assertThat(directory.responding())
+                        .flatExtracting(view -> view.brokers().listed())
+                        .hasSize(1);
+            });
+        } finally {
+            lookups.release();
+        }
+    }
+
+    @Test
+    void failure_of_an_unresolved_peer_names_dns() {
+        PeerAddresses.Resolver resolver = host -> {
+            throw new UnknownHostException(host);
+        };
+        try (PeerDirectory directory = directoryOf(resolver, "comparePeers=namesrv.test:9876")) {
+            directory.poll().all().join();
+
+            assertThat(directory.current())
+                    .extracting(PeerView::reason)
+                    .containsExactly("DNS lookup failed for namesrv.test");
+        }
+    }
+
+    @Test
+    @NeedsPosix
+    void account_stays_in_effect_until_its_file_is_valid_or_deleted(@TempDir Path home) throws Exception {
+        Path file = Files.createDirectory(home.resolve("conf")).resolve("tools.yml");
+        Files.writeString(file, "{accessKey: namesrv, secretKey: made-up-secret}");
+        try (PeerDirectory directory =
+                directoryOf(InetAddress::getAllByName, "comparePeers=" + peer.address(), "rocketmqHome=" + home)) {
+            Files.writeString(file, "{accessKey: ");
+            directory.reloadAccount();
+            assertThat(directory.account()).isPresent();
+
+            Files.delete(file);
+            Files.createSymbolicLink(file, file); // as on a failing disk, even the attributes cannot be read
+            directory.reloadAccount();
+            assertThat(directory.account()).isPresent();
+
+            Files.delete(file);
+            directory.reloadAccount();
+            assertThat(directory.account()).isEmpty();
+        }
     }
 }

@@ -151,7 +151,8 @@ class ClusterUsageTest {
 
             Files.writeString(
                     daemon.home().resolve("conf/tools.yml"), "accessKey: operators\nsecretKey: secret-of-operators\n");
-            assertThat(run("clients --topic orders").err()).contains(peer.address() + " is covered");
+            await().untilAsserted(() ->
+                    assertThat(run("clients --topic orders").err()).contains(peer.address() + " is covered"));
         }
     }
 
