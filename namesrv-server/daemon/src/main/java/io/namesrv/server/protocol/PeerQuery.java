@@ -72,7 +72,7 @@ public enum PeerQuery {
         return ALL.stream().filter(query -> query.matches(request)).findFirst();
     }
 
-    public boolean matches(RequestHeader request) {
+    private boolean matches(RequestHeader request) {
         return request.code() == code && value.equals(request.extField(field));
     }
 

@@ -18,12 +18,7 @@ import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.MemoryBudget;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.observe.layout.GroupStates;
-import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
 import io.namesrv.server.observe.metrics.RequestMetrics;
-import io.namesrv.server.observe.usage.UsageProcessor;
-import io.namesrv.server.peer.compare.DigestQuery;
-import io.namesrv.server.peer.repair.DrainExtent;
-import io.namesrv.server.peer.repair.PeerQueryProcessor;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.operation.AdminOperations;
@@ -63,6 +58,7 @@ final class NamesrvProcessors {
     private final RegistrationAnomalies anomalies;
     private final Consumer<RegistrationRejection> rejectionCounter;
     private final RegistrationResponder responder;
+    private final PeerQueryDispatcher peerQueries;
 
     NamesrvProcessors(
             ServerContext context,
@@ -87,8 +83,9 @@ final class NamesrvProcessors {
         this.rejectionCounter = RequestMetrics.registerRejections(context.metrics());
         this.responder = new RegistrationResponder(
                 state.kvConfig(), context.dynamicConfig(), context.eventLog(), rejectionCounter, anomalies);
+        this.peerQueries = new PeerQueryDispatcher(context, state, routeModule, startupGate, groupStates);
         addBrokerRequests(inboundQuota);
-        addRouteQueries(startupGate, groupStates);
+        addRouteQueries(startupGate);
         addTopicRequests();
         addKeyValueRequests();
         this.operations = new AdminOperations(addWritePermRequests(), addSettingsRequests(), changes, pauseGuard);
@@ -163,7 +160,7 @@ final class NamesrvProcessors {
                 .register(RequestCode.GET_BROKER_MEMBER_GROUP, broker::getBrokerMemberGroup, executors.routes());
     }
 
-    private void addRouteQueries(StartupGate startupGate, Supplier<GroupStates> groupStates) {
+    private void addRouteQueries(StartupGate startupGate) {
         RequestExecutors executors = context.executors();
         var route = new RouteProcessor(
                 routeModule.queryService(),
@@ -172,24 +169,12 @@ final class NamesrvProcessors {
                 startupGate,
                 routeModule.usage());
         var cluster = new ClusterProcessor(state.routes(), routeModule.queryService(), routeModule.responseCache());
-        var clusterQueries = new DigestQuery(routeModule.queryService(), startupGate, context.dynamicConfig())
-                .orElse(UnreliableBrokersQuery.processor(
-                        groupStates,
-                        group -> DrainExtent.of(state.routes(), group) != DrainExtent.NONE,
-                        cluster::getBrokerClusterInfo));
-        var peerQueries = new PeerQueryProcessor(
-                state.routes(),
-                routeModule.drains(),
-                state.keyTimes(),
-                routeModule.silence()::observations,
-                context.dynamicConfig(),
-                context.clocks());
         table.async(RequestCode.GET_ROUTEINFO_BY_TOPIC, route::getRouteInfoByTopic, executors.routes())
                 .fastPath(RequestCode.GET_ROUTEINFO_BY_TOPIC, route::findCached)
                 .register(
                         RequestCode.GET_BROKER_CLUSTER_INFO,
                         new MissingTopicsField(routeModule.usage(), context.clock())
-                                .addTo(peerQueries.orElse(clusterQueries)),
+                                .addTo(peerQueries.orElse(cluster::getBrokerClusterInfo)),
                         executors.bulk())
                 .register(RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS, cluster::getSystemTopicList, executors.bulk());
     }
@@ -259,10 +244,7 @@ final class NamesrvProcessors {
                 state.fileWriter(),
                 state.dataFileLock().whyReadOnly());
         table.async(RequestCode.UPDATE_NAMESRV_CONFIG, operatorChange(settings::updateNamesrvConfig), bulk)
-                .register(
-                        RequestCode.GET_NAMESRV_CONFIG,
-                        new UsageProcessor(routeModule.usage()).orElse(settings::getNamesrvConfig),
-                        bulk);
+                .register(RequestCode.GET_NAMESRV_CONFIG, peerQueries.orElse(settings::getNamesrvConfig), bulk);
         return settings;
     }
 

@@ -1,7 +1,6 @@
 package io.namesrv.server.observe.layout;
 
 import io.namesrv.core.data.MasterAddress;
-import io.namesrv.remoting.RequestProcessor;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.peer.directory.PeerClient;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** The {@linkplain PeerQuery query} for {@link GroupStates#unreliableBrokers}, which routes do not show. */
 public final class UnreliableBrokersQuery {
@@ -34,31 +32,23 @@ public final class UnreliableBrokersQuery {
 
     private UnreliableBrokersQuery() {}
 
-    /** Returns a processor that passes all other cluster queries to {@code clusterQueries}. */
-    public static RequestProcessor processor(
-            Supplier<GroupStates> states, Predicate<String> isDrained, RequestProcessor clusterQueries) {
-        return (connection, request) -> {
-            if (!QUERY.matches(request)) {
-                return clusterQueries.process(connection, request);
-            }
-            GroupStates current = states.get();
-            List<String> lostGroups = current.outages().stream()
-                    .map(Outage::group)
-                    .distinct()
-                    .filter(group -> current.of(group) == GroupState.LOST)
-                    .toList();
-            List<String> awaitedGroups = current.outages().stream()
-                    .filter(outage -> outage.kind() == Outage.Kind.UNCONFIRMED
-                            && outage.id() == MasterAddress.ID
-                            && outage.witnesses().isEmpty())
-                    .map(Outage::group)
-                    .toList();
-            List<String> drainedGroups =
-                    current.groups().keySet().stream().filter(isDrained).toList();
-            Body body = new Body(
-                    List.copyOf(current.unreliableBrokers()), lostGroups, awaitedGroups, Optional.of(drainedGroups));
-            return RemotingCommand.success(RecordJson.encode(body)).withExtField(PeerQuery.TABLE_FIELD, QUERY.value());
-        };
+    public static RemotingCommand respond(GroupStates current, Predicate<String> isDrained) {
+        List<String> lostGroups = current.outages().stream()
+                .map(Outage::group)
+                .distinct()
+                .filter(group -> current.of(group) == GroupState.LOST)
+                .toList();
+        List<String> awaitedGroups = current.outages().stream()
+                .filter(outage -> outage.kind() == Outage.Kind.UNCONFIRMED
+                        && outage.id() == MasterAddress.ID
+                        && outage.witnesses().isEmpty())
+                .map(Outage::group)
+                .toList();
+        List<String> drainedGroups =
+                current.groups().keySet().stream().filter(isDrained).toList();
+        Body body = new Body(
+                List.copyOf(current.unreliableBrokers()), lostGroups, awaitedGroups, Optional.of(drainedGroups));
+        return RemotingCommand.success(RecordJson.encode(body)).withExtField(PeerQuery.TABLE_FIELD, QUERY.value());
     }
 
     /** Queries a server. The result is empty if the server does not support the query. */

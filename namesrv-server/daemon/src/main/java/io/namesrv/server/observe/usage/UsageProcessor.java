@@ -1,6 +1,5 @@
 package io.namesrv.server.observe.usage;
 
-import io.namesrv.remoting.RequestProcessor;
 import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
@@ -40,13 +39,7 @@ public final class UsageProcessor {
         this.usage = usage;
     }
 
-    /** Returns a processor that passes ordinary queries for the settings to {@code settingsQueries}. */
-    public RequestProcessor orElse(RequestProcessor settingsQueries) {
-        return (connection, request) ->
-                request.fields().has(FIELD) ? respond(request.fields()) : settingsQueries.process(connection, request);
-    }
-
-    RemotingCommand respond(ExtFields fields) throws RemotingCommandException {
+    public RemotingCommand respond(ExtFields fields) throws RemotingCommandException {
         if (fields.required(FIELD).equals(TOPICS)) {
             AskedTopics asked = usage.askedTopics();
             return response(asked.encode(), asked.isComplete());

@@ -2,7 +2,6 @@ package io.namesrv.server.peer.compare;
 
 import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.internal.RouteDigests;
-import io.namesrv.remoting.RequestProcessor;
 import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.config.ConfigKeys;
@@ -31,13 +30,7 @@ public final class DigestQuery {
         this.config = config;
     }
 
-    /** Returns a processor that handles the digest query, and passes all other requests to {@code clusterQueries}. */
-    public RequestProcessor orElse(RequestProcessor clusterQueries) {
-        return (connection, request) ->
-                PeerQuery.DIGESTS.matches(request) ? respond() : clusterQueries.process(connection, request);
-    }
-
-    private RemotingCommand respond() {
+    public RemotingCommand respond() {
         if (startupGate.remainingMillis() > 0 || !config.get(ConfigKeys.ENABLE_ALL_TOPIC_LIST)) {
             return RemotingCommand.success(); // no digests, so the caller queries the topics and sees the rejection
         }

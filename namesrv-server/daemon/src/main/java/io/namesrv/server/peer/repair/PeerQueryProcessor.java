@@ -12,7 +12,6 @@ import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.route.RouteInfoManager;
-import io.namesrv.remoting.RequestProcessor;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.protocol.RemotingCommand;
@@ -76,32 +75,17 @@ public final class PeerQueryProcessor {
         this.clocks = clocks;
     }
 
-    /** Returns a processor that handles this class's queries, and passes all others to {@code clusterQueries}. */
-    public RequestProcessor orElse(RequestProcessor clusterQueries) {
-        return (connection, request) -> {
-            PeerQuery query = PeerQuery.of(request).orElse(null);
-            if (query == null) {
-                return clusterQueries.process(connection, request);
-            }
-            return switch (query) {
-                case BROKERS -> brokers();
-                case ACTIVITY -> RemotingCommand.success(RecordJson.encode(activity()));
-                case KEY_VALUE_TIMES ->
-                    keyTimes.current().toResponse(clocks.steady().millis());
-                case TOPICS_OF_GROUP -> topicsOf(request.fields().required("brokerName"));
-                case TOPICS -> topics(names(request.bodyBytes()), groups(request));
-                default -> clusterQueries.process(connection, request);
-            };
-        };
-    }
-
-    private RemotingCommand brokers() {
+    public RemotingCommand brokers() {
         List<Member> members = routes.offers().stream().map(BrokerOffer::member).toList();
         return RemotingCommand.success(SnapshotPart.encode(new RouteSnapshot(0, members, List.of(), List.of())))
                 .withExtField(PeerQuery.TABLE_FIELD, PeerQuery.BROKERS.value());
     }
 
-    private Map<String, GroupActivity> activity() {
+    public RemotingCommand keyValueTimes() {
+        return keyTimes.current().toResponse(clocks.steady().millis());
+    }
+
+    public RemotingCommand activity() {
         Map<String, GroupActivity> groups = new HashMap<>();
         SilenceMonitor.Observations observed = silence.get();
         long now = clocks.brokers().millis();
@@ -118,7 +102,7 @@ public final class PeerQueryProcessor {
                 group.unresponsive().add(broker.brokerAddr());
             }
         }
-        return groups;
+        return RemotingCommand.success(RecordJson.encode(groups));
     }
 
     private GroupActivity withoutMembers(String group) {
@@ -136,7 +120,8 @@ public final class PeerQueryProcessor {
                 new ArrayList<>());
     }
 
-    private RemotingCommand topicsOf(String group) throws RemotingCommandException {
+    public RemotingCommand topicsOfGroup(RemotingCommand request) throws RemotingCommandException {
+        String group = request.fields().required("brokerName");
         TopicProcessor.requireEnabled(config.get(ConfigKeys.ENABLE_ALL_TOPIC_LIST));
         return RemotingCommand.success(JSON.toJSONBytes(Map.of("topicList", routes.topicsOfBroker(group))));
     }
@@ -166,7 +151,9 @@ public final class PeerQueryProcessor {
      * Returns the queues, mappings and filter servers of as many requested topics as fit into one response. Unknown
      * topics are included without queues, so that the caller can count how many names were processed.
      */
-    private RemotingCommand topics(List<String> names, Predicate<String> groups) {
+    public RemotingCommand topics(RemotingCommand request) throws RemotingCommandException {
+        List<String> names = names(request.bodyBytes());
+        Predicate<String> groups = groups(request);
         List<Topic> topics = new ArrayList<>();
         List<TopicQueueMappingInfo> mappings = new ArrayList<>();
         Map<String, Member> withFilterServers = new HashMap<>();

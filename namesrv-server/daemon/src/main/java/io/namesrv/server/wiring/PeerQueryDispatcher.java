@@ -1,0 +1,67 @@
+package io.namesrv.server.wiring;
+
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.remoting.RequestProcessor;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RemotingCommandException;
+import io.namesrv.server.observe.layout.GroupStates;
+import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
+import io.namesrv.server.observe.usage.UsageProcessor;
+import io.namesrv.server.peer.compare.DigestQuery;
+import io.namesrv.server.peer.repair.DrainExtent;
+import io.namesrv.server.peer.repair.PeerQueryProcessor;
+import io.namesrv.server.protocol.PeerQuery;
+import io.namesrv.server.request.query.StartupGate;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Passes each {@link PeerQuery} to the class that responds to it. */
+final class PeerQueryDispatcher {
+    private final RouteInfoManager routes;
+    private final Supplier<GroupStates> groupStates;
+    private final PeerQueryProcessor tables;
+    private final DigestQuery digests;
+    private final UsageProcessor usage;
+
+    PeerQueryDispatcher(
+            ServerContext context,
+            PersistentState state,
+            RouteModule routeModule,
+            StartupGate startupGate,
+            Supplier<GroupStates> groupStates) {
+        this.routes = state.routes();
+        this.groupStates = groupStates;
+        this.tables = new PeerQueryProcessor(
+                routes,
+                routeModule.drains(),
+                state.keyTimes(),
+                routeModule.silence()::observations,
+                context.dynamicConfig(),
+                context.clocks());
+        this.digests = new DigestQuery(routeModule.queryService(), startupGate, context.dynamicConfig());
+        this.usage = new UsageProcessor(routeModule.usage());
+    }
+
+    /** Returns a processor that responds to the queries of peers, and passes other requests to {@code ordinary}. */
+    RequestProcessor orElse(RequestProcessor ordinary) {
+        return (connection, request) -> {
+            Optional<PeerQuery> query = PeerQuery.of(request);
+            return query.isPresent() ? respond(query.get(), request) : ordinary.process(connection, request);
+        };
+    }
+
+    private RemotingCommand respond(PeerQuery query, RemotingCommand request) throws RemotingCommandException {
+        return switch (query) {
+            case BROKERS -> tables.brokers();
+            case ACTIVITY -> tables.activity();
+            case KEY_VALUE_TIMES -> tables.keyValueTimes();
+            case TOPICS_OF_GROUP -> tables.topicsOfGroup(request);
+            case TOPICS -> tables.topics(request);
+            case DIGESTS -> digests.respond();
+            case UNRELIABLE_BROKERS ->
+                UnreliableBrokersQuery.respond(
+                        groupStates.get(), group -> DrainExtent.of(routes, group) != DrainExtent.NONE);
+            case CLIENTS_OF_TOPIC, USED_TOPICS -> usage.respond(request.fields());
+        };
+    }
+}
