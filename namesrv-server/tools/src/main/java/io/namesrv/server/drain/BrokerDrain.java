@@ -6,6 +6,7 @@ import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.layout.Impact;
+import io.namesrv.server.observe.layout.OrderConf;
 import io.namesrv.server.peer.compare.CompareOptions;
 import io.namesrv.server.peer.compare.Difference;
 import io.namesrv.server.peer.compare.ProbeFailure;
@@ -21,6 +22,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,7 @@ public final class BrokerDrain implements AutoCloseable {
     private final CompareOptions options;
     private final Supplier<Optional<SslContext>> tls;
     private final Clock clock;
+    private final TopicSelector topicSelector;
     private final List<ServerProbe> servers;
 
     /** The result of the first query. */
@@ -77,6 +80,7 @@ public final class BrokerDrain implements AutoCloseable {
         this.options = options;
         this.tls = tls;
         this.clock = clock;
+        this.topicSelector = new TopicSelector(options, tls);
         this.servers = ServerProbe.of(addresses, 1, options, tls);
         this.initial = ServerInventories.queryWithoutTopics(servers);
         this.unreachable = new LinkedHashMap<>(initial.unreachable());
@@ -98,7 +102,7 @@ public final class BrokerDrain implements AutoCloseable {
 
     /** Returns the sorted groups that are now drained at any responding server. */
     public Set<String> drainedGroups() throws InterruptedException {
-        return DrainedGroups.query(initial, unreliableBrokers(initial));
+        return DrainedGroups.query(initial, unreliableBrokers());
     }
 
     /** Splits the arguments that are lists of names. The name of a registered or {@code drained} group stays whole. */
@@ -109,6 +113,18 @@ public final class BrokerDrain implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns whether servers have listed their brokers, and none has listed this group. */
+    public boolean isUnlisted(String group) {
+        return !initial.responding().isEmpty() && !new GroupSelector(initial).isListed(group);
+    }
+
+    /** Returns a suffix for a message about an unlisted group, such as {@code " (did you mean broker-b?)"}. */
+    public String hint(String group) {
+        return unreliableBrokers().lostGroups().contains(group)
+                ? " (it is no longer registered)"
+                : new GroupSelector(initial).hint(group);
+    }
+
     /** Returns the groups whose zone is unknown until their master registers. */
     public List<String> groupsOfUnknownZone() {
         return zoneSelector().awaitedGroups();
@@ -116,7 +132,7 @@ public final class BrokerDrain implements AutoCloseable {
 
     /** Reads the brokers after their states, so that a master that registers in between has its own zone. */
     private ZoneSelector zoneSelector() {
-        UnreliableBrokers states = unreliableBrokers(initial);
+        UnreliableBrokers states = unreliableBrokers();
         return new ZoneSelector(ServerInventories.queryWithoutTopics(initial.responding()), states);
     }
 
@@ -137,12 +153,14 @@ public final class BrokerDrain implements AutoCloseable {
             zones.forEach(zone -> groups.addAll(zoneSelector.groupsIn(zone, warnings)));
         }
         if (!undo && groups.size() > 1) {
-            Set<String> lost = unreliableBrokers(initial).lostGroups();
-            TruncatedNames unknown =
-                    sample(named.stream().filter(group -> !selector.isListed(group) && !lost.contains(group)));
-            if (unknown.total() > 0) {
-                throw new IllegalArgumentException(
-                        "no name server knows a broker " + unknown.examples() + ", nothing was changed");
+            Set<String> lost = unreliableBrokers().lostGroups();
+            List<String> unknown = named.stream()
+                    .filter(group -> !selector.isListed(group) && !lost.contains(group))
+                    .toList();
+            if (!unknown.isEmpty()) {
+                throw new IllegalArgumentException("no name server knows a broker "
+                        + sample(unknown.stream()).examples()
+                        + (unknown.size() == 1 ? selector.hint(unknown.get(0)) : "") + ", nothing was changed");
             }
         }
         return List.copyOf(groups);
@@ -150,7 +168,8 @@ public final class BrokerDrain implements AutoCloseable {
 
     /**
      * Calculates what clients lose without all these groups, from the routes of the first server that knows most of
-     * them. Returns an empty value if no server knows any.
+     * them. Returns an empty value if no server knows any. Ignores the topics in the options, because a drain affects all
+     * topics of a group.
      *
      * @throws IOException if the topics or some routes cannot be read
      */
@@ -163,21 +182,29 @@ public final class BrokerDrain implements AutoCloseable {
         if (server == null) {
             return Optional.empty();
         }
-        ServerInventories inventories = initial.withTopicLists();
+        Set<String> topics = new HashSet<>(topicSelector
+                .topicsOf(groups, List.of(server), initial)
+                .orElseThrow(() -> new IOException(DrainState.NO_TOPIC_LIST)));
+        SortedMap<String, String> orderConfs =
+                initial.orderConfs().getOrDefault(server.address(), Collections.emptySortedMap());
+        // An order configuration can name a group that does not have the topic.
+        orderConfs.forEach((topic, conf) -> {
+            if (!Collections.disjoint(OrderConf.parse(conf).queues().keySet(), groups)) {
+                topics.add(topic);
+            }
+        });
         FetchedRoutes routes = new FetchedRoutes();
-        Set<String> withoutRoute = RouteFetcher.fetch(
+        RouteFetcher.fetch(
                 List.of(server),
-                inventories.topics(options),
+                topics,
                 options.concurrency(),
                 progress,
                 (topic, responses) -> responses.values().forEach(response -> routes.add(topic, response)));
-        Optional<ProbeFailure> failure = DrainState.whyUnverified(server, inventories, options, withoutRoute);
+        Optional<ProbeFailure> failure = server.routeFailure();
         if (failure.isPresent()) {
             throw new IOException(failure.get().toString());
         }
-        SortedMap<String, String> orderConfs =
-                inventories.orderConfs().getOrDefault(server.address(), Collections.emptySortedMap());
-        UnreliableBrokers unreliable = unreliableBrokers(inventories);
+        UnreliableBrokers unreliable = unreliableBrokers();
         TruncatedNames others = sample(unreliable.names().stream()
                 .filter(name -> groups.stream().noneMatch(group -> name.startsWith(group + "/"))));
         Impact impact = routes.impact(Set.copyOf(groups), clustersOf(server), orderConfs, unreliable.names());
@@ -193,9 +220,9 @@ public final class BrokerDrain implements AutoCloseable {
         return groups.stream().filter(listed::contains).count();
     }
 
-    private UnreliableBrokers unreliableBrokers(ServerInventories inventories) {
+    private UnreliableBrokers unreliableBrokers() {
         try (RemotingClient client = new RemotingClient(options.clientOptions(), tls)) {
-            return UnreliableBrokers.query(inventories, client, options.requestTimeout());
+            return UnreliableBrokers.query(initial, client, options.requestTimeout());
         }
     }
 
@@ -209,7 +236,7 @@ public final class BrokerDrain implements AutoCloseable {
             throws InterruptedException {
         servers.forEach(ServerProbe::reset);
         // A master can register at any time, so only a query before the change shows that the drain will last.
-        UnreliableBrokers before = unreliableBrokers(initial);
+        UnreliableBrokers before = unreliableBrokers();
         Map<String, ProbeFailure> unresponsive = new HashMap<>(unreachable);
         List<DrainRequests> all = groups.stream()
                 .map(group -> new DrainRequests(group, servers, unresponsive))
@@ -217,11 +244,11 @@ public final class BrokerDrain implements AutoCloseable {
         all.forEach(undo ? DrainRequests::restore : DrainRequests::drain);
         if (undo && all.stream().anyMatch(requests -> !requests.remaining().isEmpty())) {
             // Request 327 changes all topics, so all of them decide whether it is needed.
-            var states = DrainState.query(reachable, options.withTopics(List.of()), groups, progress);
+            var states = DrainState.query(reachable, options.withTopics(List.of()), topicSelector, groups, progress);
             all.forEach(requests -> requests.addWhereDrained(Objects.requireNonNull(states.get(requests.broker()))));
         }
         Instant end = clock.instant();
-        var states = DrainState.query(reachable, options, groups, progress);
+        var states = DrainState.query(reachable, options, topicSelector, groups, progress);
         return all.stream()
                 .map(requests ->
                         resultOf(requests, undo, Objects.requireNonNull(states.get(requests.broker())), before, end))
@@ -280,7 +307,7 @@ public final class BrokerDrain implements AutoCloseable {
 
     /** Returns whether a server still expects the master of a group. It does so until the master registers or is late. */
     public boolean awaitsMasters(List<String> groups) {
-        return unreliableBrokers(initial).reports().values().stream()
+        return unreliableBrokers().reports().values().stream()
                 .anyMatch(report -> !Collections.disjoint(report.awaitedGroups(), groups));
     }
 
@@ -288,7 +315,7 @@ public final class BrokerDrain implements AutoCloseable {
     public Map<String, String> checkAgain(List<String> groups, ProgressListener progress) throws InterruptedException {
         servers.forEach(ServerProbe::reset);
         Map<String, String> problems = new TreeMap<>();
-        DrainState.query(reachable, options, groups, progress).forEach((group, states) -> {
+        DrainState.query(reachable, options, topicSelector, groups, progress).forEach((group, states) -> {
             for (DrainState state : states.values()) {
                 TruncatedNames writable = sample(state.permissions().writable());
                 if (writable.total() > 0) {

@@ -14,6 +14,7 @@ import io.namesrv.server.peer.compare.RouteFetcher;
 import io.namesrv.server.peer.compare.ServerInventories;
 import io.namesrv.server.peer.compare.ServerProbe;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -40,14 +41,23 @@ record DrainState(
         Optional<ProbeFailure> failure,
         Optional<ProbeFailure> unverified) {
 
-    /** Reads all routes of all servers once. Returns the states by group, and then by server address. */
+    static final String NO_TOPIC_LIST = "no server returned its topic list";
+
+    /** Reads the routes of the groups at all servers once. Returns the states by group, and then by server address. */
     static Map<String, Map<String, DrainState>> query(
-            List<ServerProbe> servers, CompareOptions options, List<String> groups, ProgressListener progress)
+            List<ServerProbe> servers,
+            CompareOptions options,
+            TopicSelector selector,
+            List<String> groups,
+            ProgressListener progress)
             throws InterruptedException {
-        ServerInventories inventories = ServerInventories.query(servers);
-        List<String> topics = hasTopics(inventories, options)
-                ? inventories.topics(options).stream().sorted().toList()
-                : List.of(BrokerPermissions.SELF_TEST_TOPIC);
+        ServerInventories inventories = ServerInventories.queryWithoutTopics(servers);
+        Optional<Collection<String>> selected = options.topics().isEmpty()
+                ? selector.topicsOf(groups, inventories.responding(), inventories)
+                : Optional.of(options.topics());
+        List<String> topics = selected.orElse(List.of(BrokerPermissions.SELF_TEST_TOPIC)).stream()
+                .sorted()
+                .toList();
         Map<List<String>, BrokerPermissions> permissions = new HashMap<>();
         for (ServerProbe server : servers) {
             groups.forEach(group -> permissions.put(List.of(server.address(), group), new BrokerPermissions(topics)));
@@ -59,6 +69,10 @@ record DrainState(
                 progress,
                 (topic, responses) ->
                         responses.forEach((server, response) -> add(server, topic, response, permissions)));
+        Optional<ProbeFailure> incomplete = (selected.isEmpty()
+                        ? Optional.of(NO_TOPIC_LIST)
+                        : describeUnknown(options.topics(), withoutRoute))
+                .map(text -> ProbeFailure.of(new IOException(text)));
         Map<String, Map<String, String>> stored = new HashMap<>(ServerInventories.queryAll(
                 servers.stream().filter(ServerProbe::reached).toList(),
                 server -> server.keyValues(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED),
@@ -80,7 +94,7 @@ record DrainState(
                                         Objects.requireNonNull(permissions.get(List.of(address, group))),
                                         stored.getOrDefault(address, Map.of()).containsKey(group),
                                         failure(server, inventories),
-                                        whyUnverified(server, inventories, options, withoutRoute)));
+                                        failure(server, inventories).or(() -> incomplete)));
             }
             byGroup.put(group, states);
         }
@@ -109,31 +123,15 @@ record DrainState(
         return members.containsKey(MasterAddress.ID);
     }
 
-    private static boolean hasTopics(ServerInventories inventories, CompareOptions options) {
-        return !inventories.topicCounts().isEmpty() || !options.topics().isEmpty();
-    }
-
     private static Optional<ProbeFailure> failure(ServerProbe server, ServerInventories inventories) {
         return Optional.ofNullable(inventories.unreachable().get(server.address()))
                 .or(server::routeFailure);
     }
 
-    /**
-     * Returns why some routes of a server could not be read; empty if all were read.
-     *
-     * @param withoutRoute the queried topics that have no route
-     */
-    static Optional<ProbeFailure> whyUnverified(
-            ServerProbe server, ServerInventories inventories, CompareOptions options, Set<String> withoutRoute) {
+    /** A named topic without a route verifies nothing. */
+    private static Optional<String> describeUnknown(List<String> named, Set<String> withoutRoute) {
         TruncatedNames unknown =
-                TruncatedNames.of(options.topics().stream().filter(withoutRoute::contains), Difference.MAX_EXAMPLES);
-        Optional<String> reason = Optional.empty();
-        if (!hasTopics(inventories, options)) {
-            reason = Optional.of("no server returned its topic list");
-        } else if (unknown.total() > 0) {
-            reason = Optional.of("no route for " + unknown.examples());
-        }
-        Optional<ProbeFailure> incomplete = reason.map(text -> ProbeFailure.of(new IOException(text)));
-        return failure(server, inventories).or(() -> incomplete);
+                TruncatedNames.of(named.stream().filter(withoutRoute::contains), Difference.MAX_EXAMPLES);
+        return unknown.total() == 0 ? Optional.empty() : Optional.of("no route for " + unknown.examples());
     }
 }

@@ -4,12 +4,16 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.config.SpellingSuggestion;
+import io.namesrv.server.json.TruncatedNames;
+import io.namesrv.server.peer.compare.Difference;
 import io.namesrv.server.peer.compare.ServerInventories;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the broker groups that the arguments of a drain name. Throws {@link IllegalArgumentException} for a mistake. */
 final class GroupSelector {
@@ -27,6 +31,30 @@ final class GroupSelector {
 
     boolean isListed(String name) {
         return groups.stream().anyMatch(group -> group.brokerName().equals(name));
+    }
+
+    /** Suggests the group that an unknown name probably means. Lists the groups if none or several are similar. */
+    String hint(String typed) {
+        TruncatedNames similar = namesOf(groups.stream().filter(group -> resembles(typed, group)));
+        if (similar.total() == 1) {
+            return " (did you mean " + similar.examples() + "?)";
+        }
+        return groups.isEmpty()
+                ? " (no broker is registered)"
+                : " (broker groups: " + namesOf(groups.stream()).examples() + ")";
+    }
+
+    /** Returns whether a text is a misspelt name of the group, or names one of its slaves. */
+    private static boolean resembles(String typed, BrokerData group) {
+        return typed.startsWith(group.brokerName() + "/")
+                || group.brokerAddrs().containsValue(typed)
+                || SpellingSuggestion.among(List.of(group.brokerName()), typed).isPresent();
+    }
+
+    private static TruncatedNames namesOf(Stream<BrokerData> groups) {
+        return TruncatedNames.of(
+                groups.map(BrokerData::brokerName).distinct().map(UntrustedText::sanitizeForLog),
+                Difference.MAX_EXAMPLES);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.namesrv.server.drain.BrokerDrain;
 import io.namesrv.server.drain.DrainResult;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.layout.Impact;
+import io.namesrv.server.peer.compare.CompareOptions;
 import io.namesrv.server.peer.compare.Difference;
 import java.io.IOException;
 import java.time.Duration;
@@ -69,7 +70,8 @@ public final class DrainCommand extends ClusterCommand {
             throw new CliException("expected a BROKER or --zone, see mqnamesrv drain --help");
         }
         servers = parseAddresses(servers.isEmpty() ? findServers("name all of them with -n") : servers);
-        try (BrokerDrain drain = new BrokerDrain(servers, compareOptions(), tls(), cliContext.clock())) {
+        CompareOptions options = compareOptions();
+        try (BrokerDrain drain = new BrokerDrain(servers, options, tls(), cliContext.clock())) {
             Set<String> drainedBefore = drain.drainedGroups();
             brokers = drain.split(brokers, undo ? drainedBefore : Set.of());
             if (!namesOneGroup() && !drain.failuresIfNoneLists().isEmpty()) {
@@ -78,10 +80,15 @@ public final class DrainCommand extends ClusterCommand {
                 return ExitCode.of(drain.reached(), false);
             }
             List<String> groups = select(drain, drainedBefore);
+            if (!undo && !options.topics().isEmpty()) {
+                terminal()
+                        .error("note: a drain affects all topics of a group; --topic limits only the check afterwards");
+            }
             if (!undo && !noImpact) {
                 reviewImpact(drain, groups);
             }
-            if (!undo && drain.reached()) {
+            boolean unlisted = namesOneGroup() && drain.isUnlisted(groups.get(0));
+            if (!undo && drain.reached() && !unlisted) {
                 announceUndo(groups, drainedBefore);
             }
             List<DrainResult> results = drain.run(groups, undo, progress());
@@ -92,7 +99,7 @@ public final class DrainCommand extends ClusterCommand {
             List<String> remaining = drainedBefore.stream()
                     .filter(group -> !groups.contains(group))
                     .toList();
-            print(results, drainedBefore, remaining);
+            print(results, drainedBefore, remaining, unlisted ? drain.hint(groups.get(0)) : "");
             if (undo) {
                 reportRemaining(remaining);
             }
@@ -158,7 +165,7 @@ public final class DrainCommand extends ClusterCommand {
         return brokers.size() == 1 && zones.isEmpty();
     }
 
-    private void print(List<DrainResult> results, Set<String> drainedBefore, List<String> remaining) {
+    private void print(List<DrainResult> results, Set<String> drainedBefore, List<String> remaining, String nameHint) {
         if (json) {
             terminal()
                     .json(
@@ -168,6 +175,7 @@ public final class DrainCommand extends ClusterCommand {
         } else if (namesOneGroup()) {
             DrainResultPrinter.lines(
                             results.get(0),
+                            nameHint,
                             connectionOptions(),
                             cliContext.clock().instant())
                     .forEach(terminal()::line);

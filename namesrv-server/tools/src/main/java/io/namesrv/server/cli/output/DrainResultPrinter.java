@@ -62,22 +62,24 @@ public final class DrainResultPrinter {
 
     private DrainResultPrinter() {}
 
-    /** Describes a result. A suggested command gets the {@code connectionOptions}. */
-    public static List<String> lines(DrainResult result, List<String> connectionOptions, Instant now) {
+    /** Describes a result. A suggested command gets the {@code connectionOptions}, and an unknown name the {@code nameHint}. */
+    public static List<String> lines(DrainResult result, String nameHint, List<String> connectionOptions, Instant now) {
         String broker = UntrustedText.sanitizeForLog(result.broker());
         List<String> lines = new ArrayList<>();
         for (Outcome server : result.servers()) {
-            lines.add(describeOutcome(result, server));
+            if (!isUnknownGroup(result) || server.touched().isEmpty()) {
+                lines.add(describeOutcome(result, server));
+            }
         }
         result.aliases().forEach((alias, first) -> lines.add(alias + " is the same name server as " + first));
-        for (Outcome server : result.servers()) {
-            lines.addAll(describeDetails(result, server));
-        }
-        if (!result.everywhere()) {
-            lines.add(describePartial(List.of(result), broker));
-        }
         if (isUnknownGroup(result)) {
-            lines.add("No name server knows a broker " + broker + ", check the name.");
+            lines.add("No " + (result.everywhere() ? "" : "other ") + "name server knows a broker " + broker + nameHint
+                    + ".");
+        } else {
+            result.servers().forEach(server -> lines.addAll(describeDetails(result, server)));
+            if (!result.everywhere()) {
+                lines.add(describePartial(List.of(result), broker));
+            }
         }
         String storing = addresses(List.of(result), server -> server.stored() && !server.registered());
         if (!storing.isEmpty()) {

@@ -101,7 +101,7 @@ class DrainCommandTest {
             assertThat(end.exitCode()).isEqualTo(1);
             assertThat(end.out())
                     .startsWith(server.address() + ": rejected with NO_PERMISSION, access denied\n")
-                    .doesNotContain("check the name");
+                    .doesNotContain("knows a broker");
         }
     }
 
@@ -112,10 +112,7 @@ class DrainCommandTest {
                     .clock(new AdvancingClock())
                     .run("drain", "typo", "-n", server.address(), "--wait");
 
-            assertThat(end).isEqualTo(new Result(1, """
-                    %s: write permission removed, 0 topics (the broker is not registered)
-                    No name server knows a broker typo, check the name.
-                    """.formatted(server.address()), announcement("typo", server)));
+            assertThat(end).isEqualTo(new Result(1, "No name server knows a broker typo (broker groups: b1).\n", ""));
         }
     }
 

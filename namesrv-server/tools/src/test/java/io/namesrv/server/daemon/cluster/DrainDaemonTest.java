@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code mqnamesrv drain} with two servers. */
@@ -102,7 +103,7 @@ class DrainDaemonTest {
         CommandResult result = CommandResult.run("drain", "b1", "--on", first.address(), "--topic", "t1,typo");
 
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.err()).contains("cannot calculate the impact: no route for typo");
+        assertThat(result.err()).doesNotContain("cannot calculate the impact");
         assertThat(result.lines()).contains(first.address() + ": not all routes could be checked: no route for typo");
     }
 
@@ -283,10 +284,21 @@ class DrainDaemonTest {
         CommandResult drainResult = CommandResult.run("drain", "b\u001b9", "--on", bothAddresses());
 
         assertThat(drainResult.exitCode()).isEqualTo(1);
-        assertThat(drainResult.out())
-                .contains("0 topics (the broker is not registered)")
-                .contains("No name server knows a broker b\\u001B9, check the name.")
-                .doesNotContain("\u001b");
+        assertThat(drainResult.lines()).containsExactly("No name server knows a broker b\\u001B9 (broker groups: b1).");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"b-2 | did you mean b2?", "b1/1 | did you mean b1?", "b3 | broker groups: b1, b2"})
+    void mistyped_name_gets_one_line_that_suggests_only_an_unambiguous_group(String typed, String hint)
+            throws Exception {
+        first.register(master(), numbered(2));
+        var expected = new CommandResult(1, "No name server knows a broker " + typed + " (" + hint + ").\n", "");
+
+        assertThat(CommandResult.run("drain", typed, "--on", bothAddresses())).isEqualTo(expected);
+        assertThat(CommandResult.run("drain", typed, "--undo", "--on", bothAddresses()))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -321,7 +333,7 @@ class DrainDaemonTest {
                         + first.address());
         CommandResult undo = CommandResult.run("drain", "a|b", "--undo", "--on", first.address());
         assertThat(undo.exitCode()).isZero();
-        assertThat(undo.out()).doesNotContain("check the name");
+        assertThat(undo.out()).doesNotContain("knows a broker");
         assertThat(first.controller().kvConfig().getKVListByNamespace("WRITE_PERM_WIPED"))
                 .isEmpty();
     }

@@ -94,7 +94,10 @@ class DrainZoneDaemonTest {
                                 "",
                                 "no master is registered in zone \"north\", nothing was changed (zones with masters: east, west). Masters that have expired need no drain.\n"));
         assertThat(drain("y\n", "b1 typo"))
-                .isEqualTo(new Result(1, "", "no name server knows a broker typo, nothing was changed\n"));
+                .isEqualTo(new Result(
+                        1,
+                        "",
+                        "no name server knows a broker typo (broker groups: b1, b2, b3), nothing was changed\n"));
         assertThat(drain("n\n", "b1 b2").err()).endsWith("cancelled, nothing was changed\n");
         assertThat(perms()).containsExactly(6, 6, 6);
     }

@@ -370,7 +370,10 @@ class LockoutDaemonTest {
         daemon.with("listenPort", listenPort).with("comparePeers", "127.0.0.1:" + listenPort);
         restartWithTls("enforcing", "none");
 
-        assertThat(run("drain", "b1").out()).startsWith("127.0.0.1:" + listenPort + ": write permission removed");
+        var drain = run("drain", "b1");
+
+        assertThat(drain.err()).contains("127.0.0.1:" + listenPort + " (from the running name server), with TLS");
+        assertThat(drain.out()).isEqualTo("No name server knows a broker b1 (no broker is registered).\n");
         assertThat(run("compare").err()).contains("is the only name server");
     }
 
