@@ -35,6 +35,19 @@ final class ConfigDocs {
             LimitKeys.FRAME_MAX_LENGTH, "Limits",
             ConfigKeys.PRODUCT_ENV_NAME, "Accepted for compatibility with Apache's files");
 
+    /** The settings that people change most often. The properties file begins with them. */
+    private static final List<ConfigKey<?>> COMMON = List.of(
+            ConfigKeys.LISTEN_PORT,
+            ConfigKeys.ADMIN_PORT,
+            ConfigKeys.METRICS_PORT,
+            ConfigKeys.COMPARE_PEERS,
+            ConfigKeys.REPAIR_FROM_PEERS,
+            ConfigKeys.PERM_WIPE_STICKY,
+            ConfigKeys.ORDER_MESSAGE_ENABLE,
+            ConfigKeys.ADMIN_ALLOW_CIDRS,
+            ConfigKeys.BROKER_ALLOW_CIDRS,
+            ConfigKeys.CLIENT_ALLOW_CIDRS);
+
     private ConfigDocs() {}
 
     /** Returns the settings of each section in the order of their declaration. The limits precede the last section. */
@@ -78,19 +91,19 @@ final class ConfigDocs {
                 # Java properties; write a backslash as \\\\. In the section Limits, 0 disables a limit.
                 # docs/configuration.md has examples and explanations.
                 """);
+        out.append("\n\n### Common settings\n");
+        COMMON.forEach(key -> appendSetting(key, out));
         for (List<ConfigKey<?>> section : sections()) {
             out.append("\n\n### ").append(TITLES.get(section.get(0))).append('\n');
-            for (ConfigKey<?> key : section) {
-                out.append('\n');
-                appendComment(key.doc() + constraints(key), out);
-                out.append('#')
-                        .append(key.name())
-                        .append('=')
-                        .append(key.defaultText())
-                        .append('\n');
-            }
+            section.stream().filter(key -> !COMMON.contains(key)).forEach(key -> appendSetting(key, out));
         }
         return out.toString();
+    }
+
+    private static void appendSetting(ConfigKey<?> key, StringBuilder out) {
+        out.append('\n');
+        appendComment(key.doc() + constraints(key), out);
+        out.append('#').append(key.name()).append('=').append(key.defaultText()).append('\n');
     }
 
     private static String constraints(ConfigKey<?> key) {
