@@ -28,6 +28,7 @@ import io.namesrv.server.startup.ProcessExit;
 import io.namesrv.server.startup.StartupConsole;
 import io.namesrv.server.startup.SubCommand;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -149,6 +150,8 @@ public final class NamesrvStartup {
         try {
             ConfigLoader loader = new ConfigLoader(ConfigLoader.systemProperties(), System.getenv());
             LoadedConfig loaded = file.isPresent() ? loader.load(file.get()) : loader.load();
+            PreflightCheck.alreadyRunning(loaded.config())
+                    .ifPresent(message -> fail(new BindException(message), START_FAILED, List.of()));
             loaded.file().ifPresent(path -> console.print("load config properties file OK, " + path));
             LoadedConfig fitted;
             TlsOptions tlsOptions;

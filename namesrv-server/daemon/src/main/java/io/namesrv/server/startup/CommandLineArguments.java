@@ -162,6 +162,9 @@ public record CommandLineArguments(Action action, Optional<Path> configFile, Lis
         if (SubCommand.of(argument).isPresent()) {
             return argument + " must be the first argument";
         }
+        if (Set.of("stop", "shutdown", "restart").contains(argument)) {
+            return "unknown command " + argument + " (to stop the name server, run: mqshutdown namesrv)";
+        }
         if (argument.contains("=")) {
             return "unexpected argument " + argument + " (settings belong in the file for -c)";
         }

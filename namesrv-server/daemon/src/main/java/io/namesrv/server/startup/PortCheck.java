@@ -13,6 +13,7 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigValidator.Finding;
 import io.namesrv.server.config.ConfigValidator.Level;
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.file.TextFile;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -27,6 +28,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -34,6 +37,8 @@ import java.util.function.Consumer;
  * usually check settings while the old name server is still running, so its ports are only warnings.
  */
 final class PortCheck implements AutoCloseable {
+    static final int PID_FILE_MAX = 64;
+
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     /** The first handshake of a JVM is slow. */
@@ -115,9 +120,7 @@ final class PortCheck implements AutoCloseable {
 
     /** Describes the name server that uses a port; empty if another program uses the port. */
     private Optional<String> findOldServer(String address, int port, boolean http) {
-        Optional<ProcessHandle> daemon = config.get(ConfigKeys.PID_FILE)
-                .flatMap(PortCheck::runningProcess)
-                .filter(process -> mayListenOn(process, port));
+        Optional<ProcessHandle> daemon = processOnPort(config, port);
         if (daemon.isPresent()) {
             return Optional.of(
                     "the process in pidFile is running, pid " + daemon.get().pid());
@@ -128,9 +131,33 @@ final class PortCheck implements AutoCloseable {
                 : Optional.empty();
     }
 
+    /** Returns the process in {@code pidFile} if it occupies {@code listenPort}. */
+    static Optional<ProcessHandle> runningServer(NamesrvConfig config) {
+        String address = config.get(ConfigKeys.BIND_ADDRESS);
+        int port = config.get(ConfigKeys.LISTEN_PORT);
+        return processOnPort(config, port).filter(process -> isInUse(address, port));
+    }
+
+    private static boolean isInUse(String address, int port) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(address, port));
+            return false;
+        } catch (IOException ignored) {
+            return SocketErrors.isLocalAddress(address);
+        }
+    }
+
+    private static Optional<ProcessHandle> processOnPort(NamesrvConfig config, int port) {
+        return config.get(ConfigKeys.PID_FILE)
+                .filter(Files::isRegularFile) // reading a pipe would block
+                .flatMap(PortCheck::runningProcess)
+                .filter(process -> mayListenOn(process, port));
+    }
+
     private static Optional<ProcessHandle> runningProcess(Path pidFile) {
         try {
-            return ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip()));
+            return ProcessHandle.of(
+                    Long.parseLong(TextFile.read(pidFile, PID_FILE_MAX).text().strip()));
         } catch (IOException | NumberFormatException ignored) {
             return Optional.empty();
         }
@@ -175,6 +202,13 @@ final class PortCheck implements AutoCloseable {
 
     /** Returns whether the admin server or the metrics server of a name server responds at the address. */
     private static boolean isAdminServer(String address) {
+        // The timeouts of a connection do not end a response that keeps arriving slowly.
+        return CompletableFuture.supplyAsync(() -> sendsAdminHeaders(address), task -> new Thread(task).start())
+                .completeOnTimeout(false, 2 * PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    private static boolean sendsAdminHeaders(String address) {
         try {
             HttpURLConnection connection = (HttpURLConnection)
                     URI.create("http://" + address + "/livez").toURL().openConnection(Proxy.NO_PROXY);

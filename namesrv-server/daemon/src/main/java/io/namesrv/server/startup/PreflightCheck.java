@@ -57,6 +57,13 @@ public final class PreflightCheck {
                 .findings());
     }
 
+    /** Returns the message for a second start; empty unless a server with these settings is running. */
+    public static Optional<String> alreadyRunning(NamesrvConfig config) {
+        return PortCheck.runningServer(config)
+                .map(process -> "the name server is already running as process " + process.pid()
+                        + " (to stop it, run: mqshutdown namesrv)");
+    }
+
     /** Returns why {@code listenPort} cannot be opened, if the cause is the admin server of another name server. */
     public static List<String> listenPortErrors(NamesrvConfig config) {
         String address = config.get(ConfigKeys.BIND_ADDRESS);
@@ -161,6 +168,10 @@ public final class PreflightCheck {
                 "configStorePath", config.get(ConfigKeys.CONFIG_STORE_PATH), "settings cannot be changed at run time");
         config.get(ConfigKeys.PID_FILE)
                 .ifPresent(file -> warnUnlessWritable("pidFile", file, "mqshutdown cannot find the name server"));
+        config.get(ConfigKeys.PID_FILE)
+                .filter(file -> Files.isRegularFile(file) && file.toFile().length() > PortCheck.PID_FILE_MAX)
+                .ifPresent(
+                        file -> warning("pidFile: " + file + " is too large for a process ID, a start overwrites it"));
         if (config.get(ConfigKeys.ROUTE_SNAPSHOT_ENABLE)) {
             warnUnlessWritable(
                     "routeSnapshotDir",

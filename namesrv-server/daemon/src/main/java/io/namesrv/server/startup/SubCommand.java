@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 public enum SubCommand {
     STATUS(Task.INCIDENT, "show the current problems and the state of the name server"),
     EXPLAIN(Task.INCIDENT, "show whether clients can use a topic, why not, and how to repair it"),
-    DOCTOR(Task.INCIDENT, "list all problems and risks, and how to fix them"),
+    DOCTOR(Task.INCIDENT, "list the problems and risks, and how to fix them"),
     EVENTS(Task.INCIDENT, "list what changed, when, and who changed it"),
     HEALTH(Task.INCIDENT, "check the name server, for probes and scripts"),
 

@@ -78,7 +78,7 @@ class CommandLineArgumentsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     statu              | unknown command statu (did you mean status?)
-                    stop               | unknown command stop
+                    stop               | unknown command stop (to stop the name server, run: mqshutdown namesrv)
                     broker             | unknown command broker (did you mean brokers?)
                     -                  | unknown option -
                     namesrv.conf       | unexpected argument namesrv.conf (to load a configuration file, type -c namesrv.conf)

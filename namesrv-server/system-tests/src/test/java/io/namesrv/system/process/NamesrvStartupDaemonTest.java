@@ -180,6 +180,23 @@ final class NamesrvStartupDaemonTest {
     }
 
     @Test
+    void second_start_names_the_running_process_in_one_line() throws Exception {
+        String file = file("bindAddress=127.0.0.1\nlistenPort=" + FreePorts.forServer())
+                .toString();
+        try (DaemonProcess first =
+                new DaemonProcess(home, Map.of("ROCKETMQ_HOME", home.toString()), List.of("-c", file))) {
+            first.awaitStarted();
+
+            assertThat(run("-c", file))
+                    .isEqualTo(new ExitResult(
+                            255,
+                            "",
+                            "the name server is already running as process " + first.pid()
+                                    + " (to stop it, run: mqshutdown namesrv)" + System.lineSeparator()));
+        }
+    }
+
+    @Test
     void admin_server_of_another_name_server_on_the_listen_port_is_named() throws Exception {
         int port = FreePorts.forServer();
         Path otherHome = Files.createDirectory(home.resolve("other"));

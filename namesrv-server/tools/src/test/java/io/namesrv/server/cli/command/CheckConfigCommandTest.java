@@ -373,4 +373,19 @@ final class CheckConfigCommandTest {
                 .containsExactly(
                         "DENY under trusted has no effect, because it overrides no other entry or account; narrow the entries that grant access instead");
     }
+
+    @Test
+    void large_pid_file_is_named_and_not_read() throws Exception {
+        Path file =
+                Files.writeString(home.resolve("pid"), ProcessHandle.current().pid() + " ".repeat(100));
+        try (StubAdmin other = new StubAdmin()) {
+            Result end = invocation()
+                    .with("pidFile", file)
+                    .with("adminPort", other.address().split(":", -1)[1])
+                    .run("check-config");
+
+            assertThat(lines(end, "warning: "))
+                    .containsExactly("pidFile: " + file + " is too large for a process ID, a start overwrites it");
+        }
+    }
 }
