@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -69,13 +70,18 @@ class ConsoleTextsTest {
                 .isSubsetOf(translations(DETAILS).keySet());
     }
 
-    /** The server joins these texts from parts, so the test searches its code for each part. */
+    /** The server joins these texts from parts, so the test searches its string literals for each part. */
     @Test
     void every_translated_detail_occurs_in_the_server() throws IOException {
-        String code = (javaCode()
+        String sources = (javaCode()
                         + javaCode(Path.of("../../namesrv-core"))
                         + javaCode(Path.of("../../namesrv-remoting")))
                 .replaceAll("\"\\s*\\+\\s*\"", "");
+
+        // Comments and characters are matched too, so that their quotes do not start a string.
+        String code = find("//.*|(?s:/\\*.*?\\*/)|'\\\\?.'|" + JAVA_STRING, sources)
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining("\n"));
 
         assertThat(translations(DETAILS).keySet().stream()
                         .flatMap(key -> Stream.of(key.split("\\{}", -1)))

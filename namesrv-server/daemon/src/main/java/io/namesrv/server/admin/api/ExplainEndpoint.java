@@ -38,6 +38,10 @@ public final class ExplainEndpoint {
     private static final String GROUP_MISSING = "no broker of this group is registered, its queues are omitted";
     private static final String WRITE_STOP = "the master is silent; responses omit its write permission, except for"
             + " order topics, static topics and the last writable group";
+    private static final String CREATED = "TBW102 is writable, so the first send creates the topic, unless the client"
+            + " uses gRPC or autoCreateTopicEnable was switched off later";
+    private static final String NOT_CREATED =
+            "sends do not create the topic, because TBW102 has no writable group (autoCreateTopicEnable)";
 
     /** The explanation of a route. The parameters {@code body} and {@code route} add the last two members. */
     public record Explanation(
@@ -143,12 +147,21 @@ public final class ExplainEndpoint {
                 views.names(),
                 response.version(),
                 verdict,
-                steps,
+                withCreation(steps, verdict),
                 code,
                 remark,
                 code == 0 ? response.bytes() : 0,
                 body,
                 details)));
+    }
+
+    /** Inserts the step about automatic creation before the last step, which is the response. */
+    private static List<Step> withCreation(List<Step> steps, Verdict verdict) {
+        List<Step> all = new ArrayList<>(steps);
+        verdict.createdBySend()
+                .map(created -> new Step("creation", created, created ? CREATED : NOT_CREATED))
+                .ifPresent(step -> all.add(all.size() - 1, step));
+        return all;
     }
 
     private void explainRoute(

@@ -13,6 +13,7 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.observe.doctor.Inspector;
+import io.namesrv.server.observe.doctor.finding.CheckResult;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.layout.Impact;
@@ -28,17 +29,20 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The endpoints for the standing checks, the impact of losing brokers, and the comparison with other name servers. */
 public final class InspectionEndpoints {
-    private static final int NAMES_MAX = 10_000;
+    /** The maximum number of names in each list of an impact. */
+    public static final int NAMES_MAX = 10_000;
 
     /** The default interval at which RocketMQ's clients refresh their routes. */
     private static final long CLIENT_REFRESH_MILLIS = 30_000;
@@ -68,16 +72,24 @@ public final class InspectionEndpoints {
     }
 
     public void addTo(Router router) {
-        router.addAsync("/api/v1/checks", request -> inspector.withReport(AdminResponse::json))
-                .addAsync(
-                        "/api/v1/problems",
-                        request -> inspector.withReport(report -> AdminResponse.json(ProblemList.of(report))))
+        router.addAsync("/api/v1/checks", request -> checks())
+                .addAsync("/api/v1/problems", this::problems)
                 .add(
                         "/api/v1/servers",
                         request -> AdminResponse.json(sources.servers()
                                 .report(sources.routes().sizes().brokers())))
                 .addAsync("/api/v1/impact", this::impact)
                 .add("/api/v1/compare", request -> latestComparison());
+    }
+
+    private CompletableFuture<AdminResponse> checks() {
+        return inspector.withReport(report -> AdminResponse.json(report.mapChecks(CheckResult::shortened)));
+    }
+
+    private CompletableFuture<AdminResponse> problems(AdminRequest request) {
+        Optional<String> group = request.parameter("broker");
+        UnaryOperator<CheckResult> select = check -> group.map(check::ofGroup).orElseGet(check::shortened);
+        return inspector.withReport(report -> AdminResponse.json(ProblemList.of(report.mapChecks(select))));
     }
 
     private AdminResponse latestComparison() {

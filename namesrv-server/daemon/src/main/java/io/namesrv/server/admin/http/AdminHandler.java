@@ -145,7 +145,10 @@ public final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequ
                 authorizer.authorizeToken(request.headers());
             }
             if (entries.isEmpty()) {
-                throw AdminException.notFound("no_such_page", "not found", "see docs/admin.md for all paths");
+                String hint = router.find(List.of("api", "v1", "status")).isEmpty()
+                        ? "this is the metrics port; commands and the console need the adminPort, 19876 by default"
+                        : "see docs/admin.md for all paths";
+                throw AdminException.notFound("no_such_page", "not found", hint);
             }
             Optional<Router.Entry> selected = entries.stream()
                     .filter(entry -> entry.accepts(request.method()))

@@ -13,12 +13,10 @@ import java.time.Duration;
  *     exceed this total gets status 503. If no other response is waiting, a response of any size is sent.
  */
 public record AdminLimits(int connections, Duration idleTimeout, Duration requestTimeout, int unsentBytes) {
-    /** The maximum length of the request line in bytes. */
-    public static final int LINE_MAX = 2 << 10;
+    /** The maximum length of the request line in bytes. It fits the addresses of about 1,000 brokers. */
+    public static final int LINE_MAX = 32 << 10;
 
-    /**
-     * The maximum total length of the headers in bytes. The request line and the headers together have at most 8 KiB.
-     */
+    /** The maximum total length of the headers in bytes. */
     static final int HEADERS_MAX = 6 << 10;
 
     static final int BODY_MAX = 64 << 10;

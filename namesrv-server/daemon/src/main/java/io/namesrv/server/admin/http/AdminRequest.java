@@ -34,7 +34,9 @@ public record AdminRequest(
      * @throws IllegalArgumentException if the path or the parameters are malformed
      */
     public static AdminRequest of(String uri, HttpHeaders headers, String body, String peer, Executor eventLoop) {
-        QueryStringDecoder decoder = new QueryStringDecoder(uri);
+        // By default, Netty silently drops the parameters after the first 1,024.
+        QueryStringDecoder decoder =
+                QueryStringDecoder.builder().maxParams(AdminLimits.LINE_MAX).build(uri);
         if (!uri.startsWith("/") || uri.indexOf('#') >= 0) {
             throw new IllegalArgumentException("the request target is not a path");
         }

@@ -1,12 +1,15 @@
 package io.namesrv.server.observe.doctor;
 
 import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.server.config.CheckName;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.json.NameSampler;
 import io.namesrv.server.observe.doctor.ClusterBalance.Share;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.Phrase;
+import io.namesrv.server.observe.doctor.finding.SilencedFindings;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds broker groups that lack the topics of their cluster. Reports a group that has only a subset of the topics that
@@ -60,6 +64,27 @@ final class BrokerWithoutTopicsCheck {
                 }
             }
         }
+    }
+
+    /**
+     * Returns a finding with the command for one topic, if its group lacks this topic. The finding itself names only
+     * the first topics.
+     *
+     * @param inspection has a layout with only this topic
+     */
+    static Stream<Finding> forTopic(String topic, Finding finding, Inspection inspection) {
+        String group = finding.object();
+        var silences = new SilencedFindings(
+                CheckName.BROKER_WITHOUT_TOPICS, inspection.config().get(ConfigKeys.CHECKS_SILENCED));
+        return inspection.clusters().stream()
+                .filter(cluster -> cluster.groups().containsKey(group) && !silences.apply(topic))
+                .flatMap(cluster -> cluster.shares().stream()
+                        .filter(share -> !hasGroup(share.queues(), group))
+                        .filter(share -> share.queues().size() > 1
+                                || !inspection.states().hasTopics(group))
+                        .map(share ->
+                                inspection.suggester().updateTopic(topic, share.model(), cluster.masterOf(group))))
+                .map(command -> new Finding(group, finding.phrase(), List.of(), command).orAdvising(finding.advice()));
     }
 
     private static List<Share> withoutSilenced(List<Share> shares, Findings findings) {

@@ -29,6 +29,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -52,43 +53,42 @@ final class TopicChecks {
     /** Finds topics that clients keep querying, here or at a peer, and that do not exist. */
     void missing(Inspection inspection, Findings findings) {
         ClusterSources sources = inspection.sources();
-        List<MissingTopic> missing = missingTopics(sources, inspection.now());
-        similar.keySet().retainAll(missing.stream().map(MissingTopic::topic).collect(Collectors.toSet()));
+        Map<String, MissingTopic> missing = missingTopics(sources, inspection.now());
+        // The check of unavailable topics reports the topics of lost groups.
+        missing.keySet().removeIf(topic -> !sources.removals().lostQueues(topic).isEmpty());
+        similar.keySet().retainAll(missing.keySet());
         if (missing.isEmpty()) {
             return;
         }
-        missing.stream()
-                .map(MissingTopic::topic)
-                .filter(topic -> !similar.containsKey(topic))
-                .limit(SEARCHES_PER_RUN)
-                .toList()
-                .forEach(topic ->
-                        similar.put(topic, SimilarTopics.find(sources.routes().allTopicList(), topic)));
         TopicDiagnosis diagnosis = new TopicDiagnosis(inspection, false);
-
-        for (MissingTopic queried : missing) {
-            String topic = queried.topic();
-            if (!sources.removals().lostQueues(topic).isEmpty()) {
-                continue; // the check of unavailable topics reports it
+        int searchedMax = similar.size() + SEARCHES_PER_RUN;
+        findings.addAll(List.copyOf(missing.keySet()), topic -> {
+            if (similar.size() < searchedMax) {
+                similar.computeIfAbsent(
+                        topic, name -> SimilarTopics.find(sources.routes().allTopicList(), name));
             }
-            List<RemovedQueues> rows = sources.removals().topics().find(topic);
-            Finding finding = rows.isEmpty()
-                    ? ReservedTopics.explain(topic, inspection.states())
-                            .map(verdict -> new Finding(
-                                            topic, verdict.sentences().get(0))
-                                    .advising(Advice.CORRECT_CLIENT, List.of()))
-                            .orElseGet(() -> diagnosis.unknown(topic, similar.getOrDefault(topic, List.of())))
-                    : diagnosis.removed(topic, rows);
-            // Queries can also have failed before the latest removal, when the topic was missing for another reason.
-            Instant since = rows.stream()
-                    .map(RemovedQueues::at)
-                    .reduce(queried.first(), (first, second) -> first.isAfter(second) ? first : second);
-            findings.add(
-                    finding.about(topic, finding.phrase(), queried.clients()).startedBy(since));
-        }
+            return describeMissing(Objects.requireNonNull(missing.get(topic)), diagnosis, inspection);
+        });
     }
 
-    private static List<MissingTopic> missingTopics(ClusterSources sources, Instant now) {
+    private Finding describeMissing(MissingTopic queried, TopicDiagnosis diagnosis, Inspection inspection) {
+        String topic = queried.topic();
+        List<RemovedQueues> rows = inspection.sources().removals().topics().find(topic);
+        Finding finding = rows.isEmpty()
+                ? ReservedTopics.explain(topic, inspection.states())
+                        .map(verdict -> new Finding(topic, verdict.sentences().get(0))
+                                .advising(Advice.CORRECT_CLIENT, List.of()))
+                        .orElseGet(() -> diagnosis.unknown(
+                                topic, similar.getOrDefault(topic, List.of()), similar.containsKey(topic)))
+                : diagnosis.removed(topic, rows);
+        // Queries can also have failed before the latest removal, when the topic was missing for another reason.
+        Instant since = rows.stream()
+                .map(RemovedQueues::at)
+                .reduce(queried.first(), (first, second) -> first.isAfter(second) ? first : second);
+        return finding.about(topic, finding.phrase(), queried.clients()).startedBy(since);
+    }
+
+    private static Map<String, MissingTopic> missingTopics(ClusterSources sources, Instant now) {
         Map<String, MissingTopic> all = new LinkedHashMap<>();
         sources.usage().missingTopics().forEach(local -> all.put(local.topic(), local));
         for (PeerView peer : sources.servers().peers()) {
@@ -99,7 +99,7 @@ final class TopicChecks {
                 }
             }
         }
-        return List.copyOf(all.values());
+        return all;
     }
 
     /**

@@ -50,6 +50,9 @@ final class TopicDiagnosis {
     /** The number that the requests of release 4.3.0 state. */
     private static final int VERSION_4_3_0 = 273;
 
+    /** The defaults of {@code mqadmin updateTopic}. */
+    private static final QueueData DEFAULT_QUEUES = new QueueData("", 8, 8, PermName.READ | PermName.WRITE, 0);
+
     /**
      * Why clients cannot use one group of a topic.
      *
@@ -323,8 +326,12 @@ final class TopicDiagnosis {
                 new Finding(group, cause, names.items(), List.of()).advising(Advice.RESTORE_TOPICS, commands));
     }
 
-    /** Describes a topic that has never existed, as far as this server knows. */
-    Finding unknown(String topic, List<String> similar) {
+    /**
+     * Describes a topic that has never existed, as far as this server knows.
+     *
+     * @param mayCreate false if the caller cannot rule out a mistyped name, or a route that only this server lacks
+     */
+    Finding unknown(String topic, List<String> similar, boolean mayCreate) {
         Optional<Phrase> illegal = ClientTopicRules.checkName(topic);
         Phrase text = illegal.isPresent()
                 ? Phrase.of("Clients get no route for {}: {}.", topic, illegal.get())
@@ -351,20 +358,37 @@ final class TopicDiagnosis {
             return new Finding(topic, Phrase.of("{} No broker is registered at this name server.", text))
                     .advising(Advice.CHECK_FIRST, List.of());
         }
-        List<String> creators = autoCreators();
-        if (creators.isEmpty()) {
-            text = Phrase.of(
-                    "{} Sends do not create it, because TBW102 has no writable group (autoCreateTopicEnable).", text);
+        if (!similar.isEmpty() || !absent.isEmpty()) {
             return new Finding(topic, text);
         }
-        text = Phrase.of(
-                "{} TBW102 is writable on {}, so the first send creates the topic, unless autoCreateTopicEnable was switched off later. gRPC clients create no topic.",
-                text,
-                Phrase.join(creators));
-        if (sources.connections().connections().stream().anyMatch(client -> client.version() == VERSION_4_3_0)) {
-            text = Phrase.of("{} Clients of 4.3.0 fail, because they query AUTO_CREATE_TOPIC_KEY instead.", text);
+        List<String> command = mayCreate ? createInLargestCluster(topic) : List.of();
+        Finding finding = new Finding(topic, autoCreators().isEmpty() ? text : withAutoCreation(text));
+        return command.isEmpty() ? finding : finding.advising(Advice.CREATE_TOPIC, command);
+    }
+
+    private Phrase withAutoCreation(Phrase cause) {
+        Phrase text = Phrase.of("{} The first send can create it.", cause);
+        return sources.connections().connections().stream().anyMatch(client -> client.version() == VERSION_4_3_0)
+                ? Phrase.of("{} Clients of 4.3.0 fail, because they query AUTO_CREATE_TOPIC_KEY instead.", text)
+                : text;
+    }
+
+    /** Returns no command while a limit skips topics, because the command would overwrite the settings of such a topic. */
+    private List<String> createInLargestCluster(String topic) {
+        if (TopicKind.of(topic) != TopicKind.NORMAL
+                || !sources.anomalies().skippedTopics().isEmpty()) {
+            return List.of();
         }
-        return new Finding(topic, text);
+        ClusterBalance cluster = Collections.max(
+                ClusterBalance.allOf(inspection.layout()),
+                Comparator.comparing(other -> other.groups().size()));
+        return cluster.allInService()
+                ? inspection
+                        .suggester()
+                        .updateTopic(topic, DEFAULT_QUEUES)
+                        .with("-c", cluster.name())
+                        .ifSafe()
+                : createElsewhere(topic, cluster.name(), DEFAULT_QUEUES, List.of());
     }
 
     /** Returns the groups that create a topic when a producer sends to it. */
@@ -392,7 +416,7 @@ final class TopicDiagnosis {
         return withAges ? Phrase.of("{} {}", clause, Phrase.ago(Duration.between(row.at(), inspection.now()))) : clause;
     }
 
-    /** Returns the commands that create a topic on the groups of a cluster that do not have it. */
+    /** Returns the command that creates a topic on one more group of a cluster. */
     private List<String> createElsewhere(String topic, String cluster, QueueData model, List<TopicQueueEntry> present) {
         return states.groups().values().stream()
                 .filter(group -> group.cluster().equals(cluster))
@@ -400,7 +424,7 @@ final class TopicDiagnosis {
                 .filter(group ->
                         present.stream().noneMatch(entry -> entry.brokerName().equals(group)))
                 .flatMap(group -> create(topic, model, group).stream())
-                .limit(Findings.LIMIT)
+                .limit(1)
                 .toList();
     }
 

@@ -98,7 +98,9 @@ final class TopicVerdicts {
             }
         }
         results.forEach((check, result) -> result.findings().stream()
-                .filter(finding -> isRelated(check, finding, brokers))
+                .flatMap(finding -> check == CheckName.BROKER_WITHOUT_TOPICS
+                        ? BrokerWithoutTopicsCheck.forTopic(topic, finding, inspection)
+                        : Stream.of(finding).filter(candidate -> isRelated(check, candidate, brokers)))
                 .forEach(finding -> related.computeIfAbsent(check, first -> new ArrayList<>())
                         .add(finding)));
     }
@@ -109,9 +111,7 @@ final class TopicVerdicts {
                     || !Collections.disjoint(finding.affected(), brokers)
                     || (queues.isEmpty() && lost.isEmpty() && MISSING_ROUTES.contains(check));
         }
-        return check == CheckName.BROKER_WITHOUT_TOPICS
-                ? finding.affected().contains(topic)
-                : StandingChecks.OF_ONE_TOPIC.containsKey(check);
+        return StandingChecks.OF_ONE_TOPIC.containsKey(check);
     }
 
     /**
@@ -261,10 +261,13 @@ final class TopicVerdicts {
         }
         List<String> similar = SimilarTopics.find(inspection.sources().routes().allTopicList(), topic);
         String usualAdvice = CheckDescription.of(CheckName.TOPIC_MISSING).advice();
-        boolean creatable = !diagnosis.autoCreators().isEmpty()
-                && ClientTopicRules.checkName(topic).isEmpty();
-        Severity severity = creatable ? Severity.WARNING : Severity.ERROR;
-        return failure(severity, diagnosis.unknown(topic, similar).orAdvising(usualAdvice), similar);
+        Finding cause = diagnosis.unknown(topic, similar, related.isEmpty()).orAdvising(usualAdvice);
+        if (ClientTopicRules.checkName(topic).isPresent()) {
+            return failure(Severity.ERROR, cause, similar);
+        }
+        boolean creatable = !diagnosis.autoCreators().isEmpty();
+        return failure(creatable ? Severity.WARNING : Severity.ERROR, cause, similar)
+                .withCreatedBySend(creatable);
     }
 
     private Verdict failure(Severity severity, Finding cause, List<String> similar) {

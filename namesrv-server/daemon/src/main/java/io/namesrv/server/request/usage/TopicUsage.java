@@ -38,7 +38,7 @@ import java.util.function.LongPredicate;
  * client that sends random names affects only its own records. Readers go through all connections. Thread-safe.
  */
 public final class TopicUsage implements ConnectionListener {
-    private static final int MISSING_TOPICS_MAX = 100;
+
     private static final int MISSING_CLIENTS_MAX = 100;
 
     /** How long a closed connection stays among the clients of its topics. */
@@ -237,7 +237,7 @@ public final class TopicUsage implements ConnectionListener {
         return Duration.ofMillis(clock.millis() - startedAt);
     }
 
-    /** Returns up to 100 names that clients keep querying and that still have no route, oldest first. */
+    /** Returns the names that clients keep querying and that still have no route, oldest first. */
     public List<MissingTopic> missingTopics() {
         long millis = clock.millis();
         Map<String, Misses> totals = new HashMap<>();
@@ -261,7 +261,6 @@ public final class TopicUsage implements ConnectionListener {
         return totals.values().stream()
                 .sorted(Comparator.comparingLong(Misses::first).thenComparing(Misses::topic))
                 .filter(misses -> !reserved.contains(misses.topic()) && !exists(misses.topic()))
-                .limit(MISSING_TOPICS_MAX)
                 .map(misses -> new MissingTopic(
                         misses.topic(),
                         ago(millis - misses.first()),

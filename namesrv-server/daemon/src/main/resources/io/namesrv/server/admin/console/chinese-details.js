@@ -3,6 +3,7 @@
 export const CHINESE_DETAILS = {
   // values
   '{} more topics': '另外 {0} 个主题',
+  'clients of {}': '{0} 的客户端',
   '{} drains': '{0} 个摘流状态',
   '{} key/value settings': '{0} 个 KV 配置',
   '{} write and {} read queues, permission {}': '{0} 个写队列、{1} 个读队列，权限 {2}',
@@ -93,6 +94,10 @@ export const CHINESE_DETAILS = {
   'is omitted': '已省略',
   'keeps its address': '保留原地址',
   'no broker has registered this topic': '没有 Broker 注册该主题',
+  'TBW102 is writable, so the first send creates the topic, unless the client uses gRPC or autoCreateTopicEnable was switched off later':
+    'TBW102 可写，因此第一次发送会创建该主题，除非客户端使用 gRPC，或后来关闭了 autoCreateTopicEnable',
+  'sends do not create the topic, because TBW102 has no writable group (autoCreateTopicEnable)':
+    '发送消息不会创建该主题，因为 TBW102 没有可写的 Broker 组（autoCreateTopicEnable）',
   'registered, broker groups: {}': '已注册，位于 {0} 个 Broker 组',
   'id {} at {} does not respond': 'ID {0}（{1}）无响应',
   'this group has no master': '该组没有 Master',

@@ -1,8 +1,10 @@
 // The Chinese texts of the diagnoses that the HTTP API returns, in the format of chinese.js.
 export const CHINESE_DIAGNOSES = {
   // the meaning and the advice of each check
-  'Correct the name or the namespace in the client, or create the topic. If the topic has attributes such as message.type, add them with -a.':
-    '更正客户端中的主题名或命名空间，或创建该主题。如果主题带有 message.type 等属性，请用 -a 一并指定。',
+  'Correct the name or the namespace in the client, or create the topic.':
+    '更正客户端中的主题名或命名空间，或创建该主题。',
+  'If the name is right, create the topic, for example with this command.':
+    '如果名称无误，请创建该主题，例如使用以下命令。',
   'Clients of this name server do not find the skipped topics on this broker group.':
     '使用本节点的客户端在该 Broker 组上找不到被跳过的主题。',
   'Delete topics that are not needed, or raise the setting in the configuration file and restart.':
@@ -269,10 +271,7 @@ export const CHINESE_DIAGNOSES = {
   '{} Consumers cannot read them either.': '{0}消费者也无法读取。',
   'The master of {} no longer registers topics that are still in its routes: {}.':
     '{0} 的 Master 不再注册以下仍在其路由中的主题：{1}。',
-  '{} Sends do not create it, because TBW102 has no writable group (autoCreateTopicEnable).':
-    '{0}发送消息不会创建该主题，因为 TBW102 没有可写的 Broker 组（autoCreateTopicEnable）。',
-  '{} TBW102 is writable on {}, so the first send creates the topic, unless autoCreateTopicEnable was switched off later. gRPC clients create no topic.':
-    '{0}TBW102 在 {1} 上可写，因此第一次发送会创建该主题，除非后来关闭了 autoCreateTopicEnable。gRPC 客户端不会创建主题。',
+  '{} The first send can create it.': '{0}第一次发送消息时可以自动创建该主题。',
   '{} Clients of 4.3.0 fail, because they query AUTO_CREATE_TOPIC_KEY instead.':
     '{0}4.3.0 的客户端会失败，因为它们查询的是 AUTO_CREATE_TOPIC_KEY。',
   '{} has {}': '{0} 上为 {1}',

@@ -82,8 +82,7 @@ class DiagnosesDaemonTest extends ProblemsFixture {
                 .startsWith("topic_unavailable: Producers cannot send to orders: its only group b1 shut down.");
         keepQuerying("other");
         assertThat(problems())
-                .anyMatch(line -> line.contains(
-                        "The topic may be on a group whose master is not registered: b1. Sends do not create it"));
+                .anyMatch(line -> line.contains("The topic may be on a group whose master is not registered: b1."));
     }
 
     @Test
@@ -126,8 +125,7 @@ class DiagnosesDaemonTest extends ProblemsFixture {
         daemon.register(broker(1, "orders"));
         keepQuerying("odrers");
 
-        String cause =
-                "Clients get no route for odrers: no broker has registered this topic. Did you mean orders? Sends do not create it, because TBW102 has no writable group (autoCreateTopicEnable).";
+        String cause = "Clients get no route for odrers: no broker has registered this topic. Did you mean orders?";
         assertThat(problems()).containsExactly("topic_missing: " + cause);
         assertThat(verdict("odrers"))
                 .containsExactly(
@@ -324,18 +322,20 @@ class DiagnosesDaemonTest extends ProblemsFixture {
     void missing_topic_names_automatic_creation() throws Exception {
         daemon.register(numbered(1).topics(new Topic("TBW102").perm(7), new Topic("b1")));
         keepQuerying("orders");
-        String cause =
-                "Clients get no route for orders: no broker has registered this topic. TBW102 is writable on b1, so the first send"
-                        + " creates the topic, unless autoCreateTopicEnable was switched off later. gRPC clients create no topic.";
+        String cause = "Clients get no route for orders: no broker has registered this topic.";
+        String automatic = cause + " The first send can create it.";
+        String create = "mqadmin updateTopic -t orders -r 8 -w 8 -p 6 ";
 
-        assertThat(problems()).containsExactly("topic_missing: " + cause);
-        assertThat(verdict("orders"))
-                .containsExactly(
-                        cause, CheckDescription.of(CheckName.TOPIC_MISSING).advice());
+        assertThat(problems()).containsExactly("topic_missing: " + automatic, create + "-c c1");
+        assertThat(verdict("orders")).containsExactly(automatic, Advice.CREATE_TOPIC.text(), create + "-c c1");
+        assertThat(http.json("/api/v1/explain?topic=orders").getString("steps")).contains("TBW102 is writable", "gRPC");
 
+        // A new topic could end the drain of b1.
         drain("b1");
-        assertThat(verdict("orders").get(0))
-                .endsWith("Sends do not create it, because TBW102 has no writable group (autoCreateTopicEnable).");
+        daemon.register(numbered(2));
+        assertThat(verdict("orders")).containsExactly(cause, Advice.CREATE_TOPIC.text(), create + "-b 10.1.0.3:10911");
+        assertThat(http.json("/api/v1/explain?topic=orders").getString("steps"))
+                .contains("TBW102 has no writable group");
     }
 
     @Test

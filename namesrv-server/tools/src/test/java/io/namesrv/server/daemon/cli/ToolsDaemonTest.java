@@ -352,6 +352,6 @@ final class ToolsDaemonTest {
 
         assertThat(run("route", name).err()).isEqualTo("no route for this topic (similar names: timetable)\n");
         assertThat(run("explain", name).out())
-                .contains("no broker has registered this topic. Did you mean timetable? ");
+                .contains("no broker has registered this topic. Did you mean timetable?\n");
     }
 }

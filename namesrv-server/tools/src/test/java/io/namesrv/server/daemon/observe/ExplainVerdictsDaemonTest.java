@@ -8,9 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.cli.CliInvocation;
-import io.namesrv.server.config.CheckName;
 import io.namesrv.server.observe.doctor.finding.Advice;
-import io.namesrv.server.observe.doctor.finding.CheckDescription;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
@@ -131,8 +129,7 @@ final class ExplainVerdictsDaemonTest {
         daemon.register(broker(1, new Topic("other")));
         String longest = "t".repeat(127);
 
-        assertThat(verdict(longest))
-                .endsWith(CheckDescription.of(CheckName.TOPIC_MISSING).advice());
+        assertThat(verdict(longest)).contains(Advice.CREATE_TOPIC.text());
         assertThat(verdict(longest + "t"))
                 .containsExactly(
                         "Clients get no route for " + longest

@@ -17,8 +17,7 @@ public record CheckDescription(Severity severity, String meaning, String advice)
             case TOPIC_MISSING ->
                 Severity.ERROR.describe(
                         "Consumers receive nothing. Producers fail with \"No route info of this topic\", unless a broker creates the topic automatically.",
-                        "Correct the name or the namespace in the client, or create the topic. If the topic has "
-                                + "attributes such as message.type, add them with -a.");
+                        "Correct the name or the namespace in the client, or create the topic.");
             case TOPICS_SKIPPED ->
                 Severity.ERROR.describe(
                         "Clients of this name server do not find the skipped topics on this broker group.",

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param skipped why the check could not inspect everything; empty if it could
  * @param total the number of findings that are not silenced
  * @param silenced the number of findings that {@code checksSilenced} hides
- * @param findings the first findings, sorted by object
+ * @param findings sorted by object; can be fewer than {@code total}
  * @param unusedSilences the entries of {@code checksSilenced} that hide nothing; empty if the check was skipped
  * @param unavailableTopics the number of topics in all findings of {@code topic_unavailable}; 0 for other checks
  */
@@ -26,4 +26,25 @@ public record CheckResult(
         long silenced,
         List<Finding> findings,
         List<String> unusedSilences,
-        long unavailableTopics) {}
+        long unavailableTopics) {
+
+    /** Returns a copy for a response, with only the first findings. */
+    public CheckResult shortened() {
+        return with(total, findings);
+    }
+
+    /** Like {@link #shortened}, but lists and counts only the findings about a broker group and its members. */
+    public CheckResult ofGroup(String group) {
+        List<Finding> own = findings.stream()
+                .filter(finding -> finding.object().replaceFirst("/-?\\d+$", "").equals(group))
+                .toList();
+        return with(own.size(), own);
+    }
+
+    private CheckResult with(long count, List<Finding> all) {
+        List<Finding> first =
+                all.stream().limit(Findings.LIMIT).map(Finding::shortened).toList();
+        return new CheckResult(
+                name, severity, meaning, advice, skipped, count, silenced, first, unusedSilences, unavailableTopics);
+    }
+}

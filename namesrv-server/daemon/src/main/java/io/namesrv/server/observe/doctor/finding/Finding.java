@@ -23,7 +23,6 @@ public record Finding(
         List<String> commands) {
 
     public Finding {
-        affected = affected.stream().limit(Findings.LIMIT).toList();
         commands = commands.stream().limit(Findings.LIMIT).toList();
     }
 
@@ -54,5 +53,10 @@ public record Finding(
     /** Returns a copy for another object or other clients. */
     public Finding about(String name, Phrase text, List<String> involved) {
         return new Finding(name, text.text(), text, since, involved, advice, commands);
+    }
+
+    /** Returns a copy with only the first affected names. */
+    Finding shortened() {
+        return about(object, phrase, affected.stream().limit(Findings.LIMIT).toList());
     }
 }

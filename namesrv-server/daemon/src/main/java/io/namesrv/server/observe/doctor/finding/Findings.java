@@ -6,16 +6,30 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
-/** Collects the findings of one check. Counts all findings, but creates only the first ones in alphabetical order. */
+/** Collects and counts the findings of one check. */
 public final class Findings {
-    /** The maximum number of findings in a result, and of names and commands in a finding. */
+    /** The maximum number of findings of a check in a response, and of names and commands in such a finding. */
     public static final int LIMIT = 100;
+
+    /**
+     * The checks whose work grows with the number of topics. They create only their first findings in alphabetical
+     * order. The other checks create all findings, because the verdict on a topic depends on those about its brokers.
+     */
+    private static final Set<CheckName> SAMPLED = Set.of(
+            CheckName.TOPIC_UNAVAILABLE,
+            CheckName.TOPIC_MISSING,
+            CheckName.ORDER_CONF_BROKEN,
+            CheckName.WRITE_QUEUES_EXCEED_READ,
+            CheckName.TOPIC_ON_ONE_BROKER,
+            CheckName.BROKER_WITHOUT_TOPICS,
+            CheckName.UNEVEN_QUEUES);
 
     private final CheckName check;
     private final SilencedFindings silences;
-    private final NameSampler<Function<String, Finding>> describers = new NameSampler<>(LIMIT);
+    private final NameSampler<Function<String, Finding>> describers;
     private Optional<String> skipped = Optional.empty();
     private long silenced;
     private long unavailableTopics;
@@ -23,6 +37,7 @@ public final class Findings {
     /** @param silences the entries of {@code checksSilenced} */
     public Findings(CheckName check, List<String> silences) {
         this.check = check;
+        this.describers = new NameSampler<>(SAMPLED.contains(check) ? LIMIT : Integer.MAX_VALUE);
         this.silences = new SilencedFindings(check, silences);
     }
 

@@ -1,5 +1,6 @@
 package io.namesrv.server.observe.doctor.finding;
 
+import io.namesrv.server.json.RecordJson;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -10,9 +11,28 @@ import java.util.Optional;
  * @param ok whether clients can use the topic as its brokers declare it
  * @param severity the label of the highest {@link Severity} in the sentences; empty if there is no problem
  * @param similar the topics with a similar name, if the topic does not exist
+ * @param createdBySend whether the first send creates the topic; empty unless the topic is unknown and its name is legal
  */
 public record Verdict(
-        boolean ok, Optional<String> severity, List<Phrase> sentences, List<String> similar, List<String> commands) {
+        boolean ok,
+        Optional<String> severity,
+        List<Phrase> sentences,
+        List<String> similar,
+        List<String> commands,
+        @RecordJson.Omit Optional<Boolean> createdBySend) {
+
+    public Verdict(
+            boolean ok,
+            Optional<String> severity,
+            List<Phrase> sentences,
+            List<String> similar,
+            List<String> commands) {
+        this(ok, severity, sentences, similar, commands, Optional.empty());
+    }
+
+    public Verdict withCreatedBySend(boolean created) {
+        return new Verdict(ok, severity, sentences, similar, commands, Optional.of(created));
+    }
 
     /** Returns the verdict while {@code needWaitForService} rejects all route queries. */
     public static Verdict whileWaiting(String topic, Duration remaining) {
