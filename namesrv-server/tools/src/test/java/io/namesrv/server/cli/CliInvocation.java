@@ -71,6 +71,13 @@ public final class CliInvocation {
         return environment("NAMESRV_INTERACTIVE", "yes");
     }
 
+    /** Simulates a terminal of this width without colours. */
+    public CliInvocation terminal(int columns) {
+        return environment("NAMESRV_TERMINAL", "yes")
+                .environment("NO_COLOR", "1")
+                .environment("COLUMNS", Integer.toString(columns));
+    }
+
     public CliInvocation clock(Clock other) {
         clock = other;
         return this;

@@ -2,8 +2,11 @@ package io.namesrv.server.cli.command;
 
 import io.namesrv.remoting.internal.SocketErrors;
 import io.namesrv.server.admin.api.Pagination.Page;
+import io.namesrv.server.admin.http.AdminAuthorizer;
 import io.namesrv.server.admin.http.AdminException;
+import io.namesrv.server.admin.http.AdminLimits;
 import io.namesrv.server.admin.http.BearerToken;
+import io.namesrv.server.cli.output.HumanReadable;
 import io.namesrv.server.json.RecordJson;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,11 +16,17 @@ import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 
 /**
@@ -27,7 +36,10 @@ import java.util.function.BiConsumer;
 final class AdminClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
-    private static final int MAX_BODY_BYTES = 64 << 20;
+
+    /** Parsed JSON can need 20 times the size of its text, and a command has a heap of 256 MiB. */
+    private static final int MAX_BODY_BYTES = 8 << 20;
+
     private static final int PAGE_SIZE = 1000;
 
     /** Prevents an endless loop if the server never returns a last page. */
@@ -80,25 +92,31 @@ final class AdminClient {
      *     if there is no valid response
      */
     Response get(String path) throws CliException {
-        return receive(open("GET", path, READ_TIMEOUT, Map.of()), path);
+        return receive(open("GET", path, READ_TIMEOUT, Map.of()));
     }
 
-    private Response receive(HttpURLConnection connection, String path) throws CliException {
+    /** Applies the read timeout to the whole response, because a response that keeps arriving slowly never reaches it. */
+    private Response receive(HttpURLConnection connection) throws CliException {
+        FutureTask<Response> reading = new FutureTask<>(() -> read(connection));
+        new Thread(reading).start();
         try {
-            int status = connection.getResponseCode();
-            InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream();
-            if (body == null) {
-                return new Response(status, "");
+            return reading.get(connection.getReadTimeout(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw toCliException(Objects.requireNonNullElse(e.getCause(), e), connection);
+        } catch (TimeoutException | InterruptedException e) {
+            new Thread(connection::disconnect).start(); // can wait for the reading thread
+            throw toCliException(e, connection);
+        }
+    }
+
+    private static Response read(HttpURLConnection connection) throws IOException {
+        int status = connection.getResponseCode();
+        try (InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+            byte[] bytes = body == null ? new byte[0] : body.readNBytes(MAX_BODY_BYTES + 1);
+            if (bytes.length > MAX_BODY_BYTES) {
+                throw new IOException("response exceeds " + HumanReadable.bytes(MAX_BODY_BYTES));
             }
-            try (body) {
-                byte[] bytes = body.readNBytes(MAX_BODY_BYTES + 1);
-                if (bytes.length > MAX_BODY_BYTES) {
-                    throw new CliException(baseUrl + path + ": response exceeds " + MAX_BODY_BYTES + " bytes");
-                }
-                return new Response(status, new String(bytes, StandardCharsets.UTF_8));
-            }
-        } catch (IOException e) {
-            throw toCliException(e);
+            return new Response(status, new String(bytes, StandardCharsets.UTF_8));
         }
     }
 
@@ -119,7 +137,7 @@ final class AdminClient {
 
     /** Like {@link #getOrThrow}, for a POST request without a body. */
     String postOrThrow(String path, Duration readTimeout) throws CliException {
-        return bodyOf(receive(open("POST", path, readTimeout, Map.of("Content-Type", "application/json")), path));
+        return bodyOf(receive(open("POST", path, readTimeout, Map.of("Content-Type", "application/json"))));
     }
 
     private String bodyOf(Response response) throws CliException {
@@ -192,6 +210,11 @@ final class AdminClient {
      */
     HttpURLConnection open(String method, String path, Duration readTimeout, Map<String, String> headers)
             throws CliException {
+        int length = (method + " " + path + " HTTP/1.1").length();
+        if (length > AdminLimits.LINE_MAX) {
+            throw new CliException("too many names: the request has " + length + " bytes (expected: at most "
+                    + AdminLimits.LINE_MAX + ")");
+        }
         try {
             HttpURLConnection connection =
                     (HttpURLConnection) URI.create(baseUrl + path).toURL().openConnection(Proxy.NO_PROXY);
@@ -211,19 +234,22 @@ final class AdminClient {
     }
 
     /** Converts a connection or read error to an exception with a message for the user and an exit code. */
-    private CliException toCliException(IOException failure) {
+    private CliException toCliException(Throwable failure, HttpURLConnection connection) {
         // HttpURLConnection connects again if the server closes the connection without a response.
         if (failure instanceof ConnectException) {
             return new CliException(ExitCode.UNREACHABLE, unreachableMessage(failure));
         }
-        String reason = failure instanceof SocketTimeoutException
-                ? "no response within " + READ_TIMEOUT.toSeconds() + " seconds"
+        String reason = failure instanceof SocketTimeoutException || failure instanceof TimeoutException
+                ? "no response within " + connection.getReadTimeout() / 1000 + " seconds"
                 : failure.getMessage() + " (is this the adminPort of a running name server?)";
         return new CliException(baseUrl + ": " + reason);
     }
 
-    private String unreachableMessage(Exception failure) {
-        return "cannot reach the admin server at " + baseUrl + ": " + SocketErrors.describe(failure)
-                + " (is the name server running? use --admin HOST:PORT for another address)";
+    String unreachableMessage(Throwable failure) {
+        String hint = AdminAuthorizer.isLoopback(host())
+                ? " (is the name server running? use --admin HOST:PORT for another address)"
+                : " (the admin server listens only locally by default: run the command on that machine)";
+        return "cannot reach the admin server at " + baseUrl + ": "
+                + (failure instanceof UnknownHostException ? "unknown host" : SocketErrors.describe(failure) + hint);
     }
 }

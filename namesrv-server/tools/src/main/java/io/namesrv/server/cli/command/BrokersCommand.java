@@ -28,23 +28,37 @@ public final class BrokersCommand extends ListCommand<Broker> {
     private Optional<String> text = Optional.empty();
 
     public BrokersCommand() {
-        super(
-                "/api/v1/brokers",
-                Broker.class,
-                "CLUSTER",
-                "NAME",
-                ">ID",
-                "ROLE",
-                "ADDRESS",
-                "STATE",
-                ">SEEN",
-                ">TIMEOUT",
-                ">TOPICS",
-                ">VERSION",
-                "WRITABLE",
-                "RELEASE",
-                "SERVICE",
-                "ZONE");
+        super("/api/v1/brokers", Broker.class);
+    }
+
+    @Override
+    Table createTable() {
+        return new Table(
+                        "CLUSTER",
+                        "NAME",
+                        ">ID",
+                        "ROLE",
+                        "ADDRESS",
+                        "STATE",
+                        ">SEEN",
+                        ">TIMEOUT",
+                        ">TOPICS",
+                        ">VERSION",
+                        "WRITABLE",
+                        "RELEASE",
+                        "SERVICE",
+                        "ZONE")
+                .optional(
+                        "SERVICE",
+                        "SEEN",
+                        "CLUSTER",
+                        "ZONE",
+                        "TOPICS",
+                        "RELEASE",
+                        "WRITABLE",
+                        "ROLE",
+                        "TIMEOUT",
+                        "VERSION");
     }
 
     @Override

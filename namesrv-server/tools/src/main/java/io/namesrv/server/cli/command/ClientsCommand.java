@@ -3,6 +3,7 @@ package io.namesrv.server.cli.command;
 import io.namesrv.core.Plurals;
 import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.api.ConnectionEndpoints.Client;
+import io.namesrv.server.admin.api.Pagination.Page;
 import io.namesrv.server.admin.api.TopicEndpoints.ClientPage;
 import io.namesrv.server.cli.output.AnsiStyle;
 import io.namesrv.server.cli.output.CoveragePrinter;
@@ -11,6 +12,7 @@ import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.observe.usage.ClusterUsage;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +34,23 @@ public final class ClientsCommand extends ListCommand<Client> {
 
     private static final String SORT_COLUMNS = "requests, idle, in, out or pending";
 
+    private static final List<String> OPTIONAL_COLUMNS = List.of(
+            "ACCESS",
+            "LANGUAGE",
+            "VERSION",
+            "IDLE",
+            "REQUESTS",
+            "ACCOUNT",
+            "TLS",
+            "SIGNATURE",
+            "BROKERS",
+            "CERTIFICATE",
+            "PENDING",
+            "IN",
+            "OUT",
+            "SINCE",
+            "ID");
+
     @Option(names = "--sort", paramLabel = "COLUMN", description = "sort by a column, largest first: " + SORT_COLUMNS)
     private Optional<String> sort = Optional.empty();
 
@@ -42,26 +61,33 @@ public final class ClientsCommand extends ListCommand<Client> {
     private Optional<String> topic = Optional.empty();
 
     public ClientsCommand() {
-        super(
-                "/api/v1/clients",
-                Client.class,
-                ">ID",
-                "REMOTE",
-                "KIND",
-                "LANGUAGE",
-                "VERSION",
-                "TLS",
-                "CERTIFICATE",
-                "ACCOUNT",
-                "SIGNATURE",
-                "ACCESS",
-                "SINCE",
-                ">IDLE",
-                ">REQUESTS",
-                ">IN",
-                ">OUT",
-                ">PENDING",
-                "BROKERS");
+        super("/api/v1/clients", Client.class);
+    }
+
+    @Override
+    Table createTable() {
+        String sorted = UserText.strip(sort.orElse("")).toUpperCase(Locale.ROOT);
+        return new Table(
+                        ">ID",
+                        "REMOTE",
+                        "KIND",
+                        "LANGUAGE",
+                        "VERSION",
+                        "TLS",
+                        "CERTIFICATE",
+                        "ACCOUNT",
+                        "SIGNATURE",
+                        "ACCESS",
+                        "SINCE",
+                        ">IDLE",
+                        ">REQUESTS",
+                        ">IN",
+                        ">OUT",
+                        ">PENDING",
+                        "BROKERS")
+                .optional(OPTIONAL_COLUMNS.stream()
+                        .filter(column -> !column.equals(sorted))
+                        .toArray(String[]::new));
     }
 
     @Override
@@ -80,7 +106,11 @@ public final class ClientsCommand extends ListCommand<Client> {
             throw new CliException("--sort: " + sort.get() + " (expected: " + SORT_COLUMNS + ")");
         }
         if (topic.isEmpty()) {
-            return super.show(client);
+            boolean empty = RecordJson.read(print(client), Page.class).total() == 0;
+            if (empty && text.isPresent() && !json()) {
+                terminal().error("for the clients of a topic, use --topic");
+            }
+            return ExitCode.SUCCESS;
         }
         String name = topic.get();
         if (UserText.strip(name).isEmpty() || text.isPresent() || sort.isPresent()) {
@@ -90,7 +120,8 @@ public final class ClientsCommand extends ListCommand<Client> {
                 client,
                 "/api/v1/topics/" + AdminClient.urlEncode(name) + "/clients",
                 ClusterUsage.Client.class,
-                new Table("ADDRESS", "LANGUAGE", "VERSION", "LAST QUERY", "SERVER"),
+                new Table("ADDRESS", "LANGUAGE", "VERSION", "LAST QUERY", "SERVER")
+                        .optional("LANGUAGE", "VERSION", "LAST QUERY", "SERVER"),
                 (user, table) -> table.row(
                         user.address(),
                         user.language(),

@@ -178,12 +178,17 @@ abstract class ClusterCommand extends ConfiguredCommand {
      */
     List<String> findServers(String hint) throws CliException {
         Source variable = ofVariable();
-        Source local = ofLocalServer();
+        Optional<Source> running = ofRunningServer();
+        Source local = running.isPresent() ? running.get() : ofSettings();
         boolean useLocal = configFile != null || variable.servers().isEmpty();
         // A server without peers in its settings is often one of several.
         if (useLocal && local.servers().size() < 2 && !local.complete()) {
-            throw new CliException("the name server on this machine has no list of all name servers: " + hint
-                    + ", or set comparePeers");
+            throw new CliException(
+                    running.isPresent()
+                            ? "the name server on this machine has no list of all name servers: " + hint
+                                    + ", or set comparePeers"
+                            : "the name server on this machine does not respond to a query for all name servers: "
+                                    + hint);
         }
         Source used = useLocal ? local : variable;
         Source other = useLocal ? variable : local;
@@ -204,24 +209,24 @@ abstract class ClusterCommand extends ConfiguredCommand {
         }
     }
 
-    private Source ofLocalServer() throws CliException {
+    private Optional<Source> ofRunningServer() {
         try {
             AdminClient client =
                     localClients(tokenOrVariable(Optional.empty()), false).get(0);
             ServerList known = client.get("/api/v1/servers", ServerList.class);
-            return new Source("the running name server", known.list(), known.complete(), known.tls());
+            return Optional.of(new Source("the running name server", known.list(), known.complete(), known.tls()));
         } catch (CliException | RecordJson.ShapeException ignored) {
-            // The commands must also work while this server is down.
-            List<String> servers = ofSettings();
-            return new Source(
-                    "the settings",
-                    servers,
-                    !servers.isEmpty(),
-                    Boolean.parseBoolean(cliContext.properties().get("tls.enable")));
+            return Optional.empty(); // the commands must also work while this server is down
         }
     }
 
-    private List<String> ofSettings() throws CliException {
+    private Source ofSettings() throws CliException {
+        List<String> servers = configuredServers();
+        boolean withTls = Boolean.parseBoolean(cliContext.properties().get("tls.enable"));
+        return new Source("the settings", servers, !servers.isEmpty(), withTls);
+    }
+
+    private List<String> configuredServers() throws CliException {
         NamesrvConfig config = cliContext
                 .localSettings(configFile, ConfigKeys.NSADDR_LIST, ConfigKeys.COMPARE_PEERS, ConfigKeys.BOOTSTRAP_PEERS)
                 .orElse(null);

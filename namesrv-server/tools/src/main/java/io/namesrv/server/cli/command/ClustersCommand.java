@@ -7,7 +7,12 @@ import java.util.stream.Collectors;
 /** The command {@code clusters}: lists clusters with the number of their groups, brokers and topics. */
 public final class ClustersCommand extends ListCommand<Cluster> {
     public ClustersCommand() {
-        super("/api/v1/clusters", Cluster.class, "CLUSTER", ">GROUPS", ">BROKERS", ">TOPICS", "STATES");
+        super("/api/v1/clusters", Cluster.class);
+    }
+
+    @Override
+    Table createTable() {
+        return new Table("CLUSTER", ">GROUPS", ">BROKERS", ">TOPICS", "STATES").optional("TOPICS", "GROUPS");
     }
 
     @Override

@@ -82,7 +82,7 @@ public final class CompareCommand extends ClusterCommand {
             if (json) {
                 terminal().json(RecordJson.toText(comparison.toJson()));
             } else {
-                ComparisonPrinter.print(comparison, limit, terminal());
+                ComparisonPrinter.print(comparison, terminal().isFull() ? Integer.MAX_VALUE : limit, terminal());
             }
             return ExitCode.of(comparison.reached(), comparison.equal());
         }

@@ -17,7 +17,12 @@ public final class ConfigCommand extends ListCommand<SettingInfo> {
     private boolean changed;
 
     public ConfigCommand() {
-        super("/api/v1/config", SettingInfo.class, "KEY", "VALUE", "MUTABLE", "SOURCE");
+        super("/api/v1/config", SettingInfo.class);
+    }
+
+    @Override
+    Table createTable() {
+        return new Table("KEY", "VALUE", "MUTABLE", "SOURCE").optional("SOURCE", "MUTABLE");
     }
 
     @Override

@@ -13,18 +13,26 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 /** The command {@code doctor}: shows the findings of the standing checks, and the commands that fix them. */
-@Command(footer = "Exit code 1 if there is a problem.")
+@Command(footer = "Counts all problems, and lists at most 100 per check. Exit code 1 if there is a problem.")
 public final class DoctorCommand extends AdminCommand {
 
     @Override
     int show(AdminClient client) throws CliException {
         CheckReport report = fetch(client, "/api/v1/checks", CheckReport.class);
         if (!json()) {
-            new ProblemPrinter(terminal(), Integer.MAX_VALUE, client.host()).print(ProblemList.of(report));
+            ProblemList problems = ProblemList.of(report);
+            int limit = terminal().isBrief() ? ProblemPrinter.BRIEF_LIMIT : Integer.MAX_VALUE;
+            new ProblemPrinter(terminal(), limit, client.host()).print(problems);
             printResults(report.checks());
             report.checks().stream()
                     .flatMap(check -> check.unusedSilences().stream())
                     .forEach(entry -> terminal().line("note: checksSilenced: " + entry + " matches no finding"));
+            if (terminal().isBrief()) {
+                String headline = problems.outage()
+                        .map(outage -> ". " + outage.headline().text() + ".")
+                        .orElse("");
+                ProblemPrinter.counts(problems, headline).ifPresent(terminal()::line);
+            }
         }
         return report.total() == 0 ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }

@@ -1,5 +1,6 @@
 package io.namesrv.server.cli.command;
 
+import io.namesrv.core.Plurals;
 import io.namesrv.server.admin.api.ExplainEndpoint.Explanation;
 import io.namesrv.server.admin.api.ExplainEndpoint.Step;
 import io.namesrv.server.cli.output.AnsiStyle;
@@ -7,6 +8,7 @@ import io.namesrv.server.cli.output.ProblemPrinter;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.observe.doctor.finding.Verdict;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,6 +25,9 @@ import picocli.CommandLine.Parameters;
                     + " queue numbers."
         })
 public final class ExplainCommand extends AdminCommand {
+    /** More steps would push the verdict off the screen. */
+    private static final int BRIEF_STEPS = 15;
+
     @Parameters(paramLabel = "TOPIC", description = "complete name of the topic")
     private String topic = "";
 
@@ -38,21 +43,30 @@ public final class ExplainCommand extends AdminCommand {
         Explanation explanation = fetch(client, path, Explanation.class);
         if (!json()) {
             printVerdict(explanation.verdict(), new ProblemPrinter(terminal(), 0, client.host()));
-            Table steps = new Table("STEP", "RESULT", "DETAIL");
-            for (Step step : explanation.steps()) {
-                StyledText mark =
-                        step.ok() ? new StyledText("ok", AnsiStyle.GOOD) : new StyledText("no", AnsiStyle.BAD);
-                steps.row(
-                        step.step(),
-                        mark,
-                        step.broker().map(name -> name + ": ").orElse("") + oneLine(step.text()));
-            }
-            steps.printTo(terminal());
+            printSteps(explanation.steps());
         }
         // An earlier release has no verdict.
         boolean followsVerdict = strict && !explanation.verdict().sentences().isEmpty();
         boolean failed = followsVerdict ? explanation.verdict().isFailure() : explanation.code() != 0;
         return failed ? ExitCode.FAILURE : ExitCode.SUCCESS;
+    }
+
+    private void printSteps(List<Step> steps) {
+        List<Step> shown = terminal().isBrief() && steps.size() > BRIEF_STEPS
+                ? steps.stream()
+                        .filter(step -> !step.ok() || step.broker().isEmpty())
+                        .limit(BRIEF_STEPS)
+                        .toList()
+                : steps;
+        Table table = new Table("STEP", "RESULT", "DETAIL");
+        for (Step step : shown) {
+            StyledText mark = step.ok() ? new StyledText("ok", AnsiStyle.GOOD) : new StyledText("no", AnsiStyle.BAD);
+            table.row(step.step(), mark, step.broker().map(name -> name + ": ").orElse("") + oneLine(step.text()));
+        }
+        table.printTo(terminal());
+        if (shown.size() < steps.size()) {
+            terminal().printOmitted(Plurals.count(steps.size() - shown.size(), "step"));
+        }
     }
 
     private void printVerdict(Verdict verdict, ProblemPrinter printer) {

@@ -10,7 +10,6 @@ import picocli.CommandLine.Option;
 abstract class ListCommand<T> extends AdminCommand {
     private final String path;
     private final Class<T> itemType;
-    private final String[] columns;
 
     @Option(names = "--limit", paramLabel = "N", description = "show at most N entries (default: all)")
     private Optional<Integer> limit = Optional.empty();
@@ -19,13 +18,14 @@ abstract class ListCommand<T> extends AdminCommand {
      * Creates the command.
      *
      * @param path the path of the list in the HTTP API
-     * @param columns the column names, as for {@link Table}
      */
-    ListCommand(String path, Class<T> itemType, String... columns) {
+    ListCommand(String path, Class<T> itemType) {
         this.path = path;
         this.itemType = itemType;
-        this.columns = columns;
     }
+
+    /** Returns an empty table with the columns of the list. */
+    abstract Table createTable();
 
     /** Returns the filter parameters, each starting with {@code &}, or an empty string. */
     String query() {
@@ -58,7 +58,7 @@ abstract class ListCommand<T> extends AdminCommand {
 
     /** Prints the list, and returns its last page as parsed JSON. */
     final Object print(AdminClient client) throws CliException {
-        return print(client, path, itemType, new Table(columns), this::addRow);
+        return print(client, path, itemType, createTable(), this::addRow);
     }
 
     /** Like {@link #print(AdminClient)}, for another list. */

@@ -47,7 +47,7 @@ public final class RouteCommand extends AdminCommand {
         queues.printTo(terminal());
         terminal().line("");
 
-        Table brokers = new Table("CLUSTER", "BROKER", "ADDRESSES");
+        Table brokers = new Table("CLUSTER", "BROKER", "ADDRESSES").optional("CLUSTER");
         for (TopicEndpoints.Group group : route.brokers()) {
             String addresses = group.addrs().entrySet().stream()
                     .map(address -> address.getKey() + "=" + address.getValue())

@@ -1,6 +1,5 @@
 package io.namesrv.server.cli.command;
 
-import io.namesrv.core.Plurals;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.server.admin.api.HealthEndpoints;
 import io.namesrv.server.admin.api.HealthEndpoints.Health;
@@ -13,7 +12,6 @@ import io.namesrv.server.config.CheckName;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.observe.doctor.OutageChecks;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
-import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.status.StatusReport;
 import io.namesrv.server.observe.status.StatusReport.About;
 import io.namesrv.server.observe.status.StatusReport.Limits;
@@ -26,7 +24,6 @@ import picocli.CommandLine.Command;
 /** The command {@code status}: shows the current problems and the state of the name server. */
 @Command(footer = "Exit code 1 if the health check of the name server has failed.")
 public final class StatusCommand extends AdminCommand {
-    private static final int PROBLEMS_PER_CHECK = 3;
 
     @Override
     int show(AdminClient client) throws CliException {
@@ -34,7 +31,7 @@ public final class StatusCommand extends AdminCommand {
         Health health = RecordJson.read(client.parse(client.get("/healthz").body()), Health.class);
         if (!json()) {
             Optional<ProblemList> problems = fetchProblems(client);
-            problems.ifPresent(new ProblemPrinter(terminal(), PROBLEMS_PER_CHECK, client.host())::printUrgent);
+            problems.ifPresent(new ProblemPrinter(terminal(), ProblemPrinter.BRIEF_LIMIT, client.host())::printUrgent);
             createTable(status, fetch(client, "/api/v1/version", About.class), health, problems)
                     .printTo(terminal());
             for (HealthEndpoints.Outcome check : health.checks()) {
@@ -55,17 +52,7 @@ public final class StatusCommand extends AdminCommand {
     }
 
     private static StyledText summary(ProblemList problems) {
-        List<String> counts = new ArrayList<>();
-        problems.counts().forEach((severity, count) -> {
-            if (count > 0 && !severity.equals(Severity.INFO.label())) {
-                counts.add(Plurals.count(count, severity));
-            }
-        });
-        return counts.isEmpty()
-                ? new StyledText("none", AnsiStyle.GOOD)
-                : new StyledText(
-                        String.join(", ", counts) + "; mqnamesrv doctor lists all",
-                        ProblemPrinter.styleOf(problems.items().get(0).severity()));
+        return ProblemPrinter.counts(problems, "; see mqnamesrv doctor").orElse(new StyledText("none", AnsiStyle.GOOD));
     }
 
     private static Table createTable(Status status, About about, Health health, Optional<ProblemList> problems) {

@@ -50,7 +50,13 @@ public final class TopicsCommand extends ListCommand<Summary> {
     private Optional<Coverage> incomplete = Optional.empty();
 
     public TopicsCommand() {
-        super("/api/v1/topics", Summary.class, "TOPIC", "KIND", "PERM", ">WRITE", ">READ", ">BROKERS");
+        super("/api/v1/topics", Summary.class);
+    }
+
+    @Override
+    Table createTable() {
+        return new Table("TOPIC", "KIND", "PERM", ">WRITE", ">READ", ">BROKERS")
+                .optional("PERM", "KIND", "WRITE", "READ");
     }
 
     @Override

@@ -15,7 +15,8 @@ public final class ComparisonPrinter {
 
     /** Prints the servers, at most {@code limit} differences and notes, and the verdict. */
     public static void print(ComparisonResult comparison, int limit, Terminal terminal) {
-        Table servers = new Table("SERVER", ">CLUSTERS", ">BROKERS", ">TOPICS", ">MEDIAN MS", ">SLOWEST MS");
+        Table servers = new Table("SERVER", ">CLUSTERS", ">BROKERS", ">TOPICS", ">MEDIAN MS", ">SLOWEST MS")
+                .optional("TOPICS", "MEDIAN MS", "CLUSTERS", "SLOWEST MS");
         comparison.servers().forEach(server -> add(server, servers));
         ComparisonResult.Union all = comparison.union();
         servers.row("together", all.clusters(), all.brokers(), all.topics(), "", "");
@@ -51,7 +52,9 @@ public final class ComparisonPrinter {
         }
         return comparison.equal()
                 ? new StyledText("equal", AnsiStyle.GOOD)
-                : new StyledText(Plurals.count(differences, "difference"), AnsiStyle.BAD);
+                : new StyledText(
+                        (comparison.omitted() > 0 ? "more than " : "") + Plurals.count(differences, "difference"),
+                        AnsiStyle.BAD);
     }
 
     private static void add(ServerSummary server, Table table) {

@@ -10,23 +10,36 @@ import java.util.List;
 /** Converts an impact to text. */
 public final class ImpactPrinter {
 
-    private ImpactPrinter() {}
+    private static final int BRIEF_NAMES = 5;
 
-    public static List<StyledText> lines(String heading, Impact impact) {
-        List<StyledText> lines = new ArrayList<>();
+    private final List<StyledText> lines = new ArrayList<>();
+    private final boolean brief;
+
+    private ImpactPrinter(boolean brief) {
+        this.brief = brief;
+    }
+
+    /** Returns the lines. If {@code brief} is true, a long list has only its first names, in one line. */
+    public static List<StyledText> lines(String heading, Impact impact, boolean brief) {
+        return new ImpactPrinter(brief).describe(heading, impact);
+    }
+
+    /** Joins the first names of a list, and counts the others. */
+    public static String firstNames(List<String> names, long total) {
+        List<String> first = names.stream().limit(BRIEF_NAMES).toList();
+        return String.join(", ", first) + (total > first.size() ? " and " + (total - first.size()) + " more" : "");
+    }
+
+    private List<StyledText> describe(String heading, Impact impact) {
         lines.add(new StyledText(heading, AnsiStyle.HEADING));
-        add(lines, impact.unwritable(), "topic", "would have no writable queue");
-        add(lines, impact.unreadable(), "topic", "would have no readable queue");
-        add(
-                lines,
-                impact.slaveOnly(),
-                "topic",
-                "would remain only on slaves, which can reject reads (slaveReadEnable)");
-        add(lines, impact.reduced(), "topic", "would lose more than half of the queues");
-        add(lines, impact.orderConfs(), "order configuration", "would name a stopped broker");
-        add(lines, impact.masterless(), "broker group", "would have no master");
-        add(lines, impact.slaveless(), "broker group", "would have no slave: sends fail if they wait for a replica");
-        add(lines, impact.minority(), "broker group", "would lose the majority: sends fail with DLedger");
+        add(impact.unwritable(), "topic", "would have no writable queue");
+        add(impact.unreadable(), "topic", "would have no readable queue");
+        add(impact.slaveOnly(), "topic", "would remain only on slaves, which can reject reads (slaveReadEnable)");
+        add(impact.reduced(), "topic", "would lose more than half of the queues");
+        add(impact.orderConfs(), "order configuration", "would name a stopped broker");
+        add(impact.masterless(), "broker group", "would have no master");
+        add(impact.slaveless(), "broker group", "would have no slave: sends fail if they wait for a replica");
+        add(impact.minority(), "broker group", "would lose the majority: sends fail with DLedger");
         if (!impact.loss()) {
             String condition = impact.zoneMode().isEmpty() ? "" : "without zone mode, ";
             lines.add(new StyledText(
@@ -47,9 +60,13 @@ public final class ImpactPrinter {
                 AnsiStyle.WARNING);
     }
 
-    private static void add(List<StyledText> lines, TruncatedNames names, String noun, String loss) {
+    private void add(TruncatedNames names, String noun, String loss) {
         if (names.total() > 0) {
             lines.add(new StyledText("  " + Plurals.count(names.total(), noun) + " " + loss, AnsiStyle.BAD));
+        }
+        if (brief && names.total() > BRIEF_NAMES) {
+            lines.add(StyledText.of("    " + firstNames(names.items(), names.total()) + " (use --full)"));
+            return;
         }
         names.items().forEach(name -> lines.add(StyledText.of("    " + name)));
         long omitted = names.total() - names.items().size();

@@ -13,12 +13,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
 /** Prints the list of problems for {@code status} and {@code doctor}. */
 public final class ProblemPrinter {
+    /** The number of problems per check in a summary. */
+    public static final int BRIEF_LIMIT = 3;
+
     private static final int NAMES_MAX = 10;
 
     private final Terminal terminal;
@@ -28,12 +32,12 @@ public final class ProblemPrinter {
     /**
      * Creates the printer.
      *
-     * @param limit the maximum number of problems per check, and of commands per action
+     * @param limit the maximum number of problems per check, and of commands per action, without {@code --full}
      * @param host the host at which this process reaches the server
      */
     public ProblemPrinter(Terminal terminal, int limit, String host) {
         this.terminal = terminal;
-        this.limit = limit;
+        this.limit = terminal.isFull() ? Integer.MAX_VALUE : limit;
         this.host = host;
     }
 
@@ -45,6 +49,16 @@ public final class ProblemPrinter {
         return severity.equals(Severity.INFO.label()) ? AnsiStyle.HEADING : AnsiStyle.WARNING;
     }
 
+    /** Returns a text such as "1 error, 2 risks" in the style of the worst problem; empty without problems. */
+    public static Optional<StyledText> counts(ProblemList problems, String suffix) {
+        return problems.counts().entrySet().stream()
+                .filter(count -> count.getValue() > 0 && !count.getKey().equals(Severity.INFO.label()))
+                .map(count -> Plurals.count(count.getValue(), count.getKey()))
+                .reduce((first, second) -> first + ", " + second)
+                .map(text -> new StyledText(
+                        text + suffix, styleOf(problems.items().get(0).severity())));
+    }
+
     /** Prints the summary of an outage, and a paragraph for each check: causes, effect, action, commands. */
     public void print(ProblemList list) {
         print(list, problem -> true);
@@ -52,7 +66,7 @@ public final class ProblemPrinter {
 
     /** Like {@link #print(ProblemList)}, but omits the risks while there are errors. */
     public void printUrgent(ProblemList list) {
-        boolean urgent = list.counts().getOrDefault(Severity.ERROR.label(), 0L) > 0;
+        boolean urgent = !terminal.isFull() && list.counts().getOrDefault(Severity.ERROR.label(), 0L) > 0;
         print(list, problem -> !urgent || !problem.severity().equals(Severity.RISK.label()));
     }
 
@@ -67,7 +81,7 @@ public final class ProblemPrinter {
 
     private void printOutage(OutageSummary outage, Instant now) {
         terminal.line(
-                new StyledText("OUTAGE ", styleOf(outage.severity())),
+                new StyledText("OUTAGE ", AnsiStyle.BAD),
                 new StyledText(outage.headline().text() + ".", AnsiStyle.HEADING));
         terminal.line("  Cause:    " + outage.diagnosis().cause().text());
         terminal.line("  Since:    " + outage.since().truncatedTo(ChronoUnit.SECONDS) + age(outage.since(), now));
@@ -114,7 +128,9 @@ public final class ProblemPrinter {
         terminal.line(
                 "  ", new StyledText(problem.cause().text(), AnsiStyle.HEADING), new StyledText(age, AnsiStyle.FAINT));
         if (!problem.affected().isEmpty()) {
-            List<String> shown = problem.affected().stream().limit(NAMES_MAX).toList();
+            List<String> shown = problem.affected().stream()
+                    .limit(terminal.isFull() ? Integer.MAX_VALUE : NAMES_MAX)
+                    .toList();
             terminal.line(
                     "    affected: " + new TruncatedNames(problem.affected().size(), shown).examples());
         }
@@ -122,7 +138,7 @@ public final class ProblemPrinter {
 
     private void printMore(String indent, long count, String noun) {
         if (count > 0) {
-            terminal.line(indent + "and " + Plurals.count(count, noun));
+            terminal.line(indent + "and " + Plurals.count(count, noun) + (terminal.isBrief() ? " (use --full)" : ""));
         }
     }
 

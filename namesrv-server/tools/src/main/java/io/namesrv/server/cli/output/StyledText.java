@@ -1,5 +1,7 @@
 package io.namesrv.server.cli.output;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -34,5 +36,19 @@ public record StyledText(String text, AnsiStyle style) {
 
     int width() {
         return TerminalText.width(text);
+    }
+
+    /** Splits the text at blanks into lines of at most this width. A longer word gets its own line. */
+    List<StyledText> wrap(int limit) {
+        if (width() <= limit || limit <= 0) {
+            return List.of(this);
+        }
+        List<String> lines = new ArrayList<>();
+        for (String word : text.split(" ", -1)) {
+            int last = lines.size() - 1;
+            boolean fits = last >= 0 && TerminalText.width(lines.get(last) + " " + word) <= limit;
+            lines.add(fits ? lines.remove(last) + " " + word : word);
+        }
+        return lines.stream().map(line -> new StyledText(line, style)).toList();
     }
 }

@@ -1,16 +1,22 @@
 package io.namesrv.server.cli.output;
 
+import io.namesrv.core.Plurals;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A table with aligned columns, separated by two spaces. Lines have no trailing spaces. */
+/**
+ * A table with aligned columns, separated by two spaces. Lines have no trailing spaces. To fit a terminal, the table
+ * omits optional columns, and then wraps its last column between words. It never cuts a word.
+ */
 public final class Table {
     private static final String GAP = "  ";
 
     private final List<StyledText> head = new ArrayList<>();
     private final List<Boolean> rightAligned = new ArrayList<>();
     private final List<List<StyledText>> rows = new ArrayList<>();
+    private List<String> optional = List.of();
 
     /**
      * Creates an empty table.
@@ -28,6 +34,12 @@ public final class Table {
     /** Creates a table of names and values, without column names. */
     public static Table ofPairs() {
         return new Table("", "");
+    }
+
+    /** Names the columns that a narrow terminal can omit, the most useful one first. */
+    public Table optional(String... columns) {
+        optional = List.of(columns);
+        return this;
     }
 
     /** Adds a row to a table of names and values. */
@@ -52,10 +64,40 @@ public final class Table {
         int[] widths = new int[head.size()];
         measure(head, widths);
         rows.forEach(row -> measure(row, widths));
+        List<Integer> columns = selectColumns(widths, terminal.width());
         if (head.get(0).width() > 0) {
-            print(terminal, head, widths);
+            print(terminal, head, columns, widths);
         }
-        rows.forEach(row -> print(terminal, row, widths));
+        rows.forEach(row -> print(terminal, row, columns, widths));
+        if (columns.size() < head.size() && !rows.isEmpty()) {
+            terminal.printOmitted(Plurals.count(head.size() - columns.size(), "column"));
+        }
+    }
+
+    /** Returns the indexes of all columns if they fit. Otherwise omits optional columns that are empty or too wide. */
+    private List<Integer> selectColumns(int[] widths, int limit) {
+        List<Integer> columns =
+                new ArrayList<>(IntStream.range(0, widths.length).boxed().toList());
+        if (widthOf(columns, widths) - GAP.length() <= limit) {
+            return columns;
+        }
+        List<String> names = head.stream().map(StyledText::text).toList();
+        columns.removeIf(column -> optional.contains(names.get(column)));
+        for (String name : optional) {
+            int column = names.indexOf(name);
+            boolean empty = rows.stream().allMatch(row -> row.get(column).equals(StyledText.NONE));
+            if (!empty && widthOf(columns, widths) + widths[column] <= limit) {
+                columns.add(column);
+            }
+        }
+        return columns.stream().sorted().toList();
+    }
+
+    /** Returns the width of some columns, with a gap after each. */
+    private static int widthOf(List<Integer> columns, int[] widths) {
+        return columns.stream()
+                .mapToInt(column -> widths[column] + GAP.length())
+                .sum();
     }
 
     private static void measure(List<StyledText> row, int[] widths) {
@@ -64,11 +106,14 @@ public final class Table {
         }
     }
 
-    private void print(Terminal terminal, List<StyledText> row, int[] widths) {
+    private void print(Terminal terminal, List<StyledText> row, List<Integer> columns, int[] widths) {
+        int last = columns.get(columns.size() - 1);
+        int indent = widthOf(columns.subList(0, columns.size() - 1), widths);
+        List<StyledText> wrapped = row.get(last).wrap(terminal.width() - indent);
         List<StyledText> line = new ArrayList<>();
         int padding = 0;
-        for (int i = 0; i < widths.length; i++) {
-            StyledText styledText = row.get(i);
+        for (int i : columns) {
+            StyledText styledText = i == last ? wrapped.get(0) : row.get(i);
             int fill = widths[i] - styledText.width();
             padding += rightAligned.get(i) ? fill : 0;
             if (!styledText.text().isEmpty()) {
@@ -79,5 +124,6 @@ public final class Table {
             padding += (rightAligned.get(i) ? 0 : fill) + GAP.length();
         }
         terminal.line(line.toArray());
+        wrapped.stream().skip(1).forEach(part -> terminal.line(" ".repeat(indent), part));
     }
 }

@@ -35,11 +35,14 @@ public final class Terminal {
     private final boolean terminal;
     private final boolean interactive;
     private final boolean colours;
+    private final int width;
+    private boolean full;
 
     /**
      * Creates a terminal.
      *
-     * @param environment the environment variables, which show whether the output is a terminal and supports colours
+     * @param environment the environment variables, which show whether the output is a terminal, its width, and
+     *     whether it supports colours
      */
     public Terminal(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment) {
         this.in = in;
@@ -50,6 +53,8 @@ public final class Terminal {
         this.colours = terminal
                 && environment.getOrDefault("NO_COLOR", "").isEmpty()
                 && !environment.getOrDefault("TERM", "").equals("dumb");
+        String columns = environment.getOrDefault("COLUMNS", "");
+        this.width = columns.matches("[1-9][0-9]{0,4}") ? Integer.parseInt(columns) : Integer.MAX_VALUE;
     }
 
     /** Creates a terminal for the standard streams of this process. The output is UTF-8, regardless of the locale. */
@@ -75,6 +80,30 @@ public final class Terminal {
         err.append(TerminalText.escape(question)).append(" [y/N] ").flush();
         Scanner input = new Scanner(in, StandardCharsets.UTF_8);
         return input.hasNextLine() && input.nextLine().strip().matches("(?i)y|yes");
+    }
+
+    /** Sets whether the operator has requested all columns and names. */
+    public void setFull(boolean full) {
+        this.full = full;
+    }
+
+    public boolean isFull() {
+        return full;
+    }
+
+    /** Returns whether tables and lists are shortened for a person. Scripts rely on the form of redirected output. */
+    public boolean isBrief() {
+        return terminal && !full;
+    }
+
+    /** Returns the width that tables should not exceed. */
+    int width() {
+        return isBrief() ? width : Integer.MAX_VALUE;
+    }
+
+    /** Prints what the brief output lacks. */
+    public void printOmitted(String omitted) {
+        line(new StyledText("(" + omitted + " omitted, use --full)", AnsiStyle.FAINT));
     }
 
     public boolean hasColours() {

@@ -84,4 +84,43 @@ final class TerminalTest {
         assertThat(HumanReadable.bytes(1536)).isEqualTo("1.5 KiB");
         assertThat(HumanReadable.bytes(Long.MAX_VALUE)).isEqualTo("8.0 EiB");
     }
+
+    @Test
+    void narrow_terminal_omits_optional_columns_and_wraps_between_words() {
+        wideTable().printTo(terminal(Map.of("NAMESRV_TERMINAL", "yes", "NO_COLOR", "1", "COLUMNS", "20")));
+
+        assertThat(printed()).isEqualTo("""
+                NAME      DETAIL
+                订单订单  is at
+                          10.0.0.1:10911
+                (3 columns omitted, use --full)
+                """);
+    }
+
+    @Test
+    void most_useful_column_that_is_not_empty_stays() {
+        wideTable().printTo(terminal(Map.of("NAMESRV_TERMINAL", "yes", "NO_COLOR", "1", "COLUMNS", "36")));
+
+        assertThat(printed()).startsWith("NAME      ZONE  DETAIL\n");
+    }
+
+    @Test
+    void redirected_or_full_table_ignores_the_width() {
+        Terminal full = terminal(Map.of("NAMESRV_TERMINAL", "yes", "NO_COLOR", "1", "COLUMNS", "20"));
+        full.setFull(true);
+
+        wideTable().printTo(full);
+        wideTable().printTo(terminal(Map.of("COLUMNS", "20")));
+
+        assertThat(printed()).isEqualTo("""
+                NAME      ID  TLS  ZONE  DETAIL
+                订单订单  1   -    east  is at 10.0.0.1:10911
+                """.repeat(2));
+    }
+
+    private static Table wideTable() {
+        return new Table("NAME", "ID", "TLS", "ZONE", "DETAIL")
+                .optional("TLS", "ZONE", "ID")
+                .row("订单订单", 1, StyledText.NONE, "east", "is at 10.0.0.1:10911");
+    }
 }

@@ -57,7 +57,7 @@ class ConfiguredServersDaemonTest {
                         new Result(
                                 1,
                                 "",
-                                "the name server on this machine has no list of all name servers: name all of them with -n, or set comparePeers\n"));
+                                "the name server on this machine does not respond to a query for all name servers: name all of them with -n\n"));
         assertThat(cli.with("comparePeers", peer)
                         .environment("NAMESRV_ADDR", peer)
                         .run("drain", "b1"))

@@ -188,10 +188,9 @@ class ChecksDaemonTest extends ChecksFixture {
 
         assertThat(run(("impact" + " 10.1.0.2:10911".repeat(100)).split(" ")).out())
                 .startsWith("Without b1/0:\n");
-        assertThat(run("impact", "b".repeat(2_003)).err()).contains("matches no registered broker");
-        assertThat(run("impact", "b".repeat(2_004)).err())
-                .isEqualTo("too many names: the request has 2049 bytes (expected: at most 2048); name groups,"
-                        + " machines or zones instead of addresses\n");
+        assertThat(run("impact", "b".repeat(32_723)).err()).contains("matches no registered broker");
+        assertThat(run("impact", "b".repeat(32_724)).err())
+                .isEqualTo("too many names: the request has 32769 bytes (expected: at most 32768)\n");
     }
 
     @Test
