@@ -190,10 +190,6 @@ final class Browser implements ExecutionCondition, BeforeEachCallback, AfterEach
         eventually(() -> assertThat(text("h1")).isEqualTo(heading));
     }
 
-    void awaitAnyHeading() {
-        eventually(() -> assertThat(text("h1")).as(text("body")).isNotEmpty());
-    }
-
     void awaitFocus(String selector) {
         eventually(
                 () -> assertThat(hasFocus(selector)).as("focus of " + selector).isTrue());

@@ -108,6 +108,20 @@ class LargeClusterBrowserTest {
     }
 
     @Test
+    void page_of_a_group_has_its_problem_beyond_the_first_hundred() throws Exception {
+        daemon.with("brokersPerChannelMax", 200).restart();
+        try (DaemonConnection connection = daemon.connect()) {
+            for (int i = 100; i < 210; i++) {
+                TestDaemon.register(connection, TestBroker.numbered(i).name("-b" + i));
+            }
+        }
+
+        browser.open("#/broker/-b209");
+
+        browser.awaitText("Lost brokers", "mqnamesrv dismiss -- -b209/0");
+    }
+
+    @Test
     void brokers_are_filtered_and_paged() throws Exception {
         registerZones().close();
         daemon.register(master().cluster("c2"));

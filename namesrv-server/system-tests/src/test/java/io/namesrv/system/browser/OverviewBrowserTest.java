@@ -72,14 +72,15 @@ class OverviewBrowserTest {
         String headline = "The master of b2 at 10.1.0.3:10911 does not respond, and producers are still routed to it";
         browser.awaitHeading(headline);
         assertThat(browser.title()).contains(" · " + headline + " · ");
-        assertThat(browser.text(".card.warn"))
-                .contains("Warning Late brokers", "The heartbeat of b2/0", "since 20", "Action");
+        assertThat(browser.text(".card")).containsOnlyOnce("The heartbeat of b2/0");
+        assertThat(browser.text(".card.error")).startsWith("Outage ").contains("since 20", "Action");
+        assertThat(browser.text("#state")).isEqualTo("Outage");
         assertThat(browser.text(".member")).containsPattern("^0 master\n\\d+ s\nLate");
 
         clock.advance(46_000);
         daemon.register(master());
         daemon.internals().scanNow();
-        browser.awaitText("Lost brokers", "mqnamesrv dismiss b2/0", "Removed brokers", "topic removed with its broker");
+        browser.awaitText("mqnamesrv dismiss b2/0", "Removed brokers", "topic removed with its broker");
         assertThat(browser.text("#summary")).contains("Brokers alive\n1 of 2");
 
         daemon.register(second);
@@ -108,6 +109,11 @@ class OverviewBrowserTest {
                         "Risk Topics on only one broker group 300 findings",
                         "Risk Groups that lack topics",
                         "Info Drained groups");
+        browser.size(1366, 768);
+        assertThat(browser.script(
+                        "return document.querySelector('.member').getBoundingClientRect().bottom < innerHeight"))
+                .as("a broker is on the first screen")
+                .isEqualTo(true);
         browser.awaitText("b1 is drained, so producers cannot send to 300 topics.", "297 more");
         browser.click(".finding a");
         browser.awaitHeading("b1");

@@ -70,7 +70,7 @@ class TopicSearchBrowserTest {
             browser.awaitText("apples");
 
             browser.click(".filters > button");
-            browser.awaitText("No client has queried these topics.", "is covered since");
+            browser.awaitText("No client has queried these topics in the last", "is covered since");
             assertThat(browser.text("tbody a")).isEqualTo("pears");
 
             browser.open("#/topic/apples");

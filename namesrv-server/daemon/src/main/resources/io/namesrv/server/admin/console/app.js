@@ -13,7 +13,7 @@ import {health} from './health.js';
 import {impact} from './impact.js';
 import {language, otherLanguage, switchLanguage, t} from './language.js';
 import {overview} from './overview.js';
-import {isUrgent, pageOf, problemLines, problems, summaryBadges, summaryText, totals} from './problems.js';
+import {isUrgent, outage, pageOf, problemLines, problems, stateBadges, summaryText, totals} from './problems.js';
 import {topic} from './topic.js';
 import {topics} from './topics.js';
 
@@ -210,7 +210,7 @@ const serverName = () =>
 function updateTitle() {
   const heading = main.querySelector('h1')?.textContent ?? '';
   const offline = connection.paused ? t`Paused` : t`No data`;
-  const parts = connection.live ? [summaryText(problems()), heading] : [offline];
+  const parts = connection.live ? [outage() ? t`Outage` : summaryText(problems()), heading] : [offline];
   document.title = [...new Set(parts), serverName(), 'namesrv'].filter(Boolean).join(' · ');
 }
 
@@ -222,7 +222,8 @@ function tabBadge(page) {
   if (!worst) return null;
   // Beside "Topics" or "Brokers", a number of findings would be read as a number of topics or brokers.
   const total = page === 'checks' && number(worst.total);
-  return h.span({role: 'img', 'aria-label': worst.text, title: worst.text}, badge(worst.tone, total));
+  const tone = outage() && (page === 'brokers' || page === 'checks') ? 'error' : worst.tone;
+  return h.span({role: 'img', 'aria-label': worst.text, title: worst.text}, badge(tone, total));
 }
 
 /** Shows the current problems in the header, on the tabs, in the title and on the page. */
@@ -230,7 +231,7 @@ function updateProblems() {
   const link = ([page, text]) =>
     h.a({href: `#/${page}`, 'aria-current': page === selected && 'page'}, text, tabBadge(page));
   render(nav, Object.entries(NAV).map(link));
-  render(state, summaryBadges(problems()));
+  render(state, stateBadges());
   const related = document.querySelector('#problems');
   if (related) render(related, current.drawProblems());
   updateTitle();

@@ -3,7 +3,7 @@ import {eventTable, folded} from './events.js';
 import {groupBadge, heartbeat, legend, setBrokers, updateBars} from './heartbeat.js';
 import {t} from './language.js';
 
-import {groupOf, pageOf, problemCard, problems} from './problems.js';
+import {groupByCheck, pageOf, problemCard, problems} from './problems.js';
 
 const TOPICS_MAX = 200;
 
@@ -41,19 +41,14 @@ function topicList(name, {members, topics}) {
   ];
 }
 
-/** Returns the problems of a broker group and its members. */
-const problemsOf = name =>
-  (problems() ?? [])
-    .filter(check => pageOf(check) === 'brokers')
-    .map(check => ({...check, findings: check.findings.filter(({object}) => groupOf(object) === name)}))
-    .map(check => ({...check, total: check.findings.length}))
-    .filter(check => check.total > 0);
+const isAboutBrokers = check => pageOf(check) === 'brokers';
 
 /** A broker group: its problems, members, topics and events. */
 export function broker(page) {
   const [name = ''] = page.names;
   let group = null;
-  page.drawProblems = () => problemsOf(name).map(problemCard);
+  let ownProblems = [];
+  page.drawProblems = () => ownProblems.filter(isAboutBrokers).map(problemCard);
   const draw = () => {
     if (!group) return;
     const bars = group.members.map(member => heartbeat(member, true));
@@ -76,5 +71,13 @@ export function broker(page) {
   };
   const load = page.watch(path, update, event => event.broker === name);
   page.every(5, load); // the state of the group can change without an event
+  // The list of all problems has only the first findings of each check.
+  const loadProblems = async () => {
+    const query = `problems?broker=${encodeURIComponent(name)}`;
+    ownProblems = problems()?.some(isAboutBrokers) ? await page.get(query).then(groupByCheck, () => []) : [];
+    draw();
+  };
+  page.on('problems', loadProblems);
+  loadProblems();
   page.on('status', () => updateBars() && draw());
 }

@@ -208,7 +208,7 @@ export const CHINESE = {
   'To include the clients of other name servers, set comparePeers.':
     '如需包含其他 NameServer 的客户端，请配置 comparePeers。',
   'Only unused': '只看未使用',
-  'No client has queried these topics.': '没有客户端查询过这些主题。',
+  'No client has queried these topics in the last {}.': '最近 {0}内没有客户端查询过这些主题。',
   'Listed topics may be in use.': '列出的主题可能仍在使用。',
   'Not listed, because mqadmin or a short job has queried them: ': '以下主题被 mqadmin 或短时任务查询过，因此未列出：',
 
@@ -292,6 +292,7 @@ export const CHINESE = {
   'Brokers that probes do not reach': '探测不到的 Broker',
   'If it was removed on purpose, run on each name server: ': '如果是有意下线，请在每个节点上执行：',
   'Error': '错误',
+  'Outage': '故障',
   'Warning': '警告',
   'Risk': '风险',
   'Info': '提示',

@@ -19,7 +19,7 @@ import {eventTable, folded, loadNotable} from './events.js';
 import {allBrokers, groupBadge, heartbeat, legend, rank, setBrokers, updateBars} from './heartbeat.js';
 import {detail, t} from './language.js';
 import {brokerMap, clusterHeading} from './map.js';
-import {isUrgent, outage, outageCard, problemCard, problems, summaryText} from './problems.js';
+import {isUrgent, otherProblems, outage, outageCard, problemCard, problems, summaryText} from './problems.js';
 
 /** The upper limit of the server's latency histogram. */
 const LATENCY_MAX_MILLIS = 2500;
@@ -147,18 +147,21 @@ const firstSteps = () =>
 
 export function overview(page) {
   let response = null;
-  let isLarge = false;
   let events = [];
   let servers = [];
-  const problemCards = () => problems()?.map(problemCard);
-  // The map of a large cluster precedes the findings, so that it is on the first screen.
-  page.drawProblems = () => [outage() && outageCard(outage()), !isLarge && problemCards()];
+  // Only the worst problem precedes the brokers, so that both are on the first screen.
+  const worst = () => !outage() && problems()?.find(isUrgent);
+  const problemCards = () =>
+    otherProblems()
+      .filter(check => check !== worst())
+      .map(problemCard);
+  page.drawProblems = () => (outage() ? outageCard(outage()) : worst() && problemCard(worst()));
 
   const draw = () => {
     const {status} = connection;
     if (!response || !status) return;
     const brokers = allBrokers(response);
-    isLarge = new Set(brokers.map(({name}) => name)).size > DETAILED_GROUPS_MAX;
+    const isLarge = new Set(brokers.map(({name}) => name)).size > DETAILED_GROUPS_MAX;
     const serverList = servers.length > 1 && serverSection(servers);
     const eventList = events.length > 0 && eventSection(events);
     page.render(
@@ -166,7 +169,7 @@ export function overview(page) {
       h.div({id: 'summary'}, summary(status, response)),
       isLarge
         ? [brokerMap(brokers), problemCards(), serverList, eventList]
-        : h.div({class: 'columns'}, h.div(serverList, brokerDetails(brokers)), eventList),
+        : [h.div({class: 'columns'}, h.div(brokerDetails(brokers), serverList), eventList), problemCards()],
     );
   };
 

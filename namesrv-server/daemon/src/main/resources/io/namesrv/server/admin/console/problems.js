@@ -17,7 +17,7 @@ import {
   topicLink,
   unbroken,
 } from './dom.js';
-import {t, translate} from './language.js';
+import {clause, t, translate} from './language.js';
 
 /** The list is loaded with the first status after this time, which is every 2 seconds. */
 const POLL_MILLIS = 1500;
@@ -87,7 +87,8 @@ export const problems = () => latest;
 /** Returns the summary of an outage, or null. */
 export const outage = () => latestOutage;
 
-function groupByCheck({items, omitted, unavailableTopics}) {
+/** Converts a response of /api/v1/problems to the form of /api/v1/checks. */
+export function groupByCheck({items, omitted, unavailableTopics}) {
   const checks = new Map();
   for (const {check: name, severity, meaning, cause, ...finding} of items) {
     if (!checks.has(name)) checks.set(name, {name, severity, meaning, total: omitted[name] ?? 0, findings: []});
@@ -175,7 +176,7 @@ function cause(check, {object, affected, phrase: sentence}) {
 
 function affectedNames({affected, phrase: {values}}) {
   if (affected.every(name => values.some(({text}) => text === name))) return null;
-  const line = names => unbroken(list(names).join(''));
+  const line = names => unbroken(list(names.map(clause)).join(''));
   const first = t`Affected: ${line(affected.slice(0, DETAILS_MAX))}`;
   if (affected.length <= DETAILS_MAX) return hint(first);
   return h.details({class: 'muted'}, h.summary(first), line(affected.slice(DETAILS_MAX)));
@@ -185,7 +186,7 @@ function affectedNames({affected, phrase: {values}}) {
 const dismissal = broker =>
   hint(
     t`If it was removed on purpose, run on each name server: `,
-    copyable(`mqnamesrv dismiss ${shellQuoted(broker)}`, t`command`),
+    copyable(`mqnamesrv dismiss ${broker.startsWith('-') ? '-- ' : ''}${shellQuoted(broker)}`, t`command`),
   );
 
 const findingItem = (check, finding) =>
@@ -243,19 +244,33 @@ const problemLine = check =>
       ' ',
       cause(check, check.findings[0]),
       ' ',
-      h.a({href: '#/'}, check.total > 1 ? t`${number(check.total - 1)} more` : t`What to do`),
+      h.a({href: '#/checks'}, check.total > 1 ? t`${number(check.total - 1)} more` : t`What to do`),
     ),
   );
 
-/** The checks whose findings the summary of an outage covers. */
-const OUTAGE_CHECKS = ['topic_unavailable', 'broker_lost', 'broker_late', 'broker_silent', 'broker_cut_off'];
+/** The checks of brokers whose findings the summary of an outage covers. */
+const FAILURE_CHECKS = ['broker_lost', 'broker_late', 'broker_silent', 'broker_cut_off', 'group_without_master'];
+const OUTAGE_CHECKS = ['topic_unavailable', ...FAILURE_CHECKS];
 
-const outageLine = ({severity, headline}) =>
-  card(
-    severity,
-    'outage',
-    h.p(severityBadge(severity), ' ', phrase(headline), ' · ', h.a({href: '#/'}, t`What to do`)),
-  );
+/** Returns whether a check only repeats the summary of an outage of one group. */
+function repeatsOutage({name, total, findings}) {
+  if (outage()?.scope !== 'group' || !FAILURE_CHECKS.includes(name) || total > findings.length) return false;
+  const [group] = outage().places;
+  return findings.every(({object}) => object === group || object === `${group}/0`);
+}
+
+/** Returns the checks that add something to the summary of the outage. */
+export const otherProblems = () => (problems() ?? []).filter(check => !repeatsOutage(check));
+
+/** An outage is red like its critical alert, even if all its findings are warnings. */
+const outageBadge = () => badge('error', t`Outage`);
+
+/** Draws the state of the cluster for the header. */
+export const stateBadges = () =>
+  outage() ? [outageBadge(), otherProblems().length > 0 && summaryBadges(otherProblems())] : summaryBadges(problems());
+
+const outageLine = ({headline}) =>
+  card('error', 'outage', h.p(outageBadge(), ' ', phrase(headline), ' · ', h.a({href: '#/'}, t`What to do`)));
 
 /** Draws a line for each check, but only one for all checks of an outage. */
 export function problemLines(checks) {
@@ -264,14 +279,17 @@ export function problemLines(checks) {
 }
 
 /** Draws the summary of an outage without its headline, which is the heading of the page. */
-export const outageCard = ({severity, cause, since, evidence, routing, advice, commands}) =>
+export const outageCard = ({cause, since, evidence, routing, advice, commands}) =>
   card(
-    severity,
+    'error',
     'outage',
     h.div(
-      h.h2(severityBadge(severity), ' ', phrase(cause)),
+      h.h2(outageBadge(), ' ', phrase(cause)),
       h.p(phrase(evidence), ' ', h.small({class: 'nowrap'}, t`since ${time(since)}`)),
       routing.text !== '' && h.p(phrase(routing)),
+      problems()
+        .filter(check => check.name === 'broker_lost' && repeatsOutage(check))
+        .map(({findings}) => dismissal(findings[0].object)),
     ),
     h.dl(h.dt(t`Action`), h.dd(phrase(advice))),
     commandBlock(commands, t`Brokers`),

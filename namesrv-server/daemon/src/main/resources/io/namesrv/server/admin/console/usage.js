@@ -4,6 +4,7 @@ import {
   andMore,
   badge,
   code,
+  duration,
   h,
   hint,
   list,
@@ -52,11 +53,17 @@ export function topicClients(response) {
   ];
 }
 
+/** Returns the period for which all covered servers have records. */
+function period({servers}) {
+  const starts = servers.filter(({covered}) => covered).map(({since}) => Date.parse(since));
+  return duration(Math.max(0, Date.now() - Math.max(...starts)));
+}
+
 /** Explains a list of unused topics. */
 export const unusedBasis = response =>
   h.div(
     {class: 'basis'},
-    h.p(t`No client has queried these topics.`),
+    h.p(t`No client has queried these topics in the last ${period(response)}.`),
     coverage(response, t`Listed topics may be in use.`),
     response.oneOffTopics.length > 0 &&
       hint(
