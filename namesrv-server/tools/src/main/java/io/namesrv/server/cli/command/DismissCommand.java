@@ -3,6 +3,7 @@ package io.namesrv.server.cli.command;
 import io.namesrv.core.Plurals;
 import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.api.ActionEndpoints.Dismissal;
+import io.namesrv.server.cli.output.AnsiStyle;
 import java.util.List;
 import picocli.CommandLine.Parameters;
 
@@ -24,8 +25,10 @@ public final class DismissCommand extends AdminCommand {
         Dismissal dismissal = read(client, client.postOrThrow(path, AdminClient.READ_TIMEOUT), Dismissal.class);
         if (!json()) {
             terminal()
-                    .line(dismissal.broker() + ": " + Plurals.count(dismissal.dismissed(), "lost broker")
-                            + " dismissed");
+                    .listLine(
+                            dismissal.broker() + ": " + Plurals.count(dismissal.dismissed(), "lost broker")
+                                    + " dismissed",
+                            AnsiStyle.PLAIN);
         }
         return ExitCode.SUCCESS;
     }

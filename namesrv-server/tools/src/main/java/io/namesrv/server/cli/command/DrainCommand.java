@@ -205,10 +205,8 @@ public final class DrainCommand extends ClusterCommand {
                 return; // the result of the drain reports the unknown broker
             }
             Impact impact = preview.impact();
-            ImpactPrinter.lines(
-                            "If you stop " + subject + " after the drain:",
-                            impact,
-                            terminal().isBrief())
+            terminal().error("If you stop " + subject + " after the drain:");
+            ImpactPrinter.lines(impact, terminal().isBrief())
                     .forEach(line -> terminal().error(line.text()));
             preview.failures()
                     .forEach((server, failure) -> terminal()

@@ -56,8 +56,8 @@ public final class ImpactCommand extends AdminCommand {
     private void print(ImpactReport report, boolean brief) {
         List<String> names = report.impact().brokers();
         String members = brief ? ImpactPrinter.firstNames(names, names.size()) : String.join(", ", names);
-        ImpactPrinter.lines("Without " + (members.isEmpty() ? "-" : members) + ":", report.impact(), brief)
-                .forEach(terminal()::line);
+        terminal().listLine("Without " + (members.isEmpty() ? "-" : members) + ":", AnsiStyle.HEADING);
+        ImpactPrinter.lines(report.impact(), brief).forEach(terminal()::line);
         String stopped = HumanReadable.millis(report.noticeMs().stopped());
         String failed = HumanReadable.millis(report.noticeMs().failed());
         terminal().line("Clients notice a stop within " + stopped + ", a failed machine within " + failed + ".");

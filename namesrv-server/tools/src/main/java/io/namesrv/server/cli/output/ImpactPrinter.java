@@ -20,8 +20,8 @@ public final class ImpactPrinter {
     }
 
     /** Returns the lines. If {@code brief} is true, a long list has only its first names, in one line. */
-    public static List<StyledText> lines(String heading, Impact impact, boolean brief) {
-        return new ImpactPrinter(brief).describe(heading, impact);
+    public static List<StyledText> lines(Impact impact, boolean brief) {
+        return new ImpactPrinter(brief).describe(impact);
     }
 
     /** Joins the first names of a list, and counts the others. */
@@ -30,8 +30,7 @@ public final class ImpactPrinter {
         return String.join(", ", first) + (total > first.size() ? " and " + (total - first.size()) + " more" : "");
     }
 
-    private List<StyledText> describe(String heading, Impact impact) {
-        lines.add(new StyledText(heading, AnsiStyle.HEADING));
+    private List<StyledText> describe(Impact impact) {
         add(impact.unwritable(), "topic", "would have no writable queue");
         add(impact.unreadable(), "topic", "would have no readable queue");
         add(impact.slaveOnly(), "topic", "would remain only on slaves, which can reject reads (slaveReadEnable)");

@@ -131,8 +131,9 @@ public final class ProblemPrinter {
             List<String> shown = problem.affected().stream()
                     .limit(terminal.isFull() ? Integer.MAX_VALUE : NAMES_MAX)
                     .toList();
-            terminal.line(
-                    "    affected: " + new TruncatedNames(problem.affected().size(), shown).examples());
+            terminal.listLine(
+                    "    affected: " + new TruncatedNames(problem.affected().size(), shown).examples(),
+                    AnsiStyle.PLAIN);
         }
     }
 

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Scanner;
+import java.util.stream.Stream;
 
 /**
  * Writes the output of the commands to standard output and standard error. Text from servers passes through {@link
@@ -118,6 +119,13 @@ public final class Terminal {
             line.append(colours ? text.style().apply(text.text()) : text.text());
         }
         out.append(line).append('\n');
+    }
+
+    /** Prints a line with a list of names, which {@link #line} would truncate as one text. */
+    public void listLine(String text, AnsiStyle style) {
+        line(Stream.of(text.split("(?<=,)", -1))
+                .map(part -> new StyledText(part, style))
+                .toArray());
     }
 
     /**
