@@ -13,10 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
-import picocli.CommandLine.Command;
 
 /** The command {@code demo}: shows an incident and its repair on a temporary name server. */
-@Command(footer = "Takes about a minute. In a terminal, the server then keeps running until you press Ctrl-C.")
 final class DemoCommand extends CliCommand implements Callable<Integer> {
     /** The time to read a step, in which the server also repeats its checks. */
     private static final Duration PAUSE = Duration.ofSeconds(6);

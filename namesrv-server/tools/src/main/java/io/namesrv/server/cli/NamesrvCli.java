@@ -31,7 +31,9 @@ import io.namesrv.server.startup.SubCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -147,6 +149,7 @@ public final class NamesrvCli {
     private static CommandLine configure(CommandLine commands, Terminal terminal) {
         PrintWriter out = terminal.outWriter();
         return commands.setOut(out)
+                .setResourceBundle(ResourceBundle.getBundle("io.namesrv.server.cli.help", Locale.ROOT))
                 .setExpandAtFiles(false) // a name or a token can start with @
                 .setColorScheme(Help.defaultColorScheme(terminal.hasColours() ? Ansi.ON : Ansi.OFF))
                 .setParameterExceptionHandler((e, args) -> {

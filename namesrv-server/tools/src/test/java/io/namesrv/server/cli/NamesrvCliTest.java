@@ -163,4 +163,9 @@ final class NamesrvCliTest {
                 new ProcessBuilder("bash", "-n", script.toString()).inheritIO().start();
         assertThat(bash.waitFor()).isZero();
     }
+
+    @Test
+    void help_of_a_command_ends_with_its_details() {
+        assertThat(CommandResult.run("drain", "--help").out()).contains("\n\nExit codes: ", "WRITE_PERM_WIPED");
+    }
 }

@@ -20,22 +20,10 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code bench}: measures name servers. */
-@Command(
-        footer = {
-            "The workload production has 40 brokers that register 5,000 topics, and 5,000 clients that query 10 topics,"
-                    + " each every 30 s. A round warms up for 30 s and then measures for 30 s, or for 60 s if --seconds is"
-                    + " above 30.",
-            "cluster-usual runs on all servers at the same time, so they can be peers. Each gets all of these brokers and a"
-                    + " third of the clients. cluster-large has ten times the brokers and topics.",
-            "Workloads that only query routes also run against a baseline: echo, a minimal Netty server that sends"
-                    + " prepared responses.",
-            "Exit codes: 0 success; 1 a response was wrong or missing; 69 a server accepts no connection."
-        })
 public final class BenchCommand extends CliCommand implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_ROUNDS = 100;
@@ -196,7 +184,7 @@ public final class BenchCommand extends CliCommand implements Callable<Integer> 
     }
 
     private void printTable(List<Series> results, String baseServer) {
-        Table table = new Table("METRIC", "SERVER", ">MEDIAN", ">MIN", ">MAX", ">RATIO", ">TO BASELINE");
+        Table table = new Table("METRIC", "SERVER", ">MEDIAN", ">MIN?1", ">MAX?2", ">RATIO", ">TO BASELINE?3");
         for (Series series : results) {
             table.row(
                     series.metric().label(),

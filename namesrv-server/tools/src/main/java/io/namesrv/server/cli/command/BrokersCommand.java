@@ -15,50 +15,34 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
  * The command {@code brokers}: lists brokers with their state and the time since the last heartbeat. Also lists the
  * brokers that were removed in the last 24 hours.
  */
-@Command(footer = "Also lists the brokers that were removed in the last 24 hours.")
 public final class BrokersCommand extends ListCommand<Broker> {
     @Parameters(arity = "0..1", paramLabel = "TEXT", description = "part of a cluster, name or address")
     private Optional<String> text = Optional.empty();
 
     public BrokersCommand() {
-        super("/api/v1/brokers", Broker.class);
-    }
-
-    @Override
-    Table createTable() {
-        return new Table(
-                        "CLUSTER",
-                        "NAME",
-                        ">ID",
-                        "ROLE",
-                        "ADDRESS",
-                        "STATE",
-                        ">SEEN",
-                        ">TIMEOUT",
-                        ">TOPICS",
-                        ">VERSION",
-                        "WRITABLE",
-                        "RELEASE",
-                        "SERVICE",
-                        "ZONE")
-                .optional(
-                        "SERVICE",
-                        "SEEN",
-                        "CLUSTER",
-                        "ZONE",
-                        "TOPICS",
-                        "RELEASE",
-                        "WRITABLE",
-                        "ROLE",
-                        "TIMEOUT",
-                        "VERSION");
+        super(
+                "/api/v1/brokers",
+                Broker.class,
+                "CLUSTER?3",
+                "NAME",
+                ">ID",
+                "ROLE?8",
+                "ADDRESS",
+                "STATE",
+                ">SEEN?2",
+                ">TIMEOUT?9",
+                ">TOPICS?5",
+                ">VERSION?10",
+                "WRITABLE?7",
+                "RELEASE?6",
+                "SERVICE?1",
+                "ZONE?4");
     }
 
     @Override

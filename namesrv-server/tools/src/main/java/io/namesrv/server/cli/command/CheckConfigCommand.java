@@ -9,11 +9,9 @@ import io.namesrv.server.startup.PreflightCheck;
 import io.namesrv.server.startup.PreflightCheck.Report;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The command {@code check-config}: reports whether the name server could start with the current settings. */
-@Command(footer = "Changes nothing. Prints one line per finding. Exit code 65 if there are errors.")
 public final class CheckConfigCommand extends ConfiguredCommand {
 
     @Option(names = "--json", description = "print the findings as JSON")

@@ -3,10 +3,8 @@ package io.namesrv.server.cli.command;
 import io.namesrv.server.sandbox.CdsArchiveBuilder;
 import java.io.IOException;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
 
 /** The command {@code class-archive}: creates the class data archive, which shortens the start of the name server. */
-@Command(footer = "Repeat this command after you update Java or move the folder.")
 public final class ClassArchiveCommand extends CliCommand implements Callable<Integer> {
 
     @Override

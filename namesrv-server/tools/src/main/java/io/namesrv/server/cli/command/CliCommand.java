@@ -2,6 +2,7 @@ package io.namesrv.server.cli.command;
 
 import io.namesrv.server.cli.output.Terminal;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** A command of {@code mqnamesrv}. picocli sets its options, and {@link #in} sets its surroundings. */
 @Command
@@ -14,6 +15,11 @@ public abstract class CliCommand {
     public final CliCommand in(CliContext context) {
         cliContext = context;
         return this;
+    }
+
+    @Option(names = "--full", description = "do not shorten tables and lists")
+    final void setFull(boolean full) {
+        terminal().setFull(full);
     }
 
     protected final Terminal terminal() {

@@ -12,7 +12,6 @@ import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.observe.usage.ClusterUsage;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -34,23 +33,6 @@ public final class ClientsCommand extends ListCommand<Client> {
 
     private static final String SORT_COLUMNS = "requests, idle, in, out or pending";
 
-    private static final List<String> OPTIONAL_COLUMNS = List.of(
-            "ACCESS",
-            "LANGUAGE",
-            "VERSION",
-            "IDLE",
-            "REQUESTS",
-            "ACCOUNT",
-            "TLS",
-            "SIGNATURE",
-            "BROKERS",
-            "CERTIFICATE",
-            "PENDING",
-            "IN",
-            "OUT",
-            "SINCE",
-            "ID");
-
     @Option(names = "--sort", paramLabel = "COLUMN", description = "sort by a column, largest first: " + SORT_COLUMNS)
     private Optional<String> sort = Optional.empty();
 
@@ -61,33 +43,31 @@ public final class ClientsCommand extends ListCommand<Client> {
     private Optional<String> topic = Optional.empty();
 
     public ClientsCommand() {
-        super("/api/v1/clients", Client.class);
+        super(
+                "/api/v1/clients",
+                Client.class,
+                ">ID?15",
+                "REMOTE",
+                "KIND",
+                "LANGUAGE?2",
+                "VERSION?3",
+                "TLS?7",
+                "CERTIFICATE?10",
+                "ACCOUNT?6",
+                "SIGNATURE?8",
+                "ACCESS?1",
+                "SINCE?14",
+                ">IDLE?4",
+                ">REQUESTS?5",
+                ">IN?12",
+                ">OUT?13",
+                ">PENDING?11",
+                "BROKERS?9");
     }
 
     @Override
     Table createTable() {
-        String sorted = UserText.strip(sort.orElse("")).toUpperCase(Locale.ROOT);
-        return new Table(
-                        ">ID",
-                        "REMOTE",
-                        "KIND",
-                        "LANGUAGE",
-                        "VERSION",
-                        "TLS",
-                        "CERTIFICATE",
-                        "ACCOUNT",
-                        "SIGNATURE",
-                        "ACCESS",
-                        "SINCE",
-                        ">IDLE",
-                        ">REQUESTS",
-                        ">IN",
-                        ">OUT",
-                        ">PENDING",
-                        "BROKERS")
-                .optional(OPTIONAL_COLUMNS.stream()
-                        .filter(column -> !column.equals(sorted))
-                        .toArray(String[]::new));
+        return super.createTable().keep(UserText.strip(sort.orElse("")));
     }
 
     @Override
@@ -120,8 +100,7 @@ public final class ClientsCommand extends ListCommand<Client> {
                 client,
                 "/api/v1/topics/" + AdminClient.urlEncode(name) + "/clients",
                 ClusterUsage.Client.class,
-                new Table("ADDRESS", "LANGUAGE", "VERSION", "LAST QUERY", "SERVER")
-                        .optional("LANGUAGE", "VERSION", "LAST QUERY", "SERVER"),
+                new Table("ADDRESS", "LANGUAGE?1", "VERSION?2", "LAST QUERY?3", "SERVER?4"),
                 (user, table) -> table.row(
                         user.address(),
                         user.language(),

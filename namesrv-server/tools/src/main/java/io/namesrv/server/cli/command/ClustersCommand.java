@@ -7,12 +7,7 @@ import java.util.stream.Collectors;
 /** The command {@code clusters}: lists clusters with the number of their groups, brokers and topics. */
 public final class ClustersCommand extends ListCommand<Cluster> {
     public ClustersCommand() {
-        super("/api/v1/clusters", Cluster.class);
-    }
-
-    @Override
-    Table createTable() {
-        return new Table("CLUSTER", ">GROUPS", ">BROKERS", ">TOPICS", "STATES").optional("TOPICS", "GROUPS");
+        super("/api/v1/clusters", Cluster.class, "CLUSTER", ">GROUPS?2", ">BROKERS", ">TOPICS?1", "STATES");
     }
 
     @Override

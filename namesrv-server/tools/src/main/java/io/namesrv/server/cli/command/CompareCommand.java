@@ -13,14 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code compare}: reports differences between name servers. */
-@Command(
-        footer = "Exit codes: 0 equal; 1 different, a named topic or namespace does not exist, or a server rejected a"
-                + " request or did not respond; 69 no server responds.")
 public final class CompareCommand extends ClusterCommand {
 
     private static final int MAX_WATCH_SECONDS = 3_600;

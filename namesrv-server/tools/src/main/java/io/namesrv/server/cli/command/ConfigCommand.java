@@ -17,12 +17,7 @@ public final class ConfigCommand extends ListCommand<SettingInfo> {
     private boolean changed;
 
     public ConfigCommand() {
-        super("/api/v1/config", SettingInfo.class);
-    }
-
-    @Override
-    Table createTable() {
-        return new Table("KEY", "VALUE", "MUTABLE", "SOURCE").optional("SOURCE", "MUTABLE");
+        super("/api/v1/config", SettingInfo.class, "KEY", "VALUE", "MUTABLE?2", "SOURCE?1");
     }
 
     @Override

@@ -27,11 +27,6 @@ abstract class ConfiguredCommand extends CliCommand implements Callable<Integer>
     @Nullable
     Path configFile; // picocli completes file names only for the type Path, not for Optional<Path>
 
-    @Option(names = "--full", description = "do not shorten tables and lists")
-    final void setFull(boolean full) {
-        terminal().setFull(full);
-    }
-
     /**
      * Creates the clients for the name server on this machine, in the order in which to try them.
      *

@@ -10,10 +10,8 @@ import io.namesrv.server.observe.doctor.finding.CheckResult;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import java.util.Comparator;
 import java.util.List;
-import picocli.CommandLine.Command;
 
 /** The command {@code doctor}: shows the findings of the standing checks, and the commands that fix them. */
-@Command(footer = "Counts all problems, and lists at most 100 per check. Exit code 1 if there is a problem.")
 public final class DoctorCommand extends AdminCommand {
 
     @Override

@@ -9,21 +9,11 @@ import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.observe.doctor.finding.Verdict;
 import java.util.List;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code explain}: shows whether clients can use a topic, and step by step how they get its route. */
-@Command(
-        footer = {
-            "Exit code 1 if there is no route.",
-            "With --strict, exit code 1 if the topic is missing, is neither readable nor writable, or cannot be used"
-                    + " because of a broker, a drain, an address, a zone, a view, its order configuration or a"
-                    + " rejection by the name server. Exit code 0 if its absence is harmless, if other groups replace"
-                    + " a failed one, or if it is only internal, or read-only or write-only by its own permission or"
-                    + " queue numbers."
-        })
 public final class ExplainCommand extends AdminCommand {
     /** More steps would push the verdict off the screen. */
     private static final int BRIEF_STEPS = 15;

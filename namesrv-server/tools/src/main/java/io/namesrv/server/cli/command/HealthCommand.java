@@ -4,12 +4,9 @@ import io.namesrv.server.cli.command.AdminClient.Response;
 import io.namesrv.server.json.RecordJson;
 import java.net.HttpURLConnection;
 import java.util.Map;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The command {@code health}, for health checks in containers that do not have curl. */
-@Command(
-        footer = "Exit codes: 0 healthy; 1 must be restarted; 69 not running or too busy to respond; 77 access denied.")
 public final class HealthCommand extends AdminCommand {
     @Option(names = "--ready", description = "exit code 0 only if the name server is also ready for requests")
     private boolean ready;

@@ -8,14 +8,12 @@ import io.namesrv.server.cli.output.ImpactPrinter;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.observe.layout.Impact;
 import java.util.List;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The command {@code impact}: shows what clients lose if brokers stop. */
-@Command(footer = "Exit code 1 if clients can lose anything. A warning about zone mode does not count.")
 public final class ImpactCommand extends AdminCommand {
     @Parameters(
             paramLabel = "BROKER",

@@ -10,6 +10,7 @@ import picocli.CommandLine.Option;
 abstract class ListCommand<T> extends AdminCommand {
     private final String path;
     private final Class<T> itemType;
+    private final String[] columns;
 
     @Option(names = "--limit", paramLabel = "N", description = "show at most N entries (default: all)")
     private Optional<Integer> limit = Optional.empty();
@@ -18,14 +19,17 @@ abstract class ListCommand<T> extends AdminCommand {
      * Creates the command.
      *
      * @param path the path of the list in the HTTP API
+     * @param columns the column names, as for {@link Table}
      */
-    ListCommand(String path, Class<T> itemType) {
+    ListCommand(String path, Class<T> itemType, String... columns) {
         this.path = path;
         this.itemType = itemType;
+        this.columns = columns;
     }
 
-    /** Returns an empty table with the columns of the list. */
-    abstract Table createTable();
+    Table createTable() {
+        return new Table(columns);
+    }
 
     /** Returns the filter parameters, each starting with {@code &}, or an empty string. */
     String query() {

@@ -8,12 +8,10 @@ import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.route.view.AddressView;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code route}: shows the route that clients get for a topic. */
-@Command(footer = "Exit code 1 if there is no route.")
 public final class RouteCommand extends AdminCommand {
     @Parameters(paramLabel = "TOPIC", description = "complete name of the topic")
     private String topic = "";
@@ -47,7 +45,7 @@ public final class RouteCommand extends AdminCommand {
         queues.printTo(terminal());
         terminal().line("");
 
-        Table brokers = new Table("CLUSTER", "BROKER", "ADDRESSES").optional("CLUSTER");
+        Table brokers = new Table("CLUSTER?1", "BROKER", "ADDRESSES");
         for (TopicEndpoints.Group group : route.brokers()) {
             String addresses = group.addrs().entrySet().stream()
                     .map(address -> address.getKey() + "=" + address.getValue())

@@ -19,10 +19,8 @@ import io.namesrv.server.observe.status.StatusReport.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Command;
 
 /** The command {@code status}: shows the current problems and the state of the name server. */
-@Command(footer = "Exit code 1 if the health check of the name server has failed.")
 public final class StatusCommand extends AdminCommand {
 
     @Override

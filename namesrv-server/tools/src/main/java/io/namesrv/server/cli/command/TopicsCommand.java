@@ -50,13 +50,7 @@ public final class TopicsCommand extends ListCommand<Summary> {
     private Optional<Coverage> incomplete = Optional.empty();
 
     public TopicsCommand() {
-        super("/api/v1/topics", Summary.class);
-    }
-
-    @Override
-    Table createTable() {
-        return new Table("TOPIC", "KIND", "PERM", ">WRITE", ">READ", ">BROKERS")
-                .optional("PERM", "KIND", "WRITE", "READ");
+        super("/api/v1/topics", Summary.class, "TOPIC", "KIND?2", "PERM?1", ">WRITE?3", ">READ?4", ">BROKERS");
     }
 
     @Override

@@ -15,8 +15,7 @@ public final class ComparisonPrinter {
 
     /** Prints the servers, at most {@code limit} differences and notes, and the verdict. */
     public static void print(ComparisonResult comparison, int limit, Terminal terminal) {
-        Table servers = new Table("SERVER", ">CLUSTERS", ">BROKERS", ">TOPICS", ">MEDIAN MS", ">SLOWEST MS")
-                .optional("TOPICS", "MEDIAN MS", "CLUSTERS", "SLOWEST MS");
+        Table servers = new Table("SERVER", ">CLUSTERS?3", ">BROKERS", ">TOPICS?1", ">MEDIAN MS?2", ">SLOWEST MS?4");
         comparison.servers().forEach(server -> add(server, servers));
         ComparisonResult.Union all = comparison.union();
         servers.row("together", all.clusters(), all.brokers(), all.topics(), "", "");

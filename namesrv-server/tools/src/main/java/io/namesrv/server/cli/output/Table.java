@@ -3,6 +3,8 @@ package io.namesrv.server.cli.output;
 import io.namesrv.core.Plurals;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -16,18 +18,25 @@ public final class Table {
     private final List<StyledText> head = new ArrayList<>();
     private final List<Boolean> rightAligned = new ArrayList<>();
     private final List<List<StyledText>> rows = new ArrayList<>();
-    private List<String> optional = List.of();
+
+    /** The indexes of the optional columns, by rank. */
+    private final Map<Integer, Integer> optional = new TreeMap<>();
 
     /**
      * Creates an empty table.
      *
-     * @param columns the column names; a name that starts with {@code >} makes the column right-aligned
+     * @param columns the column names; a name that starts with {@code >} makes the column right-aligned. A suffix
+     *     such as {@code ?2} makes it optional, with this rank. The most useful optional column has the rank 1.
      */
     public Table(String... columns) {
         for (String column : columns) {
             boolean right = column.startsWith(">");
             rightAligned.add(right);
-            head.add(new StyledText(right ? column.substring(1) : column, AnsiStyle.HEADING));
+            String[] nameAndRank = column.substring(right ? 1 : 0).split("\\?", -1);
+            if (nameAndRank.length > 1) {
+                optional.put(Integer.parseInt(nameAndRank[1]), head.size());
+            }
+            head.add(new StyledText(nameAndRank[0], AnsiStyle.HEADING));
         }
     }
 
@@ -36,9 +45,9 @@ public final class Table {
         return new Table("", "");
     }
 
-    /** Names the columns that a narrow terminal can omit, the most useful one first. */
-    public Table optional(String... columns) {
-        optional = List.of(columns);
+    /** Shows an optional column at any width. */
+    public Table keep(String name) {
+        optional.values().removeIf(column -> head.get(column).text().equalsIgnoreCase(name));
         return this;
     }
 
@@ -81,10 +90,8 @@ public final class Table {
         if (widthOf(columns, widths) - GAP.length() <= limit) {
             return columns;
         }
-        List<String> names = head.stream().map(StyledText::text).toList();
-        columns.removeIf(column -> optional.contains(names.get(column)));
-        for (String name : optional) {
-            int column = names.indexOf(name);
+        columns.removeAll(optional.values());
+        for (int column : optional.values()) {
             boolean empty = rows.stream().allMatch(row -> row.get(column).equals(StyledText.NONE));
             if (!empty && widthOf(columns, widths) + widths[column] <= limit) {
                 columns.add(column);

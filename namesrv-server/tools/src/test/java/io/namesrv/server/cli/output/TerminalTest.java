@@ -119,8 +119,7 @@ final class TerminalTest {
     }
 
     private static Table wideTable() {
-        return new Table("NAME", "ID", "TLS", "ZONE", "DETAIL")
-                .optional("TLS", "ZONE", "ID")
+        return new Table("NAME", "ID?3", "TLS?1", "ZONE?2", "DETAIL")
                 .row("订单订单", 1, StyledText.NONE, "east", "is at 10.0.0.1:10911");
     }
 }

@@ -24,7 +24,6 @@ class LongListsDaemonTest extends ProblemsFixture {
     @BeforeEach
     void allowManyBrokers() throws Exception {
         daemon.with("brokersPerChannelMax", 1000).restart();
-        clock.setTickTask(() -> daemon.internals().tick());
     }
 
     private CliInvocation cli() {
