@@ -86,7 +86,7 @@ class RegistrationRenewalPropertyTest {
 
         void execute() {
             for (int number = 1; number <= OPERATIONS; number++) {
-                Operation operation = newTables();
+                Operation operation = nextOperation();
                 String context = "seed " + seed + ", step " + number + ", " + operation;
                 if (operation instanceof Register register) {
                     register(register, context);
@@ -101,7 +101,7 @@ class RegistrationRenewalPropertyTest {
          * Returns a recent registration in half of the cases, because brokers send the same registration again and
          * again.
          */
-        private Operation newTables() {
+        private Operation nextOperation() {
             if (recentRegistrations.isEmpty() || random.nextInt(100) < 50) {
                 Operation operation = operations.next();
                 if (operation instanceof Register register) {
@@ -146,16 +146,16 @@ class RegistrationRenewalPropertyTest {
         }
 
         private static List<Object> queryAll(RouteInfoManager routes) {
-            List<Object> queryAll =
+            List<Object> results =
                     new ArrayList<>(List.of(routes.publishedVersion(), routes.sizes(), routes.clusterInfo()));
             for (String topic : RandomRouteOperations.TOPICS) {
-                queryAll.add(routes.versionedRoute(topic, false));
-                queryAll.add(routes.versionedRoute(topic, true));
+                results.add(routes.versionedRoute(topic, false));
+                results.add(routes.versionedRoute(topic, true));
             }
             for (String name : RandomRouteOperations.NAMES) {
-                queryAll.add(routes.brokerMemberGroup("any", name));
+                results.add(routes.brokerMemberGroup("any", name));
             }
-            return queryAll;
+            return results;
         }
 
         /** Returns the contents of a snapshot without their order. */

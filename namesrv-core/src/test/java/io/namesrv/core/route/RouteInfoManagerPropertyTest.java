@@ -298,7 +298,7 @@ class RouteInfoManagerPropertyTest {
                 assertSame(
                         "members of " + name,
                         routes.brokerMemberGroup("any", name).brokerAddrs(),
-                        model.isAvailable(name));
+                        model.availableMembers(name));
             }
             for (String cluster : RandomRouteOperations.CLUSTERS) {
                 assertSameNames(routes.topicsByCluster(cluster), model.topicsOfCluster(cluster));
@@ -337,7 +337,7 @@ class RouteInfoManagerPropertyTest {
                 return version >= 0;
             }
 
-            boolean assertSame(VersionedRoutes other) {
+            boolean hasSameRoutes(VersionedRoutes other) {
                 return plain.equals(other.plain) && acting.equals(other.acting);
             }
         }
@@ -364,7 +364,7 @@ class RouteInfoManagerPropertyTest {
             List<Edit> edits = change.map(RouteChange::edits).orElse(List.of());
             before.forEach((topic, then) -> {
                 VersionedRoutes current = after.getOrDefault(topic, then);
-                if (!then.assertSame(current)) {
+                if (!then.hasSameRoutes(current)) {
                     assertSame(
                             "version of " + topic,
                             current.exists() ? current.version() : 0,
@@ -377,7 +377,8 @@ class RouteInfoManagerPropertyTest {
                         true);
                 VersionedRoutes known =
                         routesByVersion.computeIfAbsent(topic + " " + current.version(), key -> current);
-                assertSame("route of " + topic + " at version " + current.version(), known.assertSame(current), true);
+                assertSame(
+                        "route of " + topic + " at version " + current.version(), known.hasSameRoutes(current), true);
                 // Routes for replication exclude provisional members, so their changes cannot be derived from the
                 // route.
                 boolean hasAllMembers = !topic.startsWith(TopicRouteData.SYNC_BROKER_MEMBER_PREFIX);

@@ -656,7 +656,7 @@ final class RouteTableModel {
     }
 
     /** Returns the members that the other brokers of the group see. */
-    SortedMap<Long, String> isAvailable(String name) {
+    SortedMap<Long, String> availableMembers(String name) {
         return groups(Member::isAvailable).getOrDefault(name, new TreeMap<>());
     }
 

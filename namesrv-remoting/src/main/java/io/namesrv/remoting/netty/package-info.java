@@ -6,7 +6,7 @@
  * <ol>
  *   <li>{@code ProxyProtocolDetector} reads the client's address, if the connection comes from a trusted proxy.
  *   <li>{@code TlsDetector} chooses between TLS and plain text, if TLS is enabled.
- *   <li>{@code BrokerGate} admits only brokers, if the connection uses their reserve.
+ *   <li>{@code ReserveGate} checks the first request, if the connection uses the reserve.
  *   <li>{@code FrameDecoder} splits the bytes into frames, and enforces their limits.
  *   <li>{@code ConnectionHandler} passes each request to the dispatcher.
  * </ol>

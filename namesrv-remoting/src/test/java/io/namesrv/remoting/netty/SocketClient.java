@@ -6,12 +6,10 @@ import io.namesrv.remoting.protocol.MalformedHeaderException;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.SerializeType;
 import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.Arrays;
 import java.util.Map;
@@ -78,20 +76,6 @@ final class SocketClient implements AutoCloseable {
         } catch (IOException ignored) {
             return true;
         }
-    }
-
-    /** Reads and discards all data until the server closes the connection. Returns the number of bytes. */
-    long readToEnd() throws IOException {
-        byte[] chunk = new byte[1 << 16];
-        long sum = 0;
-        try {
-            for (int n = in.read(chunk); n >= 0; n = in.read(chunk)) {
-                sum += n;
-            }
-        } catch (EOFException | SocketException ignored) {
-            // the connection is closed, too
-        }
-        return sum;
     }
 
     @Override

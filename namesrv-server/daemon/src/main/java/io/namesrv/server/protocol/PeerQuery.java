@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * The queries that name servers send to each other, in addition to RocketMQ's own queries for topics, routes and
- * key/value settings. docs/protocol.md lists them.
+ * key/value settings.
  *
  * <p>Each query is one of RocketMQ's requests with an additional header field. A server that does not know the query
  * ignores the field and sends its usual response. A new request code would not work, because Apache's 4.x server does

@@ -322,6 +322,19 @@ final class NamesrvClientTest {
     }
 
     @Test
+    void server_that_returned_the_version_is_not_preferred_after_a_failure() throws IOException {
+        FakeNamesrv other = open(responding(route(ADDR)));
+        FakeNamesrv source = open(responding(RemotingCommand.error(2, "busy")));
+        NamesrvClient client = client(other.address(), source.address());
+        RouteVersion known = new RouteVersion(source.address(), "e-1");
+
+        client.route("t1", known).join();
+        client.route("t1", known).join();
+
+        assertThat(source.requests).hasSize(1);
+    }
+
+    @Test
     void unchanged_response_without_known_version_is_invalid() throws IOException {
         FakeNamesrv first = open(responding(
                 RemotingCommand.success().withExtField("routeUnchanged", "true").withExtField("routeVersion", "e-1")));

@@ -77,6 +77,11 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
         return this;
     }
 
+    public TestDaemon without(String key) {
+        settings.remove(key);
+        return this;
+    }
+
     /** Adds a setting without checking its range, so that a test need not wait for the shortest allowed interval. */
     public TestDaemon withUnchecked(ConfigKey<?> key, Object value) {
         uncheckedSettings.put(key, value.toString());

@@ -20,7 +20,7 @@ public record Route(
         int code, Map<String, Map<Long, String>> addresses, Map<String, Integer> perms, Set<String> mappedBrokers) {
     static final Route NO_RESPONSE = new Route(-1, Map.of(), Map.of(), Set.of());
 
-    /** All releases write broker ids as unquoted keys. */
+    /** Matches a broker ID that is written as an unquoted key, as in the routes for older clients. */
     private static final Pattern BARE_KEY = Pattern.compile("([{,])(-?\\d+):");
 
     private static final int WRITE = 2;

@@ -8,6 +8,7 @@ import io.namesrv.server.event.EventLog;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -78,9 +80,9 @@ class AdminHttpServerTest {
         server.close();
     }
 
-    private void restartWithLongTimeouts() throws IOException {
+    private void restartWith(AdminLimits limits) throws IOException {
         server.close();
-        server = newServer(LONG);
+        server = newServer(limits);
         start();
     }
 
@@ -110,16 +112,15 @@ class AdminHttpServerTest {
         return text.toString();
     }
 
-    /** Sends one byte every 20 ms until the server closes the connection. Returns how long that took. */
-    private static Duration dripUntilClosed(Socket socket, String text) throws InterruptedException {
-        long start = System.nanoTime();
+    /** Sends one byte every 20 ms until the server closes the connection. */
+    private static void dripUntilClosed(Socket socket, String text) throws InterruptedException {
         try {
             for (int i = 0; i < 500; i++) {
                 write(socket, text.substring(i % text.length(), i % text.length() + 1));
                 Thread.sleep(20); // simulates a slow peer
             }
         } catch (IOException expected) {
-            return Duration.ofNanos(System.nanoTime() - start);
+            return;
         }
         throw new AssertionError("the connection is still open");
     }
@@ -127,11 +128,13 @@ class AdminHttpServerTest {
     @Test
     @MostlyWaits
     void connection_is_closed_if_headers_arrive_too_slowly() throws Exception {
+        long start = System.nanoTime();
         try (Socket socket = open()) {
             write(socket, "GET /small HTTP/1.1\r\n");
 
-            assertThat(dripUntilClosed(socket, "a: b\r\n")).isGreaterThan(Duration.ofMillis(500));
+            dripUntilClosed(socket, "a: b\r\n");
         }
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(SHORT.requestTimeout());
     }
 
     @Test
@@ -169,24 +172,30 @@ class AdminHttpServerTest {
     }
 
     @Test
-    void request_timeout_applies_to_each_request_separately() throws Exception {
-        try (Socket socket = open()) {
-            InputStream in = socket.getInputStream();
-            long deadline =
-                    System.nanoTime() + SHORT.requestTimeout().multipliedBy(2).toNanos();
-            while (System.nanoTime() < deadline) {
-                write(socket, "GET /small HTTP/1.1\r\n" + HEADERS);
-                String text = "";
-                while (!text.endsWith("ok\n")) {
-                    text += (char) in.read();
-                }
-                assertThat(text).startsWith("HTTP/1.1 200 ");
+    void request_timeout_applies_to_each_request_separately() {
+        EmbeddedChannel channel = new EmbeddedChannel() {
+            @Override
+            protected SocketAddress remoteAddress0() {
+                return address;
             }
+        };
+        channel.freezeTime();
+        server.initPipeline(channel.pipeline());
+        for (int i = 0; i < 3; i++) {
+            channel.writeInbound(Unpooled.copiedBuffer("GET /small HTTP/1.1\r\n", StandardCharsets.UTF_8));
+            channel.advanceTimeBy(SHORT.requestTimeout().toMillis() - 1, TimeUnit.MILLISECONDS);
+            channel.runScheduledPendingTasks();
+
+            assertThat(channel.isOpen()).isTrue();
+            channel.writeInbound(Unpooled.copiedBuffer(HEADERS, StandardCharsets.UTF_8));
         }
+        assertThat(statuses()).containsExactly(200, 200, 200);
+        channel.finishAndReleaseAll();
     }
 
     @Test
     void connection_with_TLS_handshake_is_closed() throws Exception {
+        restartWith(LONG);
         try (Socket socket = open()) {
             write(socket, "\u0016\u0003\u0001\u0002\0\u0001\0\u0001\u00fc\u0003\u0003" + "k".repeat(500));
 
@@ -248,6 +257,7 @@ class AdminHttpServerTest {
 
     @Test
     void half_closed_connection_gets_its_response() throws Exception {
+        restartWith(LONG);
         try (Socket socket = open()) {
             write(socket, "GET /big HTTP/1.1\r\n" + HEADERS);
             socket.shutdownOutput();
@@ -258,7 +268,7 @@ class AdminHttpServerTest {
 
     @Test
     void unread_responses_are_limited() throws Exception {
-        restartWithLongTimeouts();
+        restartWith(LONG);
         List<Socket> silentReaders = new ArrayList<>();
         try {
             for (int i = 0; i < 5; i++) {
@@ -310,7 +320,7 @@ class AdminHttpServerTest {
 
     @Test
     void connection_above_limit_replaces_the_longest_idle_one() throws Exception {
-        restartWithLongTimeouts();
+        restartWith(LONG);
         List<Socket> sockets = new ArrayList<>(List.of(open(), open()));
         try {
             while (sockets.size() < LONG.connections()) {
@@ -333,7 +343,7 @@ class AdminHttpServerTest {
 
     @Test
     void connection_above_limit_gets_503_if_none_is_idle_even_after_sending_a_request() throws Exception {
-        restartWithLongTimeouts();
+        restartWith(LONG);
         List<Socket> sockets = new ArrayList<>();
         try {
             sockets.add(requestBigResponse());

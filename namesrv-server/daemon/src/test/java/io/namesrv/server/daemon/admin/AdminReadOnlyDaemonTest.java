@@ -7,6 +7,7 @@ import io.namesrv.server.support.Http;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.net.http.HttpResponse;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,10 +46,12 @@ class AdminReadOnlyDaemonTest {
         String path = "/api/v1/actions/brokers/b1%2F0/dismiss";
         String json = "application/json";
 
-        Http.assertError(
-                http.send("POST", path, "Content-Type", json, "X-Forwarded-For", "192.0.2.1"),
-                403,
-                "changes are disabled");
+        for (String proxyHeader : List.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via")) {
+            Http.assertError(
+                    http.send("POST", path, "Content-Type", json, proxyHeader, "192.0.2.1"),
+                    403,
+                    "changes are disabled");
+        }
         Http.assertError(
                 http.send("POST", path, "Content-Type", json, "Sec-Fetch-Site", "cross-site"),
                 403,

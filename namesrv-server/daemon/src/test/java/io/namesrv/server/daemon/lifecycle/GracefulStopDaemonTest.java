@@ -4,7 +4,6 @@ import static io.namesrv.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
@@ -18,15 +17,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class GracefulStopDaemonTest {
     private static final Request NO_ROUTE = Request.route("no-such");
 
+    /** Longer than any test needs. The tests end the wait with an interrupt. */
+    private static final int WAIT_SECONDS = 120;
+
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon();
 
     @ParameterizedTest
-    @MostlyWaits
     @ValueSource(ints = {475, 476, Request.V5_3_3})
     void graceful_stop_serves_clients_of_all_versions(int version) throws Exception {
         daemon.with("enableShutdownGracefully", true)
-                .with("shutdownWaitTimeSeconds", 3)
+                .with("shutdownWaitTimeSeconds", WAIT_SECONDS)
                 .restart();
         daemon.register(TestBroker.master());
         try (DaemonConnection peer = daemon.connect()) {
@@ -38,16 +39,16 @@ final class GracefulStopDaemonTest {
             try (DaemonConnection newPeer = daemon.connect()) {
                 assertThat(newPeer.request(NO_ROUTE.version(version)).code()).isEqualTo(17);
             }
+            stop.interrupt();
             assertThat(peer.remainingReplies()).isEmpty();
             stop.join();
         }
     }
 
     @Test
-    @MostlyWaits
     void disconnection_during_a_graceful_stop_does_not_unregister_the_broker() throws Exception {
         daemon.with("enableShutdownGracefully", true)
-                .with("shutdownWaitTimeSeconds", 3)
+                .with("shutdownWaitTimeSeconds", WAIT_SECONDS)
                 .restart();
         try (DaemonConnection client = daemon.connect()) {
             DaemonConnection broker = daemon.connect();
@@ -64,6 +65,7 @@ final class GracefulStopDaemonTest {
                         .isZero();
                 Thread.sleep(10);
             }
+            stop.interrupt();
             stop.join();
         }
     }

@@ -181,7 +181,7 @@ class WriteStopDaemonTest {
     @Test
     @MostlyWaits
     void default_settings_open_no_connection_to_brokers() throws Exception {
-        daemon.with("silentBrokerWriteStop", false).restart();
+        daemon.without("silentBrokerWriteStop").restart();
         daemon.register(firstBroker());
 
         await().during(Duration.ofSeconds(4)).until(() -> first.probes() == 0);

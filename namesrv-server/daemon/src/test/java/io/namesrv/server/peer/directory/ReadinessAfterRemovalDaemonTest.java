@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the readiness of a server that has just removed its last broker. */
-class PeerReadinessDaemonTest {
+class ReadinessAfterRemovalDaemonTest {
     private final FakeMonotonicClock clock = new FakeMonotonicClock();
 
     @RegisterExtension
