@@ -1,5 +1,6 @@
 package io.namesrv.server.config;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,16 +11,20 @@ public final class SpellingSuggestion {
 
     /** Returns the known word that is most similar to {@code word}, if it differs only in case or in a few letters. */
     public static Optional<String> among(Collection<String> known, String word) {
-        String best = "";
+        Optional<String> best = Optional.empty();
         int bestDistance = Integer.MAX_VALUE;
         for (String candidate : known) {
-            int distance = distance(word.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
-            if (distance < bestDistance) {
+            int limit = Math.max(1, candidate.length() / 5);
+            if (Math.abs(word.length() - candidate.length()) > limit) {
+                continue;
+            }
+            int distance = distance(word.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT), limit);
+            if (distance <= limit && distance < bestDistance) {
                 bestDistance = distance;
-                best = candidate;
+                best = Optional.of(candidate);
             }
         }
-        return bestDistance <= Math.max(1, best.length() / 5) ? Optional.of(best) : Optional.empty();
+        return best;
     }
 
     /** Returns a suffix for a message, such as {@code " (did you mean listenPort?)"}, or an empty string. */
@@ -30,13 +35,10 @@ public final class SpellingSuggestion {
     }
 
     /**
-     * Returns the edit distance, or {@link Integer#MAX_VALUE} if the lengths are too different. A swap of two adjacent
+     * Returns the edit distance, or {@link Integer#MAX_VALUE} once it must exceed the limit. A swap of two adjacent
      * letters counts as one edit.
      */
-    private static int distance(String word, String candidate) {
-        if (Math.abs(word.length() - candidate.length()) > candidate.length()) {
-            return Integer.MAX_VALUE;
-        }
+    private static int distance(String word, String candidate, int limit) {
         int[] previousRow = new int[candidate.length() + 1];
         for (int j = 0; j <= candidate.length(); j++) {
             previousRow[j] = j;
@@ -55,6 +57,9 @@ public final class SpellingSuggestion {
                 if (swapped) {
                     row[j] = Math.min(row[j], rowBeforePrevious[j - 2] + 1);
                 }
+            }
+            if (Arrays.stream(row).allMatch(edits -> edits > limit)) {
+                return Integer.MAX_VALUE;
             }
             rowBeforePrevious = previousRow;
             previousRow = row;

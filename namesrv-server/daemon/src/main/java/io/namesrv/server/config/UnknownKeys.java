@@ -87,6 +87,9 @@ final class UnknownKeys {
     /** The start script sets this property, so that scripts written for Apache's NameServer find the process. */
     private static final String COMPATIBILITY_PROPERTY = "namesrv.compat";
 
+    private static final List<String> NAMES =
+            ConfigKeys.ALL.stream().map(ConfigKey::name).toList();
+
     private UnknownKeys() {}
 
     /**
@@ -172,15 +175,11 @@ final class UnknownKeys {
     static Optional<String> suggest(String name) {
         String word = PREFIX.matcher(name).replaceFirst("").replaceAll("[^A-Za-z0-9]", "");
         String synonym = SYNONYMS.get(word.toLowerCase(Locale.ROOT));
-        return synonym != null ? Optional.of(synonym) : SpellingSuggestion.among(names(), word);
+        return synonym != null ? Optional.of(synonym) : SpellingSuggestion.among(NAMES, word);
     }
 
     /** Returns whether the word differs from a known key only in a few letters. */
     static boolean isMisspelt(String word) {
-        return SpellingSuggestion.among(names(), word).isPresent();
-    }
-
-    private static List<String> names() {
-        return ConfigKeys.ALL.stream().map(ConfigKey::name).toList();
+        return SpellingSuggestion.among(NAMES, word).isPresent();
     }
 }
