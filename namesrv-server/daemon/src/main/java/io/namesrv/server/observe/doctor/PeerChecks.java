@@ -179,18 +179,21 @@ final class PeerChecks {
             for (Disagreement setting : disagreements(inspection, findings, key -> !key.isDrain())) {
                 QualifiedKey key = setting.key();
                 String name = UntrustedText.sanitizeForLog(key.namespace() + "/" + key.name());
-                List<Phrase> descriptions = setting.versions().stream()
-                        .map(version -> describeValue(nameOf(version.server(), comparison, inspection), version))
-                        .toList();
-                List<String> commands = inspection
-                        .suggester()
-                        .updateKey(
-                                key.namespace(),
-                                key.name(),
-                                setting.preferredValue().orElse(null));
-                findings.add(new Finding(name, differs(name, descriptions), List.of(), commands));
+                findings.addAll(List.of(name), same -> describeKey(name, setting, comparison, inspection));
             }
         });
+    }
+
+    private static Finding describeKey(
+            String name, Disagreement setting, ComparisonResult comparison, Inspection inspection) {
+        QualifiedKey key = setting.key();
+        List<Phrase> descriptions = setting.versions().stream()
+                .map(version -> describeValue(nameOf(version.server(), comparison, inspection), version))
+                .toList();
+        List<String> commands = inspection
+                .suggester()
+                .updateKey(key.namespace(), key.name(), setting.preferredValue().orElse(null));
+        return new Finding(name, differs(name, descriptions), List.of(), commands);
     }
 
     private static Phrase describeValue(String server, Disagreement.Version version) {

@@ -35,9 +35,6 @@ import org.slf4j.LoggerFactory;
 public final class DisagreementFinder {
     private static final Logger log = LoggerFactory.getLogger(DisagreementFinder.class);
 
-    /** A result contains at most this many keys and this many drains. */
-    private static final int RESULTS_MAX = 100;
-
     /**
      * The keys and drains that differ.
      *
@@ -108,8 +105,7 @@ public final class DisagreementFinder {
                 .map(QualifiedKey::ofDrain)
                 .flatMap(key -> compareDrain(key, stored.contains(key), own, peers).stream());
         return new Result(
-                Stream.concat(ofKeys.limit(RESULTS_MAX), ofDrains.limit(RESULTS_MAX))
-                        .toList(),
+                Stream.concat(ofKeys, ofDrains).toList(),
                 responding.stream()
                         .filter(peer -> !rowsByPeer.containsKey(peer))
                         .map(PeerView::address)

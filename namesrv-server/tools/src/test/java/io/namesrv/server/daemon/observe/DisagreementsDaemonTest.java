@@ -12,6 +12,7 @@ import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.cli.CommandResult;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.support.FakeNamesrv;
+import io.namesrv.server.support.Http;
 import io.namesrv.server.support.OlderPeer;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
@@ -141,5 +142,18 @@ final class DisagreementsDaemonTest {
         change(daemon, DRAIN);
 
         await().untilAsserted(() -> assertThat(status()).doesNotContain("b1 differs"));
+    }
+
+    @MostlyWaits
+    @Test
+    void all_differing_keys_are_counted() throws Exception {
+        startBeside(peer.address());
+        for (int i = 0; i < 101; i++) {
+            change(daemon, put("key" + i, "1"));
+        }
+
+        Http http = new Http(adminPort);
+        await().untilAsserted(() -> assertThat(http.json("/api/v1/problems").getJSONObject("omitted"))
+                .containsEntry("peer_keys_differ", 1));
     }
 }
