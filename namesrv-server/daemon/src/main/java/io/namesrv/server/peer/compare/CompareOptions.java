@@ -81,6 +81,10 @@ public record CompareOptions(
     }
 
     public ClientOptions clientOptions() {
-        return ClientOptions.DEFAULT.withPeerType(peerType).withCredentials(credentials);
+        // A connection that stays open between regular comparisons also works while DNS fails.
+        return ClientOptions.DEFAULT
+                .withIdle(Duration.ofMinutes(2))
+                .withPeerType(peerType)
+                .withCredentials(credentials);
     }
 }
