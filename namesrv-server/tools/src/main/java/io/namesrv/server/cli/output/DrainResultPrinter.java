@@ -184,6 +184,9 @@ public final class DrainResultPrinter {
                 .flatMap(List::stream)
                 .allMatch(
                         server -> server.reached() && server.unverified().isEmpty() && (server.writable() > 0) == undo);
+        if (results.stream().noneMatch(DrainResult::reached)) {
+            return "No name server responds. Check the addresses.";
+        }
         String consequence = isInEffect
                 ? "the routes of the others are as requested, but a restart can revert them"
                 : "clients of the others " + (undo ? "do not write to " : "continue to write to ") + subject;
@@ -276,10 +279,10 @@ public final class DrainResultPrinter {
             return Optional.of(server.server() + ": not all routes could be checked: "
                     + server.unverified().get().summary());
         }
-        if (!result.undo() && server.writable() == 0) {
+        if (server.writable() == 0 && (!result.undo() || !server.registered())) {
             return Optional.empty();
         }
-        if (server.writable() == 0 && server.registered() && server.touched().isPresent()) {
+        if (server.writable() == 0 && server.touched().isPresent()) {
             // For example, the routes of a bootstrap peer do not show the permissions from before the drain.
             return Optional.of(server.server() + ": broker is not writable yet: its master must first register at this"
                     + " name server with writable topics");

@@ -273,7 +273,9 @@ class DrainDaemonTest {
                 .anySatisfy(line -> assertThat(line)
                         .isEqualTo("PARTIAL: 1 of 2 name servers; clients of the others continue to write to b1."
                                 + " Repeat the command."));
-        assertThat(CommandResult.run("drain", "b1", "--on", down).exitCode()).isEqualTo(69);
+        CommandResult unanswered = CommandResult.run("drain", "b1", "--on", down);
+        assertThat(unanswered.exitCode()).isEqualTo(69);
+        assertThat(unanswered.lines()).endsWith("No name server responds. Check the addresses.");
     }
 
     @Test
@@ -333,7 +335,7 @@ class DrainDaemonTest {
                         + first.address());
         CommandResult undo = CommandResult.run("drain", "a|b", "--undo", "--on", first.address());
         assertThat(undo.exitCode()).isZero();
-        assertThat(undo.out()).doesNotContain("knows a broker");
+        assertThat(undo.out()).doesNotContain("knows a broker", "is writable");
         assertThat(first.controller().kvConfig().getKVListByNamespace("WRITE_PERM_WIPED"))
                 .isEmpty();
     }
