@@ -57,7 +57,12 @@ final class ScannerDaemonTest {
         daemon.register(numbered(1));
         await().until(() -> scans.get() > 3);
 
-        ticker.advance(121_000);
+        // The server would exit if the time passed without a scan.
+        for (int i = 0; i < 25; i++) {
+            int previous = scans.get();
+            await().until(() -> scans.get() > previous + 10);
+            ticker.advance(5_000);
+        }
 
         daemon.awaitGroupRemoved("b1");
         assertThat(daemon.fatalErrors()).isEmpty();
