@@ -1,5 +1,6 @@
 package io.namesrv.server.route.change;
 
+import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Edit;
@@ -7,6 +8,7 @@ import io.namesrv.core.data.RouteChange.GroupEdit;
 import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
 import io.namesrv.core.data.RouteChange.MappingEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
+import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.event.Event;
@@ -20,6 +22,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +33,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers the queues that topics had before they were removed from broker groups. Thread-safe. */
@@ -47,7 +52,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
 
     /** The topics of the groups that one transaction has removed. Refers to the rows of the change. */
     private static final class GroupRemoval {
-        private final GroupQueuesRemoval rows;
+        private volatile GroupQueuesRemoval rows;
         private final Map<String, String> clusterOfGroup;
         private final RemovalReason reason;
         private final String by;
@@ -55,6 +60,9 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
 
         /** The groups that have not registered since. The lock of the enclosing object guards the set. */
         private final Set<String> absentGroups;
+
+        /** Whether {@link #retainTopics} has run. The lock of the enclosing object guards this field. */
+        private boolean reduced;
 
         private @Nullable Map<String, List<TopicQueueEntry>> index;
 
@@ -81,6 +89,24 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
                 }
             }
             return index.getOrDefault(topic, List.of());
+        }
+
+        /** Drops all other topics, and returns their number. */
+        synchronized int retainTopics(Predicate<String> needed) {
+            GroupQueuesRemoval all = rows;
+            List<Integer> retained = IntStream.range(0, all.topics().size())
+                    .filter(i -> needed.test(all.topics().get(i)))
+                    .boxed()
+                    .toList();
+            List<List<TopicQueueEntry>> queues =
+                    retained.stream().map(all.queues()::get).toList();
+            rows = new GroupQueuesRemoval(
+                    retained.stream().map(all.topics()::get).toList(),
+                    queues,
+                    queues.stream().mapToInt(List::size).sum());
+            index = null;
+            reduced = true;
+            return all.topics().size() - retained.size();
         }
 
         RemovedQueues describe(TopicQueueEntry entry) {
@@ -220,19 +246,41 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         trim();
     }
 
-    /** Forgets the groups that have returned first. The last absent groups stay, however many topics they had. */
+    /**
+     * Forgets the groups that have returned first, then the topics that are not unavailable, and then the oldest groups.
+     * The last absent groups stay, however many topics they had.
+     */
     private void trim() {
-        while (topicsOfGroups > topicsMax || groupRemovals.size() > GROUP_REMOVALS_MAX) {
-            GroupRemoval forgotten = groupRemovals.stream()
-                    .filter(removal -> removal.absentGroups.isEmpty())
-                    .findFirst()
-                    .orElse(groupRemovals.size() > 1 ? groupRemovals.getFirst() : null);
-            if (forgotten == null) {
-                return;
-            }
-            groupRemovals.remove(forgotten);
-            topicsOfGroups -= forgotten.rows.topics().size();
+        forgetWhileFull(removal -> removal.absentGroups.isEmpty());
+        if (topicsOfGroups > topicsMax && groupRemovals.size() > 1) {
+            Set<String> retained = new HashSet<>(); // the latest loss of a topic is enough to report it
+            groupRemovals.descendingIterator().forEachRemaining(removal -> {
+                if (!removal.reduced) {
+                    topicsOfGroups -= removal.retainTopics(topic -> isUnavailable(topic) && retained.add(topic));
+                }
+            });
         }
+        forgetWhileFull(removal -> groupRemovals.size() > 1);
+    }
+
+    private void forgetWhileFull(Predicate<GroupRemoval> expendable) {
+        Iterator<GroupRemoval> oldest = groupRemovals.iterator();
+        while (oldest.hasNext() && (topicsOfGroups > topicsMax || groupRemovals.size() > GROUP_REMOVALS_MAX)) {
+            GroupRemoval removal = oldest.next();
+            if (expendable.test(removal)) {
+                oldest.remove();
+                topicsOfGroups -= removal.rows.topics().size();
+            }
+        }
+    }
+
+    /** Returns whether an application's topic has lost all groups that declare it readable and writable. */
+    private boolean isUnavailable(String topic) {
+        int both = PermName.READ | PermName.WRITE;
+        return TopicKind.of(topic) == TopicKind.NORMAL
+                && routes.topic(topic).stream()
+                        .flatMap(state -> state.queues().stream())
+                        .noneMatch(entry -> (entry.declared().perm() & both) == both);
     }
 
     /**
@@ -287,7 +335,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
                 : row;
     }
 
-    /** Returns whether all topics of these removed groups are known. A restart and the limit make the server forget some. */
+    /** Returns whether all unavailable topics of these removed groups are known. A restart and the limit make the server forget some. */
     public synchronized boolean knowsAllTopicsOf(Set<String> groups) {
         Set<String> known = new HashSet<>();
         groupRemovals.forEach(removal -> known.addAll(removal.clusterOfGroup.keySet()));
@@ -314,10 +362,11 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         latest.keySet().retainAll(groups);
         restored.forEach(row -> action.accept(row.getKey(), row.getValue()));
         for (GroupRemoval removal : Set.copyOf(latest.values())) {
-            for (int i = 0; i < removal.rows.topics().size(); i++) {
-                for (TopicQueueEntry entry : removal.rows.queues().get(i)) {
+            GroupQueuesRemoval removed = removal.rows;
+            for (int i = 0; i < removed.topics().size(); i++) {
+                for (TopicQueueEntry entry : removed.queues().get(i)) {
                     if (removal.equals(latest.get(entry.brokerName()))) {
-                        action.accept(removal.rows.topics().get(i), removal.describe(entry));
+                        action.accept(removed.topics().get(i), removal.describe(entry));
                     }
                 }
             }
