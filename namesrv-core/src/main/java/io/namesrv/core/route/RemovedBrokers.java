@@ -9,10 +9,12 @@ import io.namesrv.core.internal.Lease;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
@@ -54,6 +56,9 @@ final class RemovedBrokers {
      * a broker can send its topics in several registrations.
      */
     private final Map<String, int[]> hashesByGroup = new LinkedHashMap<>();
+
+    /** The groups that were {@linkplain RouteInfoManager#isInService in service} when they were last removed. */
+    private final Set<String> groupsInService = new LinkedHashSet<>();
 
     private final MonotonicClock clock;
     private final long maxBytes;
@@ -106,6 +111,20 @@ final class RemovedBrokers {
                 .filter(removal -> now - removal.at() < RETENTION_MILLIS)
                 .map(Removal::offer)
                 .toList();
+    }
+
+    boolean wasInService(String brokerName) {
+        return groupsInService.contains(brokerName);
+    }
+
+    void setInService(String brokerName, boolean inService) {
+        groupsInService.remove(brokerName);
+        if (inService) {
+            groupsInService.add(brokerName);
+        }
+        if (groupsInService.size() > BROKERS_MAX) {
+            groupsInService.remove(groupsInService.iterator().next());
+        }
     }
 
     /** Records the topics of a group that is being removed. */

@@ -507,6 +507,14 @@ public final class RouteInfoManager {
         });
     }
 
+    /**
+     * Returns whether a group has a writable topic of an application. For a removed group, returns whether it had one.
+     * Not part of the public API.
+     */
+    public boolean isInService(String brokerName) {
+        return read(() -> TableQueries.isInService(tables, brokerName));
+    }
+
     public RouteTableSizes sizes() {
         return read(tables::sizes);
     }
@@ -588,6 +596,12 @@ public final class RouteInfoManager {
     public RestoreResult restore(RouteSnapshot snapshot, long timeoutMillis) {
         long now = clock.millis();
         return write(() -> RouteRestore.apply(tables, snapshot, now, timeoutMillis));
+    }
+
+    /** Lets a scan remove the restored topics that a group does not register within a delay. Not part of the public API. */
+    public void expireRestoredTopics(String brokerName, long delayMillis) {
+        long deadline = clock.millis() + delayMillis;
+        write(() -> Optional.ofNullable(tables.restoredQueueDeadlines.replace(brokerName, deadline)));
     }
 
     /** Starts collecting changes, at most {@code rowsMax} changed rows between two calls of {@link #drainChanges}. */

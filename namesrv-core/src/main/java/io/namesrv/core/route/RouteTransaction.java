@@ -186,6 +186,7 @@ final class RouteTransaction {
             BrokerTopics topics = tables.topicQueueTable.topicsOf(brokerName);
             if (topics != null) {
                 tables.removed.addTopics(brokerName, topics.entries());
+                tables.removed.setInService(brokerName, TableQueries.isInService(tables, brokerName));
             }
         }
         tables.topicQueueTable.removeAll(emptyGroups.keySet(), version).ifPresent(edits::add);

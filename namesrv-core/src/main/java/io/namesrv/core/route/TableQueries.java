@@ -6,11 +6,13 @@ import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerOffer;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.RouteListing;
 import io.namesrv.core.data.RouteOrder;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableStats;
 import io.namesrv.core.data.SystemTopics;
+import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicState;
@@ -26,6 +28,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -170,5 +173,20 @@ final class TableQueries {
         clusterAddrTable.forEach(
                 (cluster, names) -> clusters.put(cluster, Collections.unmodifiableSortedSet(new TreeSet<>(names))));
         return new ClusterInfo(Collections.unmodifiableSortedMap(groups), Collections.unmodifiableSortedMap(clusters));
+    }
+
+    /** See {@link RouteInfoManager#isInService}. */
+    static boolean isInService(RouteTables tables, String group) {
+        BrokerTopics topics = tables.topicQueueTable.topicsOf(group);
+        if (topics == null) {
+            return tables.removed.wasInService(group);
+        }
+        String cluster = tables.group(group).map(BrokerData::cluster).orElse("");
+        return !tables.stickyDrains.contains(group)
+                && topics.entries().stream()
+                        .filter(entry ->
+                                (Objects.requireNonNull(entry.find(group)).perm() & PermName.WRITE) != 0)
+                        .map(entry -> TopicKind.of(entry.topic(), name -> name.equals(group) || name.equals(cluster)))
+                        .anyMatch(TopicKind.NORMAL::equals);
     }
 }

@@ -61,7 +61,9 @@ final class SplitRegistrationFieldTest {
                         .contains("success");
             }
 
-            NamesrvProcess second = processes.add(NamesrvProcess.start(directory, port, Map.of()));
+            int adminPort = FreePorts.forServer();
+            NamesrvProcess second =
+                    processes.add(NamesrvProcess.start(directory, port, Map.of("adminPort", "" + adminPort)));
             for (String topic : topics) {
                 int perm = changed.contains(topic) ? READ_ONLY : 6;
                 second.awaitCondition(
@@ -71,6 +73,12 @@ final class SplitRegistrationFieldTest {
                                 .perms()
                                 .equals(Map.of("field-a", perm)));
             }
+            await().during(Duration.ofSeconds(15))
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> !new Http(adminPort)
+                            .get("/api/v1/events?kind=topic_deleted")
+                            .body()
+                            .contains("Split"));
             second.stopCleanly();
         }
     }

@@ -1,10 +1,13 @@
 package io.namesrv.server.request.registration;
 
 import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
+import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.SkippedTopics;
 import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RouteInfoManager;
@@ -105,13 +108,18 @@ public final class RegistrationAnomalies {
                 UntrustedText.sanitizeForLog(broker.brokerName()), UntrustedText.sanitizeForLog(broker.brokerAddr()));
     }
 
-    /** Compares the table of a master with the routes of its group. */
+    /** Compares the table of a master with the routes of its group, and expires the restored topics that it lacks. */
     void recordTopics(Registered registered, Registration registration) {
         if (!registration.broker().isMaster()) {
             return;
         }
         String group = registration.broker().brokerName();
+        Optional<DataVersion> restored = versionOfRestoredMaster(registered, group);
+        long counter = registration.table().dataVersion().counter();
+        boolean newStore =
+                restored.filter(version -> counter < version.counter()).isPresent();
         boolean returned = registered.first()
+                || restored.isPresent()
                 || registered.conflicts().stream().anyMatch(conflict -> conflict.kind() == Kind.ID_TAKEN_OVER);
         boolean complete =
                 routes.topicCount(group) <= registration.table().topics().size();
@@ -124,7 +132,18 @@ public final class RegistrationAnomalies {
             topics = stale.getOrDefault(group, new StaleTopics());
             putLatest(stale, group, topics);
         }
-        topics.record(registration, returned, () -> routes.topicsOfBroker(group), clock.millis());
+        if (topics.record(registration, returned, newStore, () -> routes.topicsOfBroker(group), clock.millis())) {
+            routes.expireRestoredTopics(group, StaleTopics.RETURN_MILLIS);
+        }
+    }
+
+    private static Optional<DataVersion> versionOfRestoredMaster(Registered registered, String group) {
+        return registered.change().edits().stream()
+                .flatMap(edit -> edit instanceof MemberEdit member ? member.before().stream() : Stream.empty())
+                .filter(live ->
+                        live.brokerName().equals(group) && live.broker().isMaster() && !live.hasRegisteredHere())
+                .map(BrokerLiveInfo::dataVersion)
+                .findFirst();
     }
 
     private void recordTakeover(Contest contest) {

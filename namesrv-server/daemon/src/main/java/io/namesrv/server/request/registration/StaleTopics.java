@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  */
 final class StaleTopics {
     /** A master that returns registers its whole table. Further parts normally follow within this time. */
-    private static final long RETURN_MILLIS = 3_000;
+    static final long RETURN_MILLIS = 3_000;
 
     /**
      * Longer than the usual period of registrations, so that the next one can clear a suspect. Also longer than the 24
@@ -31,6 +31,9 @@ final class StaleTopics {
     private static final long CONFIRMATION_MILLIS = 35_000;
 
     private static final int SYSTEM_TOPICS_MAX = 32;
+
+    /** The default of {@code splitRegistrationSize}. Each part of a table but the last has this many topics. */
+    private static final int PART_SIZE = 800;
 
     /** The time from which each omitted topic counts as stale. */
     private Map<String, Long> staleFrom = new HashMap<>();
@@ -42,18 +45,25 @@ final class StaleTopics {
      * Applies a registration that has fewer topics than the routes of its group.
      *
      * @param returned whether the master is new in its group; it then registers its whole table
+     * @param newStore whether the master has lost its store, and so the system topics that it creates on demand
      * @param routed supplies the topics in the routes of the group
+     * @return whether the omitted topics are stale unless they are registered within {@link #RETURN_MILLIS}
      */
-    synchronized void record(
-            Registration registration, boolean returned, Supplier<Collection<String>> routed, long now) {
+    synchronized boolean record(
+            Registration registration,
+            boolean returned,
+            boolean newStore,
+            Supplier<Collection<String>> routed,
+            long now) {
         String group = registration.broker().brokerName();
         Set<String> topics = registration.table().topics().stream()
                 .map(TopicConfig::topicName)
                 .collect(Collectors.toSet());
         topics.forEach(staleFrom::remove);
         if (!returned && topics.size() <= 1) {
-            return;
+            return false;
         }
+        boolean seemsWhole = false;
         Set<String> systemTopics = systemTopicsOf(group, topics);
         if (isPart(systemTopics)) {
             staleFrom.clear();
@@ -61,7 +71,9 @@ final class StaleTopics {
             List<String> omitted = routed.get().stream()
                     .filter(topic -> !topics.contains(topic))
                     .toList();
-            boolean seemsWhole = returned && systemTopicsOf(group, omitted).isEmpty();
+            seemsWhole = returned
+                    && topics.size() != PART_SIZE
+                    && (newStore || systemTopicsOf(group, omitted).isEmpty());
             suspect(omitted, now + (seemsWhole ? RETURN_MILLIS : CONFIRMATION_MILLIS));
         } else {
             // The registration has either new topics, or a part of a table whose next part can clear the suspects.
@@ -70,6 +82,7 @@ final class StaleTopics {
         if (!systemTopics.isEmpty()) {
             previousSystemTopics = systemTopics;
         }
+        return seemsWhole;
     }
 
     /** Returns the topics that a broker creates for itself. Only a whole table, or a part of it, contains them. */
