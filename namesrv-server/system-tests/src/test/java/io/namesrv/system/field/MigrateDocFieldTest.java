@@ -175,6 +175,33 @@ final class MigrateDocFieldTest {
     }
 
     @Test
+    void apaches_server_gets_the_order_configurations_of_the_production_setup() throws Exception {
+        startCluster();
+        NamesrvProcess service = processes.add(NamesrvProcess.start(
+                Files.createDirectory(directory.resolve("service")),
+                FreePorts.forServer(),
+                Map.of(
+                        "kvConfigPath",
+                        directory.resolve("service/kvConfig.json").toString())));
+        ApachePeers.of(Clusters.NEWEST, directory, service.address())
+                .mqadmin("updateOrderConf", "-t", "orders", "-m", "put", "-v", "field-a:8");
+        values.put("KV", directory.resolve("kvConfig.json").toString());
+
+        run(section("migrate.md", "From the production setup")
+                .replace(
+                        "/var/lib/namesrv/namesrv", directory.resolve("service").toString()));
+
+        NamesrvProcess apache = processes.add(NamesrvProcess.startApache(
+                Clusters.NEWEST,
+                directory.resolve("back"),
+                FreePorts.forServer(),
+                Map.of("kvConfigPath", values.get("KV"))));
+        assertThat(ApachePeers.of(Clusters.NEWEST, directory, apache.address())
+                        .mqadmin("updateOrderConf", "-t", "orders", "-m", "get"))
+                .contains("field-a:8");
+    }
+
+    @Test
     void name_server_with_a_controller_is_replaced() throws Exception {
         home.changeSetting("enableControllerInNamesrv", "true");
         startCluster();
